@@ -10,7 +10,9 @@ RELEASE := .build/release/dsdesign
 # disabled entirely, because SwiftPM reads it to discover tests on Linux.
 DEBUG_FLAGS ?= -Xswiftc -gnone -Xswiftc -index-ignore-system-modules
 # On Linux, link the Swift runtime statically so that the installed binary does not need a toolchain.
-RELEASE_FLAGS ?= -Xswiftc -gnone $(if $(filter Linux,$(shell uname)),--static-swift-stdlib -Xlinker -s)
+# The frontend flag compiles type metadata lookups, which the runtime would otherwise resolve by name at startup.
+RELEASE_FLAGS ?= -Xswiftc -gnone -Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors \
+  $(if $(filter Linux,$(shell uname)),--static-swift-stdlib -Xlinker -s)
 BUILD_RELEASE := $(SWIFT) build -c release $(RELEASE_FLAGS)
 # The commit whose public API the DSDesignAnalysis product must keep.
 API_BASELINE := a42f787c

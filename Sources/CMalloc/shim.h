@@ -1,4 +1,4 @@
-// Parts of glibc's allocator that the Glibc module does not expose.
+// Parts of glibc's memory management that the Glibc module does not expose.
 #ifdef __linux__
 #include <malloc.h>
 #endif
@@ -28,6 +28,16 @@ static inline void malloc_use_huge_pages(void) {
   uintptr_t start = (uintptr_t)block & ~((uintptr_t)getpagesize() - 1);
   if (block) madvise((void *)start, HEAP_STEP, MADV_HUGEPAGE);
   free(block);
+#endif
+}
+
+// Makes private copies of the executable's writable pages in one call. The Swift runtime caches type
+// metadata there, and once threads exist, each copy-on-write fault interrupts the other cores.
+static inline void prefault_static_data(void) {
+#if defined(__GLIBC__) && defined(MADV_POPULATE_WRITE)
+  extern char __data_start[], _end[];
+  uintptr_t start = (uintptr_t)__data_start & ~((uintptr_t)getpagesize() - 1);
+  madvise((void *)start, (uintptr_t)_end - start, MADV_POPULATE_WRITE);
 #endif
 }
 

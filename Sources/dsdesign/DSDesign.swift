@@ -37,6 +37,7 @@ struct DSDesign: ParsableCommand {
 
   /// Runs the command. Usage errors exit with 2, like unreadable input.
   static func main() {
+    prefault_static_data()
     malloc_grow_in_large_steps()
     malloc_use_huge_pages()
     // Each worker thread has a heap of its own.
