@@ -49,6 +49,35 @@ struct ViolationTests {
     #expect(try !Session().analyze(fixed).findings.contains { $0.rule.id == "convergence" })
   }
 
+  @Test(arguments: [true, false])
+  func `advice for a related finding is omitted only if the verified fix resolves it`(
+    lastStepIsRemote: Bool
+  ) throws {
+    // The verified fix reorders the steps only if the step after `ship` can be rejected.
+    let spec = """
+      dsdesign: 1
+      system: {name: Trips}
+      services: {bank: &api {external: true, idempotency_keys: true}, carrier: *api, hotel: *api}
+      stores: {db: {product: mysql}}
+      data: {booking: {store: db, class: order}}
+      operations:
+        book:
+          coordinated_by: saga-orchestration
+          progress: memory
+          idempotency_key: id
+          requirements: {atomicity: all-or-nothing}
+          steps:
+            - {do: charge, calls: bank, undo: refund}
+            - {do: ship, calls: carrier}
+            - {do: reserve, \(lastStepIsRemote ? "calls: hotel" : "writes: booking"), undo: release}
+      """
+    let result = try analyze(spec)
+    #expect(result.findings.contains { $0.rule.id == "saga-call-without-undo" })
+    let report = try result.report(.markdown, options: .init(evidence: .none))
+    #expect(report.contains("Fix (partly model checked)") == !lastStepIsRemote)
+    #expect(report.contains("Fix (model checked)") == lastStepIsRemote)
+  }
+
   @Test func `a violation can be an accepted risk`() throws {
     let accepted = "accepted_risks: [{rule: convergence, subject: plan}]"
     let result = try analyze(Self.header + Self.webhook + accepted)

@@ -19,6 +19,11 @@ struct ChangeWriter {
 
   private var analysis: Analysis { report.analysis }
 
+  /// Whether the changes are applied to a copy of the spec.
+  var editsSpec: Bool {
+    makesPatches && report.hasSpec && analysis.facts.file.bytes.count <= Self.patchLimit
+  }
+
   /// - Parameters:
   ///   - findings: Findings that one fix serves.
   ///   - namesSubject: Whether the advice must say which subject it is for.
@@ -55,7 +60,7 @@ struct ChangeWriter {
     change.snippets = ProductSnippets(analysis: analysis).snippets(for: edits, of: finding.subject)
     guard report.hasSpec else { return change }
     change.edits = finding.violation?.fix?.lines ?? edits.map(\.line)
-    if makesPatches, !change.edits.isEmpty, analysis.facts.file.bytes.count <= Self.patchLimit {
+    if editsSpec, !change.edits.isEmpty {
       let isComputed = change.verifiedStates != nil || !settings.isEmpty
       change.fix = isComputed ? finding.fix : SpecChange.fix(edits, in: analysis.facts.file)
       change.patch = change.fix.flatMap(SpecPatch.text)

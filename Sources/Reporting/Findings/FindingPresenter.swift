@@ -115,8 +115,18 @@ package struct FindingPresenter: Sendable {
     }
     let writer = ChangeWriter(
       report: report, prose: prose, isBrief: isBrief, makesPatches: withPatch)
+    if writer.editsSpec { fixes = withoutRedundant(fixes) }
     let subjects = Set(fixes.map { $0[0].subject.path })
     return fixes.map { writer.change(for: $0, namesSubject: subjects.count > 1) }
+  }
+
+  /// Removes the fixes of the findings that the model checker's fix also resolves.
+  private func withoutRedundant(_ fixes: [[Finding]]) -> [[Finding]] {
+    guard let verified = fixes.joined().lazy.compactMap({ $0.violation?.fix }).first,
+      fixes.contains(where: { $0.allSatisfy { $0.violation == nil } })
+    else { return fixes }
+    let isResolved = report.analysis.resolves(with: verified.fix)
+    return fixes.filter { !$0.allSatisfy(isResolved) }
   }
 }
 

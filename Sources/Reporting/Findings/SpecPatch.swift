@@ -34,8 +34,7 @@ enum SpecPatch {
   private static func hunks(from file: SourceFile, to changed: SourceFile) -> [String] {
     let (old, new) = (lines(file), lines(changed))
     var (removed, inserted): (Set<Int>, Set<Int>) = ([], [])
-    // Skip the lines that both files share at each end. Comparing whole files costs about 7% of the
-    // run time for a starter spec.
+    // Skip the lines that both files share at each end. Comparing whole files is much slower.
     let head = zip(old, new).prefix { $0 == $1 }.count
     let tail = zip(old[head...].reversed(), new[head...].reversed()).prefix { $0 == $1 }.count
     let (before, after) = (old[head...].dropLast(tail), new[head...].dropLast(tail))
