@@ -2,13 +2,13 @@ extension Anomaly {
   struct Entry {
     let code: String
     let pattern: String
-    /// One sentence with a `{data}` placeholder.
+    /// A one-sentence example of the anomaly, with a `{data}` placeholder.
     let example: String
   }
 
-  /// Sources: Adya 1999 (G0 to G2), Berenson et al. 1995 (P4), Bailis et al. 2013 (OTV, cut
-  /// isolation), Bailis et al. 2014 (fractured reads), Terry et al. 1994 (sessions), Herlihy & Wing
-  /// 1990.
+  /// The anomaly's code, pattern and example. Sources: Adya 1999 (G0 to G2), Berenson et al. 1995
+  /// (P4), Bailis et al. 2013 (OTV, cut isolation), Bailis et al. 2014 (fractured reads), Terry et
+  /// al. 1994 (sessions), Herlihy & Wing 1990.
   var entry: Entry {
     switch self {
     case .ownStaleRead:

@@ -44,6 +44,6 @@ public enum Anomaly: String, Sendable, Hashable, CaseIterable {
 
   /// The name or names in the literature, such as `G1a` or `P4`.
   public var code: String { entry.code }
-  /// The pattern of operations or of ww/wr/rw dependencies that defines it.
+  /// The pattern of operations or of ww/wr/rw dependencies that defines the anomaly.
   public var pattern: String { entry.pattern }
 }

@@ -1,6 +1,6 @@
 /// Whether a guarantee can be provided during a network partition.
 ///
-/// Ordered from best to worst: `total < sticky < unavailable`.
+/// The cases are ordered from best to worst: `total < sticky < unavailable`.
 /// - Source: Bailis et al., Highly Available Transactions, VLDB 2013, table 3.
 public enum Availability: Int, Sendable, Hashable, CaseIterable, Comparable {
   /// Every non-faulty replica can respond without coordination.

@@ -2,20 +2,22 @@
 public struct ConsistencyEdge: Sendable, Hashable {
   public let stronger: ConsistencyModel
   public let weaker: ConsistencyModel
-  /// The paper or checker that states it.
+  /// The paper or checker that states the implication.
   public let source: String
   /// The interpretation under which the implication holds; `nil` if it holds unconditionally.
   public let condition: String?
 }
 
 extension ConsistencyModel {
-  /// The edges that generate the order. Edges that follow by transitivity may be omitted.
+  /// The implications that generate the partial order of models. Implications that follow by
+  /// transitivity may be omitted.
   public static let edges: [ConsistencyEdge] = elleEdges + otherEdges
 
   private static let elle = "Elle model graph (Kingsbury & Alvaro, VLDB 2020)"
 
-  /// The model graph of Jepsen's Elle checker. Its two halves are connected only by
-  /// `strict-serializable -> linearizable`, because transactional models have no sessions.
+  /// The model graph of Jepsen's Elle checker. Its transactional and single-object parts are
+  /// connected only by `strict-serializable -> linearizable`, because transactional models have no
+  /// sessions.
   private static let elleEdges: [ConsistencyEdge] = {
     let targets: [(ConsistencyModel, [ConsistencyModel])] = [
       (

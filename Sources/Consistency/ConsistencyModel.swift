@@ -51,9 +51,9 @@ public enum ConsistencyModel: Int, Sendable, Hashable, CaseIterable {
 
   /// The kind of behavior that a model constrains.
   public enum Family: String, Sendable, Hashable, CaseIterable {
-    /// Histories of transactions over many objects.
+    /// Models that constrain histories of transactions over many objects.
     case transactional
-    /// Histories of single operations on objects.
+    /// Models that constrain histories of single operations on objects.
     case singleObject = "single-object"
     /// Guarantees about a client's own session.
     case session
@@ -65,10 +65,11 @@ public enum ConsistencyModel: Int, Sendable, Hashable, CaseIterable {
     case equal, stronger, weaker, incomparable
   }
 
-  /// Every model, in a fixed order: transactional from strong to weak, then the others.
+  /// All models in a fixed order: the transactional models from strongest to weakest, followed by
+  /// the other models.
   public static let all: [ConsistencyModel] = allCases
 
-  /// Returns `nil` if no model has this id.
+  /// Creates the model with the given ID, or returns `nil` if there is none.
   public init?(_ id: String) {
     guard let model = Self.modelsByID[id] else { return nil }
     self = model
@@ -78,20 +79,22 @@ public enum ConsistencyModel: Int, Sendable, Hashable, CaseIterable {
   public var id: String { entry.id }
   /// The name used in prose, such as `snapshot isolation`.
   public var name: String { entry.name }
-  /// One line, without a final period.
+  /// A one-line definition of the model, without a final period.
   public var definition: String { entry.definition }
   public var family: Family { entry.family }
   /// Whether the model can be provided during a network partition.
   public var availability: Availability { entry.availability }
-  /// Where the definition (and the availability class, unless noted) comes from.
+  /// The source of the definition and, unless noted otherwise, of the availability class.
   public var source: String { entry.source }
   /// A limitation or uncertainty that readers should know about, if any.
   public var caveat: String? { entry.caveat }
 
-  /// The anomalies it forbids beyond those forbidden by the models it implies.
+  /// The anomalies that this model forbids in addition to those forbidden by the models that it
+  /// implies.
   public var forbids: [Anomaly] { entry.forbids }
 
-  /// Whether every history that satisfies `self` satisfies `other`. Reflexive.
+  /// Whether every history that satisfies `self` also satisfies `other`. Every model implies
+  /// itself.
   ///
   /// - Note: Here `boundedStaleness` means *some* bound. `ModelSet` stores the actual bound.
   /// - Complexity: O(1).

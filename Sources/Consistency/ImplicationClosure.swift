@@ -1,4 +1,4 @@
-/// A set of models, one bit each.
+/// A set of models, represented with one bit per model.
 typealias ModelBits = UInt64
 
 extension ConsistencyModel {

@@ -15,8 +15,8 @@ extension ModelSet {
 
   /// The anomalies that `required` forbids and that the provided set, `self`, is known to allow.
   ///
-  /// Anomalies that a missing model forbids directly come before those it forbids by implication,
-  /// so the first one best explains the gap.
+  /// Anomalies that a missing model forbids directly come before those that it forbids by
+  /// implication, so the first anomaly best explains the missing guarantee.
   package func anomaliesAllowed(notBy required: ModelSet) -> [Anomaly] {
     let missing = missing(from: required)
     let direct = missing.flatMap(\.forbids)

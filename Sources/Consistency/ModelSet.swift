@@ -1,7 +1,7 @@
 /// A conjunction of models, such as an operation's requirements or a store's guarantees.
 ///
-/// The set contains everything that its members imply, but lists only the strongest (an antichain).
-/// Sets form a lattice even though single models do not: the join of `serializable` and
+/// The set contains everything that its members imply, but lists only the strongest members (an
+/// antichain). Sets form a lattice even though single models do not: the join of `serializable` and
 /// `linearizable` is the set of both, which is weaker than `strict-serializable`.
 ///
 /// Converse implications that are uncertain in the literature are not used. For example, the four
@@ -12,10 +12,10 @@ package struct ModelSet: Sendable, Hashable {
   /// The staleness bound; `nil` if staleness is unbounded.
   package let staleness: StalenessBound?
 
-  /// The conjunction of models.
+  /// Creates the conjunction of `models`.
   ///
-  /// - Parameter staleness: The bound for `boundedStaleness`. Passing one adds that model if it is
-  ///   not in `models`. Without one, `boundedStaleness` has an unspecified bound.
+  /// - Parameter staleness: The bound for `boundedStaleness`. Passing a bound adds that model if it
+  ///   is not in `models`. Without a bound, `boundedStaleness` has an unspecified bound.
   package init(_ models: [ConsistencyModel], staleness: StalenessBound? = nil) {
     self.init(bits: models.reduce(0) { $0 | $1.impliedModels }, staleness: staleness)
   }
@@ -36,13 +36,13 @@ package struct ModelSet: Sendable, Hashable {
     self.bits = bits
   }
 
-  /// No guarantee at all; implied by every set.
+  /// The empty set, which guarantees nothing and is implied by every set.
   package static let none = ModelSet([])
 
   /// The strongest members, none of which implies another, in the order of `ConsistencyModel.all`.
   package var models: [ConsistencyModel] { ConsistencyModel.maximal(in: bits) }
 
-  /// Every member, the implied ones included.
+  /// All members of the set, including implied models.
   package var impliedModels: [ConsistencyModel] { ConsistencyModel.models(in: bits) }
 
   /// Whether nothing is guaranteed.
@@ -51,7 +51,7 @@ package struct ModelSet: Sendable, Hashable {
   /// Whether some member implies `model` (with any bound, if it is `boundedStaleness`).
   package func implies(_ model: ConsistencyModel) -> Bool { bits & model.bit != 0 }
 
-  /// Whether everything in `other` is implied, including its staleness bound.
+  /// Returns whether this set implies everything in `other`, including its staleness bound.
   package func implies(_ other: ModelSet) -> Bool {
     guard other.bits & ~bits == 0 else { return false }
     guard let needed = other.staleness else { return true }

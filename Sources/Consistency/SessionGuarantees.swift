@@ -1,8 +1,9 @@
-/// Guarantees about how a client sees its own reads and writes, tracked separately from the models.
+/// Guarantees about how a client sees its own reads and writes, tracked separately from consistency
+/// models.
 ///
 /// - Source: Terry et al., Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994.
 package struct SessionGuarantees: OptionSet, Sendable, Hashable {
-  /// One bit each, in the order of `models`.
+  /// A bit mask with one bit per guarantee, in the order of `models`.
   package let rawValue: UInt8
 
   package init(rawValue: UInt8) { self.rawValue = rawValue }
@@ -16,8 +17,8 @@ package struct SessionGuarantees: OptionSet, Sendable, Hashable {
   /// A write is ordered after the writes its session had read.
   package static let writesFollowReads = SessionGuarantees(rawValue: 8)
 
-  /// All four, which `causal` implies. Brzezinski et al. 2004 state the converse, but it depends on
-  /// their formulation, so no proof here uses it.
+  /// All four session guarantees. `causal` implies all of them. Brzezinski et al. 2004 state the
+  /// converse, but that result depends on their formulation, so no proof here uses it.
   package static let all: SessionGuarantees = [
     .readYourWrites, .monotonicReads, .monotonicWrites, .writesFollowReads,
   ]

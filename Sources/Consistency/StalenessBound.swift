@@ -8,18 +8,18 @@ package struct StalenessBound: Sendable, Hashable {
   /// The maximum number of missed versions; never negative.
   package let versions: Int?
 
-  /// Negative values are treated as zero.
+  /// Creates a bound. Negative values are treated as zero.
   package init(time: Duration? = nil, versions: Int? = nil) {
     self.time = time.map { max($0, .zero) }
     self.versions = versions.map { max($0, 0) }
   }
 
-  /// Never stale, as in a linearizable store.
+  /// The bound for reads that are never stale, as in a linearizable store.
   package static let fresh = StalenessBound(time: .zero, versions: 0)
-  /// Bounded by an unknown amount.
+  /// A bound whose value is unknown.
   package static let unspecified = StalenessBound()
 
-  /// Whether reads within `self` are always within `other`.
+  /// Returns whether every read that satisfies this bound also satisfies `other`.
   package func implies(_ other: StalenessBound) -> Bool {
     Self.within(time, other.time) && Self.within(versions, other.versions)
   }
@@ -30,13 +30,13 @@ package struct StalenessBound: Sendable, Hashable {
   /// bound, a replica may stay that many versions behind forever.
   package var impliesConvergence: Bool { time != nil }
 
-  /// The bound that satisfies both.
+  /// Returns the bound that satisfies both this bound and `other`.
   func tightened(by other: StalenessBound) -> StalenessBound {
     StalenessBound(
       time: Self.smaller(time, other.time), versions: Self.smaller(versions, other.versions))
   }
 
-  /// The tightest bound that both satisfy.
+  /// Returns the tightest bound that both this bound and `other` satisfy.
   func loosened(to other: StalenessBound) -> StalenessBound {
     StalenessBound(
       time: Self.larger(time, other.time), versions: Self.larger(versions, other.versions))

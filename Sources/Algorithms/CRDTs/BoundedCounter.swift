@@ -1,12 +1,12 @@
-/// An escrow counter that never falls below its bound. It needs no coordination while a replica has
+/// An escrow counter that never falls below its bound. A replica needs no coordination while it has
 /// rights left.
 ///
 /// An increment creates decrement rights at its replica, a decrement consumes that replica's
 /// rights, and a transfer moves rights. Each entry has a single writer, so a replica may
 /// underestimate its own rights but never overestimates them.
 ///
-/// There are no deltas, because a state with a decrement but without the increments that funded it
-/// would be below the bound. A full state always contains both.
+/// This type does not produce deltas, because a state that contains a decrement but not the
+/// increments that created its rights would be below the bound. A full state always contains both.
 ///
 /// - Source: Balegas et al., Extending Eventually Consistent Cloud Databases for Enforcing Numeric
 ///   Invariants, SRDS 2015, §4; after O'Neil's escrow, 1986.
@@ -15,11 +15,12 @@ package struct BoundedCounter: Hashable, Sendable {
   package enum DecrementCheck: Hashable, Sendable {
     /// The replica holds enough rights.
     case rights
-    /// The local value is large enough. Unsafe: two replicas may both take the last unit.
+    /// Checks only that the local value is large enough. This is unsafe, because two replicas may
+    /// both consume the last unit.
     case seenValue
   }
 
-  /// Caps each entry so that no sum overflows.
+  /// The maximum value of an entry, chosen so that no sum overflows.
   package static let maxEntry: Int64 = 1 << 46
   package static let maxReplicas = 1 << 12
 
@@ -27,13 +28,13 @@ package struct BoundedCounter: Hashable, Sendable {
   package let bound: Int64
   /// The number of replicas, which are numbered from 0.
   package let replicas: Int
-  /// Row `i`, column `j` is the amount that `i` has transferred to `j`. The diagonal holds each
-  /// replica's increments.
+  /// The rights matrix. Row `i`, column `j` is the amount that replica `i` has transferred to
+  /// replica `j`. The diagonal holds each replica's increments.
   private var rights: [Int64]
   /// The total decrements of each replica.
   private var used: [Int64]
 
-  /// Creates a counter at its bound, which is clamped to ±2⁴⁶. `replicas` must be in
+  /// Creates a counter whose initial value is `bound`, clamped to ±2⁴⁶. `replicas` must be in
   /// `1...maxReplicas`.
   package init(bound: Int64, replicas: Int) {
     precondition((1...Self.maxReplicas).contains(replicas), "\(replicas) replicas")
@@ -48,8 +49,8 @@ package struct BoundedCounter: Hashable, Sendable {
     (0..<replicas).reduce(bound) { $0 + rights[at($1, $1)] - used[$1] }
   }
 
-  /// The amount that `replica` may decrement according to this state. At the replica itself this is
-  /// exact, except for transfers in flight to it.
+  /// The amount that `replica` may decrement according to this state. In the replica's own state
+  /// the amount is exact, except for incoming transfers that are still in flight.
   package func rights(of replica: NodeID) -> Int64 {
     (0..<replicas).reduce(rights[at(replica, replica)] - used[replica]) { sum, other in
       other == replica ? sum : sum + rights[at(other, replica)] - rights[at(replica, other)]
@@ -63,8 +64,9 @@ package struct BoundedCounter: Hashable, Sendable {
     Self.raise(&rights[at(replica, replica)], by: amount)
   }
 
-  /// Subtracts `amount` if `cover` permits it.
-  /// - Returns: Whether it succeeded. If not, request a transfer from another replica.
+  /// Subtracts `amount` if the check specified by `cover` passes.
+  /// - Returns: Whether the decrement succeeded. If it failed, the caller should request a transfer
+  ///   from another replica.
   @discardableResult
   package mutating func decrement(
     by amount: Int64 = 1, at replica: NodeID, coveredBy cover: DecrementCheck = .rights
@@ -74,7 +76,7 @@ package struct BoundedCounter: Hashable, Sendable {
   }
 
   /// Transfers rights from `giver`, which must be the local replica.
-  /// - Returns: Whether it succeeded. It fails if `giver` has too few rights.
+  /// - Returns: Whether the transfer succeeded. It fails if `giver` has too few rights.
   @discardableResult
   package mutating func transfer(_ amount: Int64, from giver: NodeID, to taker: NodeID) -> Bool {
     giver != taker && amount <= rights(of: giver)

@@ -8,7 +8,7 @@
 ///
 /// - Source: Shapiro et al., Conflict-free Replicated Data Types, SSS 2011.
 package protocol ConvergentState: Equatable, Sendable {
-  /// Replaces this state with the least upper bound of both states.
+  /// Replaces this state with the least upper bound of this state and `other`.
   mutating func merge(_ other: Self)
 
   /// Whether `other` includes every update in this state.

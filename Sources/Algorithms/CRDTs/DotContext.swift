@@ -20,8 +20,8 @@ package struct DotContext: Hashable, Sendable {
 
   package func contains(_ dot: Dot) -> Bool { vector.contains(dot) || cloud.contains(dot) }
 
-  /// The dot for the next event of `replica`. It is unique if only that replica calls this, on a
-  /// context that includes its earlier dots.
+  /// Returns the dot for the next event of `replica`. The dot is unique provided that only that
+  /// replica calls this method, and that the context includes the replica's earlier dots.
   package func next(of replica: NodeID) -> Dot {
     let last = cloud.reduce(vector[replica]) { last, dot in
       dot.replica == replica ? max(last, dot.counter) : last
@@ -57,7 +57,8 @@ extension DotContext: ConvergentState {
 
   /// Whether this set is a subset of `other`.
   package func isAtMost(_ other: DotContext) -> Bool {
-    // Each prefix must be covered by the other's prefix, possibly extended by its dot cloud.
+    // Each replica's prefix must be covered by the corresponding prefix in `other`, possibly
+    // extended by the dot cloud of `other`.
     vector.entries.allSatisfy { run in
       let covered = other.vector[run.replica]
       return covered >= run.counter

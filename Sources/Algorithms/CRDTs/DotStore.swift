@@ -1,4 +1,4 @@
-/// The visible part of a causal CRDT. Each piece is tagged with the dot of the update that created
+/// The visible data of a causal CRDT. Each item is tagged with the dot of the update that created
 /// it.
 ///
 /// - Source: Almeida, Shoker & Baquero, Delta State Replicated Data Types, JPDC 111, 2018, §7.
@@ -10,11 +10,12 @@ package protocol DotStore: Equatable, Sendable {
   /// Calls `body` for each stored dot, in no particular order.
   func forEachDot(_ body: (Dot) -> Void)
 
-  /// Keeps the dots that both sides store, and those that one side stores and the other has not
-  /// observed. A dot that the other side has observed but no longer stores was removed.
+  /// Merges `other` into this store. A dot is kept if both stores contain it, or if one contains it
+  /// and the other has not observed it. A dot that a store has observed but no longer contains was
+  /// removed.
   /// - Parameters:
-  ///   - seen: The causal context of this side.
-  ///   - otherSeen: The causal context of the other side.
+  ///   - seen: The causal context of this store.
+  ///   - otherSeen: The causal context of `other`.
   mutating func join(_ other: Self, seen: DotContext, otherSeen: DotContext)
 }
 

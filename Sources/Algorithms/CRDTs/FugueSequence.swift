@@ -1,10 +1,11 @@
-/// A sequence CRDT, such as a text, in which runs typed concurrently at the same position do not
-/// interleave, whether typed forward or backward.
+/// A sequence CRDT, such as a text, in which runs of elements typed concurrently at the same
+/// position do not interleave, whether typed forward or backward.
 ///
 /// Elements form a tree: a right child follows its parent and a left child precedes it. Left
 /// siblings are ordered by identifier. Right siblings are ordered by their right origin (the
 /// element that followed at insertion), furthest first. This is FugueMax, which the paper proves
-/// maximally non-interleaving; plain Fugue orders by identifier only and comes close.
+/// maximally non-interleaving; plain Fugue orders siblings by identifier only and nearly achieves
+/// that property.
 ///
 /// Differences from the paper: identifiers are Lamport timestamps, so ascending order is a causal
 /// order, and an element is buffered until its neighbors arrive, so deltas may arrive in any order.
@@ -14,9 +15,9 @@
 package struct FugueSequence<Value: Hashable & Sendable>: Sendable {
   /// The order of right siblings.
   package enum SiblingOrder: Hashable, Sendable {
-    /// By the position of their right origin, the furthest first: FugueMax.
+    /// Orders siblings by the position of their right origin, furthest first, as in FugueMax.
     case byRightOrigin
-    /// By identifier: Fugue.
+    /// Orders siblings by identifier, as in Fugue.
     case byIdentifier
   }
 
@@ -25,19 +26,19 @@ package struct FugueSequence<Value: Hashable & Sendable>: Sendable {
   /// An element as created by its insertion.
   struct Element: Hashable, Sendable {
     let identifier: LamportTimestamp
-    /// `nil` for the beginning of the sequence.
+    /// The parent element, or `nil` if the parent is the beginning of the sequence.
     let parent: LamportTimestamp?
     let side: Side
     /// The element that followed when this one was inserted as a right child; `nil` for the end of
     /// the sequence.
     let rightOrigin: LamportTimestamp?
-    /// `nil` once it was removed.
+    /// The element's value, or `nil` if the element has been removed.
     var value: Value?
   }
 
   /// An element in the tree, with the indices of its children.
   private struct Node: Sendable {
-    /// `nil` for the root.
+    /// The element, or `nil` for the root.
     var element: Element?
     var rightOrigin: Int?
     var leftChildren: [Int] = []
@@ -45,7 +46,7 @@ package struct FugueSequence<Value: Hashable & Sendable>: Sendable {
   }
 
   private let siblings: SiblingOrder
-  /// Index 0 is the root, which precedes all elements.
+  /// The nodes of the tree. Index 0 is the root, which precedes all elements.
   private var nodes = [Node()]
   private(set) var nodeIndices: [LamportTimestamp: Int] = [:]
   /// All node indices in sequence order, starting with the root.
@@ -137,7 +138,7 @@ extension FugueSequence {
   }
 
   /// Attaches the buffered elements whose neighbors have arrived. One pass in ascending order is
-  /// enough because neighbors are older.
+  /// enough because an element's neighbors are always older than the element.
   private mutating func attachPending() {
     for identifier in pending.keys.sorted() {
       if let element = pending[identifier], attach(element) { pending[identifier] = nil }
@@ -180,7 +181,8 @@ extension FugueSequence {
   private func precedesOnRight(_ left: Int, _ right: Int) -> Bool {
     let (mine, theirs) = (nodes[left].rightOrigin, nodes[right].rightOrigin)
     if siblings == .byIdentifier || mine == theirs { return precedesById(left, right) }
-    // A missing right origin means the end of the sequence, which is furthest of all.
+    // A missing right origin means the end of the sequence, which is the furthest possible
+    // position.
     guard let mine else { return true }
     guard let theirs else { return false }
     return position(of: mine) > position(of: theirs)
@@ -232,7 +234,8 @@ extension FugueSequence: ConvergentState {
     identifiers.isSubset(of: other.identifiers) && removed.isSubset(of: other.removed)
   }
 
-  /// Compares elements and removals, which determine the order.
+  /// Returns whether both sequences have the same elements and removals, which together determine
+  /// the order.
   package static func == (left: FugueSequence, right: FugueSequence) -> Bool {
     left.removed == right.removed && left.identifiers == right.identifiers
   }

@@ -27,7 +27,8 @@ package struct GrowOnlyCounter: Hashable, Sendable {
   /// The encoded size in bytes: 16 per replica that has incremented.
   package var metadataBytes: Int { counts.metadataBytes }
 
-  /// Merges each replica's counts with `combine`. Only the maximum is correct.
+  /// Merges each replica's counts with `combine`. The merge is correct only if `combine` returns
+  /// the maximum.
   package mutating func merge(
     _ other: GrowOnlyCounter, combining combine: (UInt64, UInt64) -> UInt64
   ) {

@@ -5,7 +5,7 @@
 package struct LastWriterWinsMap<Key: Hashable & Sendable, Value: Hashable & Sendable>: Hashable,
   Sendable
 {
-  /// A written value of `nil` is a tombstone.
+  /// The register for each key. A register whose written value is `nil` is a tombstone.
   private var registers: [Key: LastWriterWinsRegister<Value?>] = [:]
 
   package init() {}
@@ -27,7 +27,7 @@ package struct LastWriterWinsMap<Key: Hashable & Sendable, Value: Hashable & Sen
     return delta
   }
 
-  /// The encoded size in bytes, excluding keys and values. Tombstones count.
+  /// The encoded size in bytes, excluding keys and values. Tombstones are included.
   package var metadataBytes: Int { WriteTimestamp.metadataBytes * registers.count }
 }
 

@@ -1,8 +1,8 @@
-/// The time and writer of a write. Totally ordered, and unique if no clock issues a timestamp
-/// twice.
+/// The time and writer of a write. Write timestamps are totally ordered, and are unique if no clock
+/// issues a timestamp twice.
 package struct WriteTimestamp: Hashable, Comparable, Sendable {
   package var time: HybridTimestamp
-  /// Breaks ties between equal times.
+  /// The writing node, which breaks ties between equal times.
   package var writer: NodeID
 
   package init(time: HybridTimestamp, writer: NodeID) {
@@ -21,7 +21,7 @@ package struct WriteTimestamp: Hashable, Comparable, Sendable {
 /// An LWW-Register: the write with the latest timestamp wins, and concurrent writes are lost.
 ///
 /// - Source: Shapiro et al., INRIA RR-7506, 2011, §3.2.1. Timestamps come from a hybrid clock, so a
-///   write never loses to one that it has observed.
+///   write never loses to an earlier write that its writer had observed.
 package struct LastWriterWinsRegister<Value: Hashable & Sendable>: Hashable, Sendable {
   /// How to resolve two writes with the same time.
   package enum Ties: Hashable, Sendable {
@@ -31,7 +31,7 @@ package struct LastWriterWinsRegister<Value: Hashable & Sendable>: Hashable, Sen
     case keepOwn
   }
 
-  /// `nil` before the first write.
+  /// The current value, or `nil` before the first write.
   package private(set) var value: Value?
   package private(set) var stamp: WriteTimestamp?
 

@@ -35,7 +35,8 @@ package struct ObservedRemoveSet<Element: Hashable & Sendable>: CausalType {
     return delta
   }
 
-  /// A delta with the element's additions in its context and an empty store.
+  /// Returns a delta that removes `element`: its context holds the element's additions, and its
+  /// store is empty.
   private func dropping(_ element: Element) -> ObservedRemoveSet {
     let seen = DotContext(state.store.stores[element]?.dots ?? [])
     return ObservedRemoveSet(state: Causal(store: DotMap(), context: seen))

@@ -1,6 +1,6 @@
 /// A PN-Counter: one grow-only counter for increments and another for decrements.
 ///
-/// It cannot enforce a bound, because two replicas may both take the last unit. See
+/// It cannot enforce a bound, because two replicas may both consume the last unit. See
 /// ``BoundedCounter``.
 ///
 /// - Source: Shapiro et al., A Comprehensive Study of CRDTs, INRIA RR-7506, 2011, §3.1.2.

@@ -1,8 +1,8 @@
 /// The happened-before relation between two events or versions.
 package enum CausalOrder: Hashable, Sendable {
-  /// The left one happened before the right one.
+  /// The left operand happened before the right operand.
   case before
-  /// The right one happened before the left one.
+  /// The right operand happened before the left operand.
   case after
   case equal
   /// Neither happened before the other.

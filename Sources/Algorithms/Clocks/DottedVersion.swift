@@ -8,7 +8,7 @@
 package struct DottedVersion: Hashable, Sendable {
   /// The update that wrote this version.
   package let dot: Dot
-  /// The updates that the writer had observed. Does not contain `dot`.
+  /// The updates that the writer had observed. This vector does not contain `dot`.
   package let past: VersionVector
 
   package init(dot: Dot, past: VersionVector) {

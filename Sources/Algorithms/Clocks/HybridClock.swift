@@ -2,7 +2,8 @@
 ///
 /// If clocks are within ε of each other, `0 <= l - pt <= ε` at every event. The counter stays below
 /// n (ε + 1) if every clock advances at least one tick between two events of its node. Coarse
-/// clocks do not, hence ``Rules/overflow``.
+/// clocks do not meet that condition, so ``Rules/overflow`` specifies what happens when the counter
+/// is full.
 ///
 /// - Source: Kulkarni, Demirbas, Madappa, Avva & Leone, Logical Physical Clocks, OPODIS 2014,
 ///   Figure 5. Rejecting remote timestamps follows their §6 and CockroachDB's maximum offset.
@@ -18,8 +19,9 @@ package struct HybridClock: Hashable, Sendable {
       case refuse
     }
 
-    /// Rejects remote timestamps that are more than this many ticks ahead of the local wall clock.
-    /// `nil` accepts all, so one faulty clock can pull every other clock forward.
+    /// The clock rejects remote timestamps that are more than this many ticks ahead of the local
+    /// wall clock. If `nil`, it accepts every timestamp, so one faulty clock can pull every other
+    /// clock forward.
     package var maximumAhead: UInt64?
     package var overflow: Overflow
     /// Whether the wall clock is used. If not, this is a Lamport clock.
@@ -34,7 +36,7 @@ package struct HybridClock: Hashable, Sendable {
     }
   }
 
-  /// The reason that an event got no timestamp. The clock is unchanged.
+  /// The reason that the clock could not timestamp an event. The clock is left unchanged.
   package enum TimestampError: Error, Hashable, Sendable {
     /// The remote timestamp is `by` ticks ahead of the local wall clock.
     case remoteTooFarAhead(by: UInt64)
@@ -66,8 +68,8 @@ package struct HybridClock: Hashable, Sendable {
     return try advance(past: max(latest, remote), physical: physical)
   }
 
-  /// Covers the paper's four cases: advances past the latest timestamp, or to the wall clock if
-  /// that is later.
+  /// Advances the clock past `floor`, or to the wall clock time if that is later. This covers all
+  /// four cases in the paper.
   private mutating func advance(
     past floor: HybridTimestamp, physical: UInt64
   ) throws(TimestampError) -> HybridTimestamp {

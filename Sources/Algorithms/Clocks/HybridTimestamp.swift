@@ -4,7 +4,7 @@
 package struct HybridTimestamp: Hashable, Comparable, Sendable {
   /// The largest wall clock reading seen, in ticks: `0...largestPhysical`.
   package var physical: UInt64
-  /// Orders events within one tick.
+  /// The logical counter, which orders events within one tick.
   package var logical: UInt16
 
   package init(physical: UInt64, logical: UInt16 = 0) {

@@ -29,7 +29,7 @@ package struct LamportClock: Hashable, Sendable {
 /// A Lamport time and its node. The total order is consistent with happened-before.
 package struct LamportTimestamp: Hashable, Comparable, Sendable {
   package var time: UInt64
-  /// Breaks ties between equal times.
+  /// The node, which breaks ties between equal times.
   package var node: NodeID
 
   package init(time: UInt64, node: NodeID) {

@@ -9,9 +9,9 @@
 package struct SiblingSet<Value: Hashable & Sendable>: Hashable, Sendable {
   /// How a write treats values that its client had not read.
   package enum Concurrent: Hashable, Sendable {
-    /// They remain as siblings.
+    /// The unread values are kept as siblings.
     case keep
-    /// The last write through this server wins, which is a lost update.
+    /// The last write through this server wins, which causes a lost update.
     case overwrite
   }
 
@@ -24,7 +24,7 @@ package struct SiblingSet<Value: Hashable & Sendable>: Hashable, Sendable {
     package var values: [Value]
   }
 
-  /// Sorted by replica.
+  /// One entry per replica, sorted by replica.
   package private(set) var entries: [Entry] = []
 
   package init() {}
@@ -58,7 +58,8 @@ package struct SiblingSet<Value: Hashable & Sendable>: Hashable, Sendable {
     return Dot(replica: replica, counter: entries[index].counter)
   }
 
-  /// The encoded size in bytes, excluding the values: one entry per server, not per sibling.
+  /// The encoded size in bytes, excluding the values. The size grows with the number of servers,
+  /// not the number of siblings.
   package var metadataBytes: Int { 16 * entries.count }
 
   private mutating func mergeEntry(_ other: Entry) {
@@ -74,7 +75,7 @@ package struct SiblingSet<Value: Hashable & Sendable>: Hashable, Sendable {
     entries[index].values = Array(newer.values.prefix(Int(newer.counter - overwritten)))
   }
 
-  /// The first index whose replica is at least `replica`.
+  /// Returns the index of the first entry whose replica ID is at least `replica`.
   private func position(of replica: NodeID) -> Int {
     var (low, high) = (0, entries.count)
     while low < high {

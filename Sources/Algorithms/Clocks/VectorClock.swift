@@ -26,7 +26,8 @@ package struct VectorClock: Hashable, Sendable {
   /// The encoded size in bytes: 8 per node.
   package var metadataBytes: Int { 8 * counts.count }
 
-  /// Merges each node's counts with `combine`. Only the maximum is correct.
+  /// Merges each node's counts with `combine`. The merge is correct only if `combine` returns the
+  /// maximum.
   package mutating func merge(
     _ other: VectorClock, combining combine: (UInt64, UInt64) -> UInt64
   ) {

@@ -1,8 +1,8 @@
 /// The number of known updates per replica: the causal past of one version of an object.
 ///
-/// Only replicas that have written have an entry. Keyed by client ID, the vector grows with the
-/// number of clients. Keyed by server ID, it cannot distinguish two concurrent writes through one
-/// server; see ``DottedVersion``.
+/// Only replicas that have written have an entry. If keyed by client ID, the vector grows with the
+/// number of clients. If keyed by server ID, it cannot distinguish two concurrent writes through
+/// one server; see ``DottedVersion``.
 ///
 /// - Source: Parker et al., Detection of Mutual Inconsistency in Distributed Systems, 1983.
 package struct VersionVector: Hashable, Sendable {
@@ -47,7 +47,8 @@ package struct VersionVector: Hashable, Sendable {
   /// The encoded size in bytes: 16 per entry.
   package var metadataBytes: Int { Dot.metadataBytes * entries.count }
 
-  /// Merges each replica's counters with `combine`. Only the maximum is correct.
+  /// Merges each replica's counters with `combine`. The merge is correct only if `combine` returns
+  /// the maximum.
   /// - Complexity: O(entries of both).
   package mutating func merge(
     _ other: VersionVector, combining combine: (UInt64, UInt64) -> UInt64
@@ -74,7 +75,7 @@ package struct VersionVector: Hashable, Sendable {
     index < entries.count && entries[index].replica == replica
   }
 
-  /// The first index whose replica is at least `replica`.
+  /// Returns the index of the first entry whose replica ID is at least `replica`.
   private func position(of replica: NodeID) -> Int {
     var (low, high) = (0, entries.count)
     while low < high {

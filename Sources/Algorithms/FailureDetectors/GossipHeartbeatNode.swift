@@ -5,9 +5,10 @@ import Quantities
 /// A node considers a member failed once that member's counter has not increased for `failAfter`.
 /// It drops the member only after `forgetAfter`, so that stale gossip does not revive it.
 ///
-/// Differences from the paper: gossip goes to any configured member, including failed ones, so a
-/// healed partition rejoins without the paper's occasional broadcast. The upper half of the counter
-/// is a persisted generation, so a restarted node is not mistaken for its previous incarnation.
+/// Differences from the paper: gossip goes to any configured member, including failed ones, so
+/// members reconnect after a partition heals without the paper's occasional broadcast. The upper
+/// half of the counter is a persisted generation, so a restarted node is not mistaken for its
+/// previous incarnation.
 ///
 /// - Source: van Renesse, Minsky & Hayden, A Gossip-Style Failure Detection Service, Middleware
 ///   1998, §3.
@@ -26,7 +27,8 @@ package struct GossipHeartbeatNode: Process {
     /// How long a member can be silent before it is dropped. The paper uses twice `failAfter`.
     package var forgetAfter: Nanoseconds
 
-    /// Raises `forgetAfter` to at least `failAfter`.
+    /// Creates the settings. If `forgetAfter` is less than `failAfter`, it is raised to
+    /// `failAfter`.
     package init(interval: Nanoseconds, failAfter: Nanoseconds, forgetAfter: Nanoseconds? = nil) {
       self.interval = max(1, interval)
       self.failAfter = max(1, failAfter)
@@ -53,7 +55,7 @@ package struct GossipHeartbeatNode: Process {
   /// The members considered failed as of the last round, in ascending order.
   package private(set) var suspected: [NodeID] = []
 
-  /// `disk` is the last persisted generation.
+  /// Creates a node. `disk` is the last persisted generation.
   package init(id: NodeID, members: Int, settings: Settings, disk: UInt32, seed: UInt64) {
     self.id = id
     self.members = members
@@ -97,7 +99,8 @@ package struct GossipHeartbeatNode: Process {
     effects.setTimer(.round, after: settings.interval)
   }
 
-  /// Omits failed members, whose counters would appear to increase on nodes that have dropped them.
+  /// Returns the counters to gossip. Failed members are omitted, because their counters would
+  /// appear to increase on nodes that have already dropped them.
   private func alive(at now: LocalTime) -> [Beat] {
     entries.indices.compactMap { member in
       guard isAlive(member, at: now), let entry = entries[member], entry.counter > 0 else {
@@ -121,7 +124,7 @@ package struct GossipHeartbeatNode: Process {
 }
 
 extension GossipHeartbeatNode {
-  /// 16 bytes per live member.
+  /// Returns the encoded size of a message, which is 16 bytes per live member.
   package static func bytes(of message: [Beat]) -> Int { 16 * message.count }
 
   /// The sender's list of live members.

@@ -4,7 +4,8 @@ package enum MembershipQuery: Hashable, Sendable {
   case suspected
 }
 
-/// An all-to-all failure detector with one monitor per peer: n (n - 1) messages per interval.
+/// An all-to-all failure detector with one monitor per peer. A group of n nodes sends n (n - 1)
+/// messages per interval.
 package struct HeartbeatNode<Monitor: ArrivalMonitor>: Process {
   package struct Heartbeat: Hashable, Sendable {}
 
@@ -18,10 +19,11 @@ package struct HeartbeatNode<Monitor: ArrivalMonitor>: Process {
   package struct Settings: Hashable, Sendable {
     /// The interval between heartbeats.
     package var interval: Nanoseconds
-    /// The interval between checks, which can delay a suspicion by up to that long.
+    /// The interval between checks of the monitors. A suspicion can be delayed by up to this
+    /// interval.
     package var checkInterval: Nanoseconds
 
-    /// Raises each interval to at least 1 ns.
+    /// Creates the settings, clamping each interval to at least 1 ns.
     package init(interval: Nanoseconds, checkInterval: Nanoseconds) {
       self.interval = max(1, interval)
       self.checkInterval = max(1, checkInterval)
@@ -34,7 +36,7 @@ package struct HeartbeatNode<Monitor: ArrivalMonitor>: Process {
   /// The members suspected as of the last check, in ascending order.
   package private(set) var suspected: [NodeID] = []
 
-  /// Each peer gets its own instance of `monitor`.
+  /// Creates a node that uses a separate copy of `monitor` for each peer.
   package init(id: NodeID, members: Int, settings: Settings, monitor: Monitor) {
     self.id = id
     self.settings = settings

@@ -11,7 +11,7 @@ package struct MissedHeartbeats: ArrivalMonitor, Hashable {
   package let missed: Int
   package private(set) var lastHeard: LocalTime?
 
-  /// Raises `interval` and `missed` to at least 1.
+  /// Creates a monitor, clamping `interval` and `missed` to at least 1.
   package init(interval: Nanoseconds, missed: Int) {
     self.interval = max(1, interval)
     self.missed = max(1, missed)

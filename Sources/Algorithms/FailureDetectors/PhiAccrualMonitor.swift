@@ -3,19 +3,19 @@ import Quantities
 /// Suspects a node when φ reaches a threshold. φ measures how unlikely the current silence is,
 /// given past heartbeat intervals.
 ///
-/// As in the paper, every interval enters the window, including one that ends a suspicion. Akka
-/// excludes those.
+/// As in the paper, every interval enters the window, including an interval that ends a suspicion.
+/// Akka excludes such intervals.
 ///
 /// - Source: Hayashibara, Défago, Yared & Katayama, The φ Accrual Failure Detector, SRDS 2004. The
 ///   minimum deviation and acceptable pause come from Akka, exponential intervals from Cassandra.
 package struct PhiAccrualMonitor: ArrivalMonitor {
   /// The assumed distribution of heartbeat intervals.
   package enum Distribution: Hashable, Sendable {
-    /// Normal with the exact tail, as in the paper.
+    /// A normal distribution with an exactly computed tail, as in the paper.
     case normal
-    /// Normal with Akka's logistic approximation of the tail.
+    /// A normal distribution with Akka's logistic approximation of the tail.
     case akka
-    /// Exponential, as in Cassandra.
+    /// An exponential distribution, as in Cassandra.
     case exponential
   }
 
@@ -28,12 +28,13 @@ package struct PhiAccrualMonitor: ArrivalMonitor {
     /// A lower bound on the standard deviation. Without it, even a slightly late heartbeat has
     /// probability 0 after a run of equal intervals.
     package var minimumDeviation: Nanoseconds
-    /// A pause to tolerate, added to the mean.
+    /// The length of an acceptable pause in heartbeats, which is added to the mean interval.
     package var acceptablePause: Nanoseconds
     /// The expected interval before any has been observed.
     package var firstEstimate: Nanoseconds
 
-    /// The defaults are those of Akka Cluster, with the exact tail.
+    /// Creates the settings. The defaults match Akka Cluster, except that the tail of the
+    /// distribution is computed exactly and the acceptable pause is 0.
     package init(
       distribution: Distribution = .normal, threshold: Double = 8, window: Int = 1000,
       minimumDeviation: Nanoseconds = 100_000_000, acceptablePause: Nanoseconds = 0,
@@ -124,7 +125,8 @@ struct IntervalWindow: Sendable {
     sumOfSquares += interval * interval
   }
 
-  /// Runs once per pass over the window, so that rounding errors do not accumulate.
+  /// Recomputes the running sums. This is called once per pass over the window, so that rounding
+  /// errors do not accumulate.
   private mutating func recomputeSums() {
     (sum, sumOfSquares) = (0, 0)
     for interval in milliseconds { add(interval) }

@@ -1,13 +1,14 @@
 /// Membership updates to piggyback on outgoing messages, each a limited number of times.
 ///
-/// - Source: Das, Gupta & Motivala, SWIM, DSN 2002, §4.1: λ log n times, least transmitted first.
+/// - Source: Das, Gupta & Motivala, SWIM, DSN 2002, §4.1: each update is sent λ log n times, and
+///   the least transmitted updates are sent first.
 struct SwimDissemination: Sendable {
   private struct Item: Sendable {
     var rumor: SwimRumor
     var transmits: Int
   }
 
-  /// At most one item per member, and usually only a few.
+  /// The queued updates. There is at most one per member, and the queue is usually short.
   private var items: [Item] = []
 
   /// Queues a rumor, replacing any earlier one about the same member.

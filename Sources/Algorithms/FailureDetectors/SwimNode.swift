@@ -5,8 +5,9 @@ import Quantities
 ///
 /// Differences from the paper: a member that is wrongly declared failed rejoins with a new
 /// incarnation (see ``SwimRumor``). The incarnation is persisted, so a restarted member rejoins
-/// too. A period's probe is evaluated when the next period begins. As in the paper, two sides of a
-/// partition that have declared each other failed do not resume probing each other automatically.
+/// too. A period's probe is evaluated when the next period begins. As in the paper, if the two
+/// sides of a partition have declared each other failed, they do not resume probing each other
+/// automatically.
 ///
 /// - Source: Das, Gupta & Motivala, SWIM: Scalable Weakly-consistent Infection-style Process Group
 ///   Membership Protocol, DSN 2002.
@@ -32,7 +33,7 @@ package struct SwimNode: Process {
     case period
     /// The timeout for a direct ack.
     case directAnswer(sequence: UInt64)
-    /// The suspicion timeout, by which the suspect must refute.
+    /// The suspicion timeout. The suspected member must refute the suspicion before it expires.
     case refutation(member: NodeID, incarnation: UInt64)
   }
 
@@ -64,7 +65,7 @@ package struct SwimNode: Process {
   private var relays: [Relay] = []
   private var dissemination = SwimDissemination()
 
-  /// `disk` is the last persisted incarnation, if any.
+  /// Creates a member. `disk` is the last persisted incarnation, if any.
   package init(id: NodeID, members: Int, settings: SwimSettings, disk: UInt64?, seed: UInt64) {
     self.id = id
     self.settings = settings
@@ -95,8 +96,8 @@ package struct SwimNode: Process {
       if known[member] == suspicion { learn(suspicion.with(.failed), &effects) }
     case .request(.suspected, let request): effects.respond(failed, to: request)
     }
-    // Persist last, so that no response waits for the disk. A member that loses its incarnation is
-    // merely suspected again and refutes again.
+    // Persist the incarnation last, so that no response waits for the disk. If the write is lost,
+    // the member is merely suspected again and refutes the suspicion again.
     if incarnation != oldIncarnation { persistIncarnation(&effects) }
   }
 
@@ -172,7 +173,8 @@ extension SwimNode {
     }
     switch packet.purpose {
     case .ping(let sequence):
-      // Notify a member that was declared failed. Otherwise it might never find out and refute.
+      // If the sender was declared failed, notify it. Otherwise it might never learn of the
+      // declaration and refute it.
       if known.indices.contains(sender), known[sender].status == .failed {
         dissemination.spread(known[sender])
       }

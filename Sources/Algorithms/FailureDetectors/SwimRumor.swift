@@ -4,12 +4,13 @@
 package struct SwimRumor: Hashable, Sendable {
   package enum Status: Int, Hashable, Comparable, Sendable {
     case alive
-    /// The member missed a probe and may still refute.
+    /// The member missed a probe and may still refute the suspicion.
     case suspected
     /// The member has been declared failed.
     case failed
 
-    /// The cases are in order of precedence within one incarnation.
+    /// Compares statuses by their precedence within one incarnation, which is the order of the
+    /// cases.
     package static func < (left: Status, right: Status) -> Bool { left.rawValue < right.rawValue }
   }
 

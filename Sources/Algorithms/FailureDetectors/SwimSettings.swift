@@ -6,13 +6,15 @@ package struct SwimSettings: Hashable, Sendable {
     /// Probes each peer once per round, reshuffling for each round (§4.3). Every member probes a
     /// failed member within 2n - 1 periods.
     case roundRobin
-    /// Picks a random peer each period (§3.1), which gives no such bound.
+    /// Picks a random peer each period (§3.1), so the time until a failed member is probed is
+    /// unbounded.
     case random
   }
 
   /// The protocol period (T').
   package var period: Nanoseconds
-  /// How long to wait for a direct ack before probing indirectly. At most a third of the period.
+  /// How long to wait for a direct ack before probing indirectly. This is at most a third of the
+  /// period.
   package var directTimeout: Nanoseconds
   /// The number of members asked to probe indirectly (k).
   package var indirectProbes: Int
@@ -49,15 +51,16 @@ package struct SwimSettings: Hashable, Sendable {
   /// The number of times each rumor is transmitted in a group of `members`.
   func transmitLimit(members: Int) -> Int { dissemination * Self.doublings(members) }
 
-  /// How long a suspect has to refute in a group of `members`; `nil` if suspicion is disabled.
+  /// How long a suspect has to refute the suspicion in a group of `members`; `nil` if suspicion is
+  /// disabled.
   package func suspicionTimeout(members: Int) -> Nanoseconds? {
     suspicionPeriods.map {
       period.multipliedSaturating(Int64($0)).multipliedSaturating(Int64(Self.doublings(members)))
     }
   }
 
-  /// ⌈log₂(n + 1)⌉ in integer arithmetic, so that it is identical on every platform. The paper does
-  /// not specify the base of its logarithm.
+  /// Computes ⌈log₂(n + 1)⌉ in integer arithmetic, so that the result is identical on every
+  /// platform. The paper does not specify the base of its logarithm.
   static func doublings(_ members: Int) -> Int {
     Int.bitWidth - max(1, members).leadingZeroBitCount
   }

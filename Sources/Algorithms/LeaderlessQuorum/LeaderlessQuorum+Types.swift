@@ -1,9 +1,10 @@
 extension LeaderlessQuorum {
-  /// `task` identifies a request at its coordinator.
+  /// A message between nodes. `task` identifies a client request at the node that coordinates it.
   package enum Message: Sendable {
-    /// A self-message: the version's counter is now durable.
+    /// A message that the coordinator sends to itself once the new version's counter is durable.
     case counted(task: Int)
-    /// Stores versions, as a hint for another node if `hintFor` is set.
+    /// Asks the receiver to store versions. If `hintFor` is set, they are stored as a hint for that
+    /// node.
     case store(task: Int, key: Int, Siblings, hintFor: NodeID?, isRepair: Bool)
     /// Acknowledges `store`.
     case stored(task: Int)
@@ -14,7 +15,8 @@ extension LeaderlessQuorum {
     case handOff(key: Int, Siblings)
     /// Acknowledges `handOff`.
     case handedOff(key: Int, Siblings)
-    /// Anti-entropy: the sender's versions of every key that both nodes should store.
+    /// An anti-entropy message with the sender's versions of every key that both nodes should
+    /// store.
     case compare([Held], isReply: Bool)
   }
 
@@ -55,7 +57,7 @@ extension LeaderlessQuorum {
     /// The number of writes that the node has coordinated.
     case counted(UInt64)
     case versions(key: Int, Siblings)
-    /// A hint for another node. Empty versions mean that it has been handed off.
+    /// A hint for another node. An empty set of versions means that the hint has been handed off.
     case hint(for: NodeID, key: Int, Siblings)
   }
 

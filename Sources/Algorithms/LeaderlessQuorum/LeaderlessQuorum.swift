@@ -15,7 +15,8 @@ package struct LeaderlessQuorum: Process {
   package private(set) var data: [Int: Siblings]
   /// Versions stored on behalf of other nodes.
   package private(set) var hints: [Hint: Siblings]
-  /// The number of writes that this node has coordinated. Persisted before a version uses it.
+  /// The number of writes that this node has coordinated. The count is persisted before a version
+  /// uses it.
   private var count: UInt64
   /// The timestamp of this node's latest version. Timestamps increase monotonically until a
   /// restart.
@@ -38,7 +39,8 @@ package struct LeaderlessQuorum: Process {
   ) {
     switch input {
     case .start:
-      // Responses to requests from before a crash must not match new requests.
+      // Start task numbers at the current time, so that responses to requests from before a crash
+      // do not match new requests.
       nextTask = Int(truncatingIfNeeded: now.nanoseconds)
       if settings.isSloppy { effects.setTimer(.handOff, after: settings.handOff) }
       if let period = settings.antiEntropy { effects.setTimer(.antiEntropy, after: period) }
@@ -99,7 +101,7 @@ package struct LeaderlessQuorum: Process {
       effects.send(.stored(task: number), to: sender)
     case .stored(let number): stored(number, by: sender, &effects)
     case .fetch(let number, let key):
-      // Do not expose a version whose dot could be reused after a crash.
+      // Sync first, to avoid exposing a version whose dot could be reused after a crash.
       effects.sync()
       effects.send(.found(task: number, known(key)), to: sender)
     case .found(let number, let versions): found(number, versions, by: sender, &effects)
@@ -108,7 +110,7 @@ package struct LeaderlessQuorum: Process {
       effects.sync()
       effects.send(.handedOff(key: key, versions), to: sender)
     case .handedOff(let key, let versions):
-      // Keep the hint for the next attempt if it has changed in the meantime.
+      // If the hint has changed since it was sent, keep it for the next handoff attempt.
       let hint = Hint(node: sender, key: key)
       guard hints[hint] == versions else { return }
       hints[hint] = nil

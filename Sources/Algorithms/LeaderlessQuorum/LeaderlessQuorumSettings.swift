@@ -10,8 +10,8 @@ extension LeaderlessQuorum {
     package var read: Int
     /// W, the write quorum.
     package var write: Int
-    /// Enables sloppy quorums: fallback nodes replace unresponsive replicas, count toward R and W,
-    /// and hand off their hints later.
+    /// Whether sloppy quorums are enabled. If so, fallback nodes replace unresponsive replicas,
+    /// count toward R and W, and hand off their hints later.
     package var isSloppy = false
     /// When a read repairs stale replicas.
     package var repair = Repair.afterAnswer
@@ -27,7 +27,7 @@ extension LeaderlessQuorum {
     /// How a replica applies a read repair.
     package var repairMode = RepairMode.merges
 
-    /// `nodes` defaults to `replicas`, and `stores` to `nodes`.
+    /// Creates the settings. `nodes` defaults to `replicas`, and `stores` defaults to `nodes`.
     package init(
       replicas: Int, read: Int, write: Int, conflict: Siblings.Conflict, nodes: Int? = nil,
       stores: Int? = nil
@@ -50,7 +50,7 @@ extension LeaderlessQuorum {
   /// When read repair runs.
   package enum Repair: Sendable, Hashable {
     case never
-    /// After the response to the client.
+    /// Read repair runs after the response is sent to the client.
     case afterAnswer
     /// Blocking read repair: the client gets its response once R replicas have the returned
     /// versions. If R + W > N, no later read returns older data.
@@ -59,10 +59,10 @@ extension LeaderlessQuorum {
 
   /// How a replica applies a read repair.
   package enum RepairMode: Sendable, Hashable {
-    /// Merges the repair with its own versions.
+    /// The replica merges the repair with its own versions.
     case merges
-    /// Replaces its own versions. This is wrong if it has received a newer write since it
-    /// responded.
+    /// The replica overwrites its own versions. This is incorrect if it has received a newer write
+    /// since it responded to the read.
     case overwrites
   }
 }

@@ -2,7 +2,7 @@
 ///
 /// A replica that has a node's third version must also have its first two, or the versions that
 /// superseded them. Nodes ensure this by sending their own versions in order, or by sending each
-/// with all of their versions of the key.
+/// version together with all of their versions of the key.
 ///
 /// - Source: Preguiça et al., Brief Announcement: Efficient Causality Tracking in Distributed
 ///   Storage Systems with Dotted Version Vectors, PODC 2012.
@@ -23,7 +23,8 @@ package struct Siblings: Sendable, Hashable {
     /// Whether the writer of this version had observed `other`.
     package func replaces(_ other: Version) -> Bool { dotted.past.contains(other.dotted.dot) }
 
-    /// Compares the writers' clock readings. The higher node ID wins a tie.
+    /// Returns whether this version has a later timestamp than `other`. Ties go to the higher node
+    /// ID.
     package func isLater(than other: Version) -> Bool {
       (time, dotted.dot) > (other.time, other.dotted.dot)
     }
@@ -37,12 +38,12 @@ package struct Siblings: Sendable, Hashable {
     case siblings
   }
 
-  /// Sorted by dot.
+  /// The versions, sorted by dot.
   package private(set) var versions: [Version]
 
   package init(_ version: Version? = nil) { versions = version.map { [$0] } ?? [] }
 
-  /// Merges another replica's versions. Commutative, associative and idempotent.
+  /// Merges another replica's versions. The merge is commutative, associative and idempotent.
   package mutating func merge(_ other: Siblings, _ conflict: Conflict) {
     if versions == other.versions || other.versions.isEmpty { return }
     var union = versions + other.versions.filter { !versions.contains($0) }

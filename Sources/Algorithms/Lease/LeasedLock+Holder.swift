@@ -39,13 +39,15 @@ extension LeasedLock {
     effects.setTimer(.renewal, after: settings.retryTimeout ?? settings.renewal)
   }
 
-  /// The service is reachable, so the next request can wait for the normal renewal interval.
+  /// Handles a response from the lock service. Because the service is reachable, the next request
+  /// can wait for the normal renewal interval.
   private func answered(at now: LocalTime, _ effects: inout Effects<Self>) {
     guard settings.retryTimeout != nil, let asked else { return }
     effects.setTimer(.renewal, after: max(0, asked + settings.renewal - now))
   }
 
-  /// Counts the lease from when the request was sent, which is before the service started its term.
+  /// Handles a lock grant. The holder measures the lease from the time it sent the request, which
+  /// is before the service started the lease.
   private mutating func granted(
     _ token: Int, _ sent: LocalTime, at now: LocalTime, _ effects: inout Effects<Self>
   ) {
@@ -61,7 +63,7 @@ extension LeasedLock {
     work(at: now, &effects)
   }
 
-  /// Starts the next job if enough of the lease remains.
+  /// Starts the next job if enough time remains on the lease.
   private mutating func work(at now: LocalTime, _ effects: inout Effects<Self>) {
     guard let lease, current == nil else { return }
     guard let next = queue.first else { return idle(&effects) }
@@ -73,9 +75,10 @@ extension LeasedLock {
     effects.setTimer(.work, after: settings.work)
   }
 
-  /// Writes the job's result, or retries if there was no response; the resource deduplicates by
-  /// token and value. Without fencing tokens it retries only during the lease. After that the
-  /// client gets no response, because the outcome of the write is unknown.
+  /// Sends the job's result to the resource, or resends it if there was no response. The resource
+  /// deduplicates writes by token and value. Without fencing tokens, the holder retries only during
+  /// the lease. After the lease ends, the client gets no response, because the outcome of the write
+  /// is unknown.
   private mutating func writeResult(at now: LocalTime, _ effects: inout Effects<Self>) {
     guard let work = current else { return }
     let isInTime = lease.map { $0.token == work.token && now + settings.safetyMargin < $0.until }

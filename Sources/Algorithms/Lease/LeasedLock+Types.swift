@@ -1,6 +1,7 @@
 extension LeasedLock {
   package struct Settings: Sendable {
-    /// Node 0 is the lock service, node 1 is the resource, and the rest are holders.
+    /// The number of nodes. Node 0 is the lock service, node 1 is the resource, and the rest are
+    /// lock holders.
     package var nodes: Int
     /// The lease duration, on the service's clock.
     package var term: Nanoseconds = 1_000_000_000
@@ -8,35 +9,36 @@ extension LeasedLock {
     /// lease accordingly.
     package var drift = 0.001
     /// A safety margin at the end of the lease in which a holder starts no job. It must cover the
-    /// delay until the write reaches the resource, plus any pause. If those are unbounded, no value
-    /// makes the lock safe.
+    /// delay until the write reaches the resource, plus any pause. If delays or pauses are
+    /// unbounded, no margin makes the lock safe.
     package var safetyMargin: Nanoseconds = 0
     /// How long a holder works before it writes to the resource.
     package var work: Nanoseconds = 20_000_000
     /// The interval between renewals or acquisition attempts.
     package var renewal: Nanoseconds = 300_000_000
-    /// The retry timeout for lock requests and writes; `nil` retries at the next renewal. It must
-    /// exceed a round trip, because only the response to the latest request acquires the lock.
+    /// The retry timeout for lock requests and writes; if `nil`, they are retried at the next
+    /// renewal. The timeout must exceed a round trip, because only the response to the latest
+    /// request acquires the lock.
     package var retryTimeout: Nanoseconds?
-    /// How long an idle holder keeps the lock. `nil` keeps it as long as possible, which makes the
-    /// holder a leader.
+    /// How long an idle holder keeps the lock. If `nil`, the holder keeps the lock as long as
+    /// possible and so acts as a leader.
     package var idleTimeout: Nanoseconds? = 0
     /// Whether a node without the lock redirects clients instead of queuing their requests until it
     /// has the lock.
     package var redirectsClients = false
-    /// Whether the resource accepts a write, given its token and the highest token seen so far,
-    /// including that one. `nil` disables fencing.
+    /// Returns whether the resource accepts a write. The arguments are the write's token and the
+    /// highest token seen so far, including the write's own. If `nil`, fencing is disabled.
     package var accepts: (@Sendable (Int, Int) -> Bool)? = { $0 >= $1 }
     /// Whether the service persists a token before issuing it.
     package var persistsTokens = true
     /// Whether a restarted service waits a full term before granting the lock, because it does not
-    /// know the last renewal.
+    /// know when the lease was last renewed.
     package var waitsAfterRestart = true
 
-    /// A service, a resource and `nodes - 2` holders.
+    /// Creates settings for one lock service, one resource and `nodes - 2` lock holders.
     package init(nodes: Int) { self.nodes = nodes }
 
-    /// How long a holder relies on a lease, on its own clock.
+    /// How long a holder treats its lease as valid, measured on its own clock.
     var trustedDuration: Nanoseconds {
       Nanoseconds(Double(term) * (1 - drift) / (1 + drift))
     }
@@ -45,7 +47,7 @@ extension LeasedLock {
   package enum Message: Sendable {
     /// Acquires or renews the lock. `sent` is the requester's local time.
     case acquire(sent: LocalTime)
-    /// A self-message: the token is now durable.
+    /// A message that the service sends to itself once the token is durable.
     case recorded(token: Int, holder: NodeID, sent: LocalTime)
     /// Grants the lock for one term, echoing the time of the request.
     case granted(token: Int, sent: LocalTime)
@@ -101,7 +103,7 @@ extension LeasedLock {
 
   /// The durable state of the service and the resource.
   package struct Disk: Sendable {
-    /// The last token; 0 before the first.
+    /// The last token issued, or 0 if none has been issued.
     package var token = 0
     package var writes: [Write] = []
 

@@ -74,14 +74,16 @@ package struct LeasedLock: Process {
     switch input {
     case .start:
       if hasStarted, settings.waitsAfterRestart {
-        // The service's clock may run fast while the holder's runs slow.
+        // Wait longer than one lease term, because the service's clock may run fast while the
+        // holder's clock runs slow.
         grantsFrom = now + Nanoseconds(Double(settings.term) * (1 + 2 * settings.drift))
       }
     case .message(.acquire(let sent), let holder):
       if let grant, now < grant.until {
         guard grant.holder == holder else { return effects.send(.refused, to: holder) }
         self.grant?.until = now + settings.term
-        // The token may not be durable yet, and a crash could then reissue it to another holder.
+        // Sync before responding. Otherwise the token may not be durable, and the service could
+        // reissue it to another holder after a crash.
         if settings.persistsTokens { effects.sync() }
         return effects.send(.granted(token: grant.token, sent: sent), to: holder)
       }

@@ -4,8 +4,8 @@
 /// A write is acknowledged once it is on the local disk. Writes in different regions can therefore
 /// conflict, and losing a region loses its unreplicated writes.
 ///
-/// Differences from real products: each region is a single node. It sends only its own writes (a
-/// full mesh), in order, and never discards them.
+/// Differences from real products: each region is a single node. Regions form a full mesh: each one
+/// sends only its own writes, in order, and never discards them.
 package struct MultiLeader: Process {
   package struct Settings: Sendable {
     package var regions: Int
@@ -37,9 +37,9 @@ package struct MultiLeader: Process {
   }
 
   package enum Message: Sendable {
-    /// A self-message: this many local writes are durable.
+    /// A message that the node sends to itself once this many local writes are durable.
     case synced(Int)
-    /// The sender's writes after the first `after`.
+    /// The sender's writes, excluding the first `after` writes.
     case writes([Write], after: Int)
     /// Acknowledges that this many of the origin's writes are durable.
     case received(Int)
@@ -162,7 +162,8 @@ package struct MultiLeader: Process {
       for write in answered { effects.respond(.written, to: write.request) }
       waiting.removeFirst(answered.count)
     case .writes(let sent, let after):
-      // A gap is filled once the sender receives the acknowledgment below.
+      // Skip writes that follow a gap. The sender fills the gap once it receives the acknowledgment
+      // below.
       for (index, write) in sent.enumerated() where after + index == writes[sender].count {
         writes[sender].append(write)
         apply(write)

@@ -3,9 +3,9 @@
 ///
 /// With a transactional outbox, the row and its event commit in one local transaction. The relay
 /// publishes each event until the broker acknowledges it, and the broker delivers it until the
-/// consumer does. Both steps produce duplicates, so the consumer must deduplicate. Dual writes are
-/// included for comparison: they write to two stores sequentially, and a crash can occur in
-/// between.
+/// consumer acknowledges it. Both steps produce duplicates, so the consumer must deduplicate. Dual
+/// writes are included for comparison: they write to two stores sequentially, and a crash can occur
+/// in between.
 ///
 /// Not modeled: purging the outbox and the consumer's inbox, concurrent relays, and multiple broker
 /// partitions.
@@ -19,7 +19,8 @@ package enum OutboxNode: Process {
 
   /// How an event gets from the store to the broker.
   package enum Publishing: Hashable, Sendable {
-    /// The relay polls for unmarked outbox rows, and marks each one once the broker has it.
+    /// The relay polls for unmarked outbox rows, and marks each row once the broker has stored its
+    /// event.
     case polling
     /// Like `polling`, but marks a row before publishing it.
     case pollingMarkedFirst
@@ -53,7 +54,7 @@ package enum OutboxNode: Process {
     case none
   }
 
-  /// The defaults are the correct behavior.
+  /// Configuration options. The defaults give the correct behavior.
   package struct Policy: Sendable {
     package var publishing = Publishing.polling
     package var deduplication = Deduplication.withEffect
@@ -69,16 +70,16 @@ package enum OutboxNode: Process {
   package typealias EventID = RequestID
 
   package enum Message: Sendable {
-    /// From the service to the broker.
+    /// The service sends an event to the broker.
     case publish(EventID)
     /// The broker has stored the event.
     case published(EventID)
-    /// From the broker to the consumer.
+    /// The broker delivers an event to the consumer.
     case deliver(offset: Int, EventID)
     /// The consumer has processed the event at this offset.
     case delivered(offset: Int)
-    /// A consumer self-message that runs the second of its two steps: applying the effect or
-    /// storing the ID.
+    /// A message that the consumer sends to itself to run the second of its two steps, which either
+    /// applies the effect or stores the event ID.
     case second(offset: Int, EventID)
   }
 

@@ -51,8 +51,8 @@ package struct OutboxService: Sendable {
 
   // MARK: Relay
 
-  /// The sync barrier holds back rows whose commit is not yet durable, so the relay sees only
-  /// committed rows, like any reader of the store.
+  /// Publishes pending events. The sync barrier delays rows whose commit is not yet durable, so the
+  /// relay sees only committed rows, like any other reader of the store.
   private mutating func relay(_ effects: inout Effects<OutboxNode>) {
     if policy.publishing.hasOutbox { effects.sync() }
     for event in unacknowledged { effects.send(.publish(event), to: 1) }

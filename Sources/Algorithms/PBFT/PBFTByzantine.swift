@@ -4,8 +4,8 @@ import Quantities
 package enum PBFTBehaviour: Sendable {
   /// Sends no messages.
   case silent
-  /// As primary, proposes different requests to the two halves of the group. Also votes for every
-  /// proposal.
+  /// When it is the primary, the replica proposes different requests to the two halves of the
+  /// group. It also votes for every proposal.
   case equivocating
   /// Votes for every proposal, colluding with an equivocating primary.
   case endorsing
@@ -19,7 +19,8 @@ package enum PBFTBehaviour: Sendable {
 package struct PBFTByzantine: Sendable {
   private var honest: PBFTReplica
   private var behaviour: PBFTBehaviour
-  /// The requests seen so far, from which an equivocating primary picks a second one.
+  /// The requests seen so far, from which an equivocating primary picks a conflicting request to
+  /// propose.
   private var requests: [PBFTRequest] = []
   private var endorsed: Set<PBFTProposal> = []
   /// Messages to replay.

@@ -16,7 +16,8 @@ package struct PBFTClient: Sendable {
   private var view = 0
   private var sessions: [Pending?] = []
 
-  /// Temporarily fills a `PBFTNode` while its state is mutated.
+  /// A placeholder value that is stored in a `PBFTNode` while the node's real state is being
+  /// mutated.
   static let placeholder = PBFTClient(
     id: 0, configuration: PBFTConfiguration(replicas: 1, faults: 0))
 
@@ -40,8 +41,8 @@ package struct PBFTClient: Sendable {
     }
   }
 
-  /// Sends the first attempt to the primary of the last known view. If that is wrong, the retry
-  /// goes to all replicas.
+  /// Sends a request to the primary of the last known view. If that view is out of date, the retry
+  /// is sent to all replicas.
   private mutating func send(
     _ operation: Int, _ call: RequestID, at now: LocalTime, _ effects: inout Effects<PBFTNode>
   ) {

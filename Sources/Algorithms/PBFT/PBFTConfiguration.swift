@@ -12,16 +12,16 @@ package struct PBFTConfiguration: Sendable {
   package var viewChangeCarriesPrepared = true
   /// The number of requests between checkpoints, K.
   package var checkpointInterval = 8
-  /// The distance between the low and high watermarks, L. A small multiple of K.
+  /// The distance between the low and high watermarks, L. It is a small multiple of K.
   package var window = 16
-  /// How long a backup waits for a request to execute before it starts a view change. Doubles with
-  /// each view change.
+  /// How long a backup waits for a request to execute before it starts a view change. The timeout
+  /// doubles with each view change.
   package var viewTimeout: Nanoseconds = 200_000_000
   /// The interval at which a replica with pending work broadcasts its status.
   package var resendInterval: Nanoseconds = 40_000_000
   /// How long a client waits before it broadcasts its request to all replicas.
   package var clientTimeout: Nanoseconds = 100_000_000
-  /// How long after its first attempt a client gives up; `nil` for never.
+  /// How long after its first attempt a client gives up; if `nil`, the client never gives up.
   package var clientDeadline: Nanoseconds?
 
   /// Creates a configuration with a safe quorum size.

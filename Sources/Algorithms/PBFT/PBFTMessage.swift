@@ -22,7 +22,7 @@ package struct PBFTMessage: Sendable {
     case viewChange(PBFTViewChange)
     /// The new primary's proof that its view may begin.
     case newView(PBFTNewView)
-    /// The signer's progress. Receivers respond with the messages that it is missing.
+    /// The signer's progress. Receivers respond with the messages that the signer is missing.
     case status(view: Int, isActive: Bool, executed: Int, stable: Int)
     /// Requests the state after `sequence`.
     case fetchState(sequence: Int)
@@ -37,7 +37,8 @@ package struct PBFTRequest: Hashable, Sendable {
   package var client: NodeID
   /// Identifies the client on that node.
   package var session = 0
-  /// Increases with each request of the client, so that each request executes once.
+  /// A number that increases with each request from the client, so that each request executes only
+  /// once.
   package var timestamp: Int
   package var operation: Int
 
@@ -56,7 +57,7 @@ package struct PBFTRequest: Hashable, Sendable {
 /// The subject of a pre-prepare, prepare or commit: a request with its view and sequence number.
 package struct PBFTProposal: Hashable, Sendable {
   package var view: Int
-  /// Starts at 1.
+  /// The sequence number, starting at 1.
   package var sequence: Int
   /// The request, or its digest.
   package var request: PBFTRequest
@@ -87,7 +88,8 @@ package struct PBFTViewChange: Hashable, Sendable {
   package var stable: Int
   /// The digest of that checkpoint.
   package var digest: UInt64
-  /// The replicas whose checkpoint messages prove it, sorted. Empty for the initial state.
+  /// The replicas whose checkpoint messages prove that checkpoint, in sorted order. The list is
+  /// empty for the initial state.
   package var proof: [NodeID]
   /// A certificate for each prepared sequence number above the checkpoint, in order.
   package var prepared: [PBFTPrepared]
@@ -102,9 +104,9 @@ package struct PBFTNewView: Hashable, Sendable {
   /// The view change with the latest stable checkpoint, where the new view starts.
   var start: PBFTViewChange? { viewChanges.max { $0.stable < $1.stable } }
 
-  /// The pre-prepares of the view, O. Each sequence number above the start gets the request
-  /// prepared in the latest view, or the null request. Every replica derives them instead of
-  /// trusting the primary.
+  /// The pre-prepares of the view, O. Each sequence number above the starting checkpoint is
+  /// assigned the request prepared in the latest view, or the null request. Every replica derives
+  /// the pre-prepares itself instead of trusting the primary.
   var proposals: [PBFTProposal] {
     let first = (start?.stable ?? 0) + 1
     var latest: [Int: PBFTProposal] = [:]

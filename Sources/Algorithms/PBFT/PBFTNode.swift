@@ -36,7 +36,7 @@ package enum PBFTNode: Process {
     case view(Int, isActive: Bool, certificate: PBFTNewView?)
     /// The durable state of one sequence number.
     case slot(Int, PBFTSlot.DurableSlot)
-    /// A stable checkpoint. Slots up to and including it are discarded.
+    /// A stable checkpoint. Slots up to and including its sequence number are discarded.
     case stable(PBFTCheckpoint)
   }
 
@@ -54,7 +54,7 @@ package enum PBFTNode: Process {
     package init() {}
   }
 
-  /// Restores the node from `disk`. It is Byzantine if `behaviour` is set.
+  /// Restores the node from `disk`. A replica is Byzantine if `behaviour` is set.
   package init(
     id: NodeID, configuration: PBFTConfiguration, behaviour: PBFTBehaviour? = nil,
     disk: Disk = Disk()
@@ -132,10 +132,10 @@ package enum PBFTNode: Process {
 
 /// A state that a quorum has certified.
 package struct PBFTCheckpoint: Sendable {
-  /// The last sequence number that it includes.
+  /// The last sequence number that the checkpoint includes.
   package var sequence = 0
   package var service = PBFTService()
-  /// The replicas that certified it, sorted.
+  /// The replicas that certified the checkpoint, in sorted order.
   package var proof: [NodeID] = []
 }
 

@@ -1,7 +1,8 @@
 /// Checkpoints, garbage collection, state transfer and retransmission (section 4.3 and the
 /// thesis's status messages).
 extension PBFTReplica {
-  /// The state must be recoverable from disk before other replicas rely on it.
+  /// Takes a checkpoint and announces it. The announcement waits for a sync, because the state must
+  /// be recoverable from disk before other replicas rely on it.
   mutating func takeCheckpoint(_ effects: inout Effects<PBFTNode>) {
     snapshots[executed] = service
     effects.sync()
@@ -21,7 +22,7 @@ extension PBFTReplica {
     advanceToCheckpoint(sequence, digest, proof, &effects)
   }
 
-  /// Makes a certified checkpoint stable, or fetches its state.
+  /// Makes a certified checkpoint stable, or fetches its state if this replica has not reached it.
   mutating func advanceToCheckpoint(
     _ sequence: Int, _ digest: UInt64, _ proof: [NodeID], _ effects: inout Effects<PBFTNode>
   ) {

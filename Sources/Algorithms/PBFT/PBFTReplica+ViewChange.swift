@@ -48,8 +48,8 @@ extension PBFTReplica {
     enter(newView, &effects)
   }
 
-  /// Joins a view change once f + 1 replicas want later views, because one of them is honest
-  /// (section 4.5.2).
+  /// Joins a view change once f + 1 replicas have requested later views, because at least one of
+  /// them is honest (section 4.5.2).
   private mutating func joinLaterView(_ effects: inout Effects<PBFTNode>) {
     let later = viewChanges.filter { $0.key > view }
     let signers = Set(later.values.flatMap(\.keys))

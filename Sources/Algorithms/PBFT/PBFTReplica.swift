@@ -8,7 +8,8 @@ package struct PBFTReplica: Sendable {
   package internal(set) var isActive: Bool
   /// The new-view certificate, kept for replicas that are behind.
   var certificate: PBFTNewView?
-  /// Sequence numbers in `stable.sequence + 1 ... stable.sequence + window`.
+  /// The log entries for the sequence numbers in
+  /// `stable.sequence + 1 ... stable.sequence + window`.
   var slots: [Int: PBFTSlot] = [:]
   /// The last stable checkpoint. `stable.sequence <= executed` once its state is available.
   package internal(set) var stable: PBFTCheckpoint
@@ -18,7 +19,7 @@ package struct PBFTReplica: Sendable {
   package var executed: Int { service.history.count }
   /// The last sequence number that this replica assigned as primary.
   var lastProposed = 0
-  /// The local states at checkpoints above the stable one.
+  /// The service states that this replica saved at checkpoints after the stable checkpoint.
   var snapshots: [Int: PBFTService] = [:]
   /// The reported digests, by sequence number and replica.
   var checkpointVotes: [Int: [NodeID: UInt64]] = [:]
@@ -28,9 +29,9 @@ package struct PBFTReplica: Sendable {
   var waiting: [PBFTRequest] = []
   /// View changes for the current and later views.
   var viewChanges: [Int: [NodeID: PBFTViewChange]] = [:]
-  /// The number of consecutive view changes. The timeout doubles with each.
+  /// The number of consecutive view changes. The view timeout doubles with each view change.
   var attempts = 0
-  /// Rounds of status messages still to send after a restart.
+  /// The number of rounds of status messages that remain to be sent after a restart.
   var recoveryRounds = 0
   /// The value of `executed` when the status timer was set; `nil` if it is not set.
   private var executedAtTick: Int?
@@ -147,7 +148,8 @@ package struct PBFTReplica: Sendable {
     }
   }
 
-  /// As primary, assigns sequence numbers to waiting requests, up to the high watermark.
+  /// If this replica is the primary, assigns sequence numbers to waiting requests, up to the high
+  /// watermark.
   mutating func proposeWaiting(_ effects: inout Effects<PBFTNode>) {
     guard isPrimary, isActive else { return }
     let inFlight = Set(
@@ -166,8 +168,8 @@ package struct PBFTReplica: Sendable {
     }
   }
 
-  /// As backup, accepts the first pre-prepare for a sequence number in this view and sends a
-  /// prepare.
+  /// If this replica is a backup, accepts the first pre-prepare for a sequence number in this view
+  /// and sends a prepare.
   private mutating func accept(
     _ proposal: PBFTProposal, _ signer: NodeID, _ effects: inout Effects<PBFTNode>
   ) {
@@ -184,7 +186,8 @@ package struct PBFTReplica: Sendable {
     checkPrepared(proposal.sequence, &effects)
   }
 
-  /// A proposal is prepared once it has a pre-prepare and prepares from quorum − 1 backups.
+  /// Marks the proposal as prepared once it has a pre-prepare and prepares from `quorum - 1`
+  /// backups.
   mutating func checkPrepared(_ sequence: Int, _ effects: inout Effects<PBFTNode>) {
     guard isActive, let slot = slots[sequence], let proposal = slot.kept.accepted,
       proposal.view == view, slot.kept.prepared?.proposal.view != view,
@@ -197,8 +200,9 @@ package struct PBFTReplica: Sendable {
     checkCommitted(sequence, &effects)
   }
 
-  /// A prepared proposal is final once a quorum has sent commits. The record needs no sync: the
-  /// quorum has persisted the certificate, so the request can be recovered.
+  /// Commits a prepared proposal once a quorum has sent commit messages. The record does not need
+  /// to be synced, because the quorum has persisted the certificate and the request can be
+  /// recovered from it.
   private mutating func checkCommitted(_ sequence: Int, _ effects: inout Effects<PBFTNode>) {
     guard isActive, let slot = slots[sequence], slot.kept.committed == nil,
       let proposal = slot.kept.prepared?.proposal, proposal.view == view,
@@ -242,8 +246,8 @@ package struct PBFTReplica: Sendable {
     effects.send(PBFTMessage(signer: id, body: body), to: node)
   }
 
-  /// Sends to all replicas. The replica's own vote arrives as a self-message, so it counts only
-  /// once it is durable.
+  /// Sends a message to all replicas. The replica's own vote arrives as a self-message, so it
+  /// counts only once it is durable.
   func broadcast(
     _ body: PBFTMessage.Body, toSelf: Bool = true, _ effects: inout Effects<PBFTNode>
   ) {

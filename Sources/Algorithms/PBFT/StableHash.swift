@@ -1,5 +1,5 @@
-/// FNV-1a over words, with a shift that mixes high bits into low ones. It is identical in every
-/// run.
+/// FNV-1a over words, with a shift that mixes high bits into low ones. The result is identical in
+/// every run.
 ///
 /// It substitutes for a cryptographic hash, because no simulated node searches for collisions.
 struct StableHash: Sendable {

@@ -1,6 +1,6 @@
 /// A proposal number, unique to one attempt of one proposer.
 package struct Ballot: Sendable, Hashable, Comparable {
-  /// Starts at 1 and increases with each attempt.
+  /// The round number, which starts at 1 and increases with each attempt.
   package var round: Int
   /// The proposer.
   package var node: NodeID
@@ -10,7 +10,7 @@ package struct Ballot: Sendable, Hashable, Comparable {
     self.node = node
   }
 
-  /// Lower than every real ballot.
+  /// A placeholder ballot that is lower than every real ballot.
   package static let none = Ballot(round: 0, node: 0)
 
   package static func < (left: Ballot, right: Ballot) -> Bool {
@@ -53,13 +53,13 @@ package enum PaxosRule: Int, Sendable, Hashable, CaseIterable {
   case syncBeforeAnswer
   /// No two proposers share a ballot.
   case ownBallots
-  /// A response counts only for the ballot that it responds to.
+  /// A response counts only toward the ballot that it was sent for.
   case answersOfThisBallot
   /// An acceptor counts once, even if its response is duplicated.
   case distinctAcceptors
 }
 
-/// The rules that a test disables. Empty in normal use.
+/// The rules that a test disables. The set is empty in normal use.
 package struct PaxosOmissions: Sendable, Hashable, ExpressibleByArrayLiteral {
   private var bits: UInt64 = 0
 

@@ -1,5 +1,5 @@
 extension MultiPaxos {
-  /// Phase 1b.
+  /// Handles a prepare message (phase 1b).
   mutating func promise(
     _ ballot: Ballot, from first: Int, to node: NodeID, _ effects: inout Effects<MultiPaxos>
   ) {
@@ -23,7 +23,7 @@ extension MultiPaxos {
     effects.send(.promise(ballot, promise), to: node)
   }
 
-  /// Phase 2b.
+  /// Handles an accept message (phase 2b).
   mutating func accept(
     _ proposal: Accepted, in slot: Int, chosen: Int, _ from: NodeID,
     _ effects: inout Effects<MultiPaxos>
@@ -58,8 +58,8 @@ extension MultiPaxos {
     return true
   }
 
-  /// Learns that the slots up to `count` are chosen. A value accepted in the leader's ballot is the
-  /// chosen one; any other must be fetched.
+  /// Marks the slots up to `count` as chosen. If a slot's value was accepted in the leader's
+  /// ballot, it is the chosen value. Any other value must be fetched from the leader.
   mutating func learn(
     _ count: Int, of ballot: Ballot, from: NodeID, _ effects: inout Effects<MultiPaxos>
   ) {

@@ -17,8 +17,9 @@ extension MultiPaxos {
     broadcastPrepare(&effects)
   }
 
-  /// Sends the prepare and schedules a resend at the next heartbeat. If this ballot deposes the
-  /// leader when a partition heals, this node must then replace it immediately.
+  /// Sends the prepare message and schedules a resend at the next heartbeat. The resend matters
+  /// when a partition heals: if this ballot deposes the leader, this node must replace the leader
+  /// immediately.
   private func broadcastPrepare(_ effects: inout Effects<MultiPaxos>) {
     effects.setTimer(.heartbeat, after: policy.heartbeat)
     effects.sync()
@@ -60,7 +61,7 @@ extension MultiPaxos {
     }
   }
 
-  /// Phase 2a.
+  /// Asks the acceptors to accept `command` in `slot` (phase 2a).
   mutating func propose(
     _ command: Command, in slot: Int, _ effects: inout Effects<MultiPaxos>
   ) {

@@ -14,17 +14,18 @@ import Quantities
 /// - Source: Lamport, Paxos Made Simple, 2001, section 3; Howard et al., Flexible Paxos, 2016.
 package struct MultiPaxos: Process {
   package enum Message: Sendable, Hashable {
-    /// Phase 1a, for all slots starting at `from`.
+    /// A phase 1a request for all slots starting at `from`.
     case prepare(Ballot, from: Int)
-    /// Phase 1b: the values accepted in those slots.
+    /// A phase 1b response with the values accepted in the requested slots.
     case promise(Ballot, Promise)
-    /// Phase 2a. `chosen` is the length of the chosen prefix.
+    /// A phase 2a request. `chosen` is the number of consecutive slots, from the first, that are
+    /// chosen.
     case accept(Ballot, slot: Int, Command, chosen: Int)
-    /// Phase 2b.
+    /// A phase 2b response, which acknowledges an `accept` message.
     case accepted(Ballot, slot: Int)
     /// Rejects a ballot because the acceptor has promised a higher one.
     case refused(Ballot, promised: Ballot)
-    /// `chosen` is the length of the chosen prefix.
+    /// A heartbeat from the leader. `chosen` is the length of the chosen prefix of the log.
     case heartbeat(Ballot, beat: Int, chosen: Int)
     /// Acknowledges a heartbeat. The node has responded to every message that it received earlier.
     case heard(Ballot, beat: Int)
@@ -82,11 +83,11 @@ package struct MultiPaxos: Process {
 
   /// An acceptor's durable state.
   package struct Disk: Sendable, Hashable {
-    /// Lower ballots are rejected.
+    /// The highest ballot promised. The acceptor rejects lower ballots.
     package var promised = Ballot.none
     /// The values accepted in slots that have not been compacted.
     package var slots = SlotTable()
-    /// The state that covers the compacted slots.
+    /// The state machine snapshot that covers the compacted slots.
     package var snapshot = Snapshot()
 
     package init() {}
@@ -106,7 +107,8 @@ package struct MultiPaxos: Process {
     package var isThrifty: Bool
     /// The heartbeat interval.
     package var heartbeat: Nanoseconds
-    /// A node campaigns after this long without a leader. Randomized each time.
+    /// The election timeout range. A node starts an election after this long without a leader, and
+    /// picks a new random timeout each time.
     package var electionTimeout: ClosedRange<Nanoseconds>
     /// Whether the node campaigns at startup, so that it becomes the first leader of a new group.
     package var campaignsAtStart = false
@@ -119,7 +121,7 @@ package struct MultiPaxos: Process {
     /// Rules to disable, for testing the checkers.
     package var omissions: PaxosOmissions
 
-    /// The default timing suits a single region.
+    /// Creates a policy. The default timeouts are suitable for a single region.
     package init(
       quorums: PaxosQuorums, isThrifty: Bool = false, heartbeat: Nanoseconds = 50_000_000,
       electionTimeout: ClosedRange<Nanoseconds> = 150_000_000...300_000_000,
@@ -137,9 +139,9 @@ package struct MultiPaxos: Process {
 
   package enum Role: Sendable, Hashable {
     case follower
-    /// Runs phase 1.
+    /// The node is running phase 1.
     case preparing
-    /// Runs phase 2 for each command.
+    /// The node is the leader and runs phase 2 for each command.
     case leader
   }
 
@@ -148,14 +150,15 @@ package struct MultiPaxos: Process {
   let policy: Policy
   var random: SeededGenerator
 
-  /// The acceptor's promise. Persisted before any message that depends on it.
+  /// The highest ballot that this acceptor has promised. It is persisted before any message that
+  /// depends on it is sent.
   package internal(set) var promised: Ballot
   var slots: SlotTable
   var snapshot: Snapshot
 
   /// The state after `applied` slots.
   package internal(set) var store: KeyValueStore
-  /// The last slot in `store`: `applied <= chosen`.
+  /// The last slot applied to `store`. Invariant: `applied <= chosen`.
   package internal(set) var applied: Int
   /// All slots up to this one are known to be chosen.
   package internal(set) var chosen: Int

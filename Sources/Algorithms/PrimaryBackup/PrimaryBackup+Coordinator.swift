@@ -6,7 +6,8 @@ extension PrimaryBackup {
     var seen: [(at: LocalTime, last: Position)?]
     /// When the appointed primary last reported that it was the primary.
     var lastPrimaryReport = LocalTime.zero
-    /// While sealing, the log positions of the replicas that are sealed.
+    /// While the coordinator is fencing the old primary, the log positions of the replicas that
+    /// have acknowledged `seal`.
     var sealed: [(replica: NodeID, last: Position)]?
 
     init(replicas: Int) { seen = Array(repeating: nil, count: replicas) }
@@ -16,8 +17,8 @@ extension PrimaryBackup {
     if case .coordinator(let fencing) = settings.failover { fencing } else { .none }
   }
 
-  /// Starts monitoring, on the assumption that the primary has just been seen and has just renewed
-  /// its lease.
+  /// Starts monitoring the primary. The coordinator assumes that the primary has just sent a
+  /// heartbeat and renewed its lease.
   mutating func startCoordinator(at now: LocalTime, _ effects: inout Effects<Self>) {
     monitor.lastPrimaryReport = now
     effects.setTimer(.heartbeat, after: settings.heartbeat)
@@ -46,7 +47,8 @@ extension PrimaryBackup {
     }
   }
 
-  /// The longest time, on this clock, for which a primary may consider its lease valid.
+  /// The longest time, measured on the coordinator's clock, for which a primary may consider its
+  /// lease valid.
   private var longestLease: Nanoseconds {
     settings.leaseTerm + Self.share(2 * settings.drift, of: settings.leaseTerm)
   }

@@ -60,8 +60,8 @@ extension PrimaryBackup {
     }
   }
 
-  /// Handles the local log becoming durable up to `through`. Entries are replicated only now, so
-  /// that no standby is ever ahead of a restarted primary.
+  /// Handles the notification that the local log is durable up to `through`. Entries are replicated
+  /// only once they are durable, so that no standby is ever ahead of a restarted primary.
   mutating func synced(_ epoch: Int, _ through: Int, _ effects: inout Effects<Self>) {
     guard role == .primary, epoch == self.epoch, through <= log.count else { return }
     matched[own] = max(matched[own], through)
@@ -77,8 +77,8 @@ extension PrimaryBackup {
 
   /// Batches entries for a replica until its next send.
   ///
-  /// The send interval is uniform between zero and three times the lag, so a write waits for the
-  /// lag on average.
+  /// The send interval is uniform between zero and three times the lag, so the mean delay of a
+  /// write equals the lag.
   private mutating func scheduleBatch(for replica: NodeID, _ effects: inout Effects<Self>) {
     guard !isBatching[replica] else { return }
     isBatching[replica] = true
@@ -86,7 +86,7 @@ extension PrimaryBackup {
     effects.setTimer(.dispatch(to: replica), after: span)
   }
 
-  /// Sends a replica its batch.
+  /// Sends the pending batch of entries to `replica`.
   mutating func dispatch(to replica: NodeID, _ effects: inout Effects<Self>) {
     isBatching[replica] = false
     guard role == .primary else { return }

@@ -2,7 +2,7 @@ extension PrimaryBackup {
   package struct Entry: Sendable, Hashable {
     /// The epoch of the primary that accepted the write.
     package var epoch: Int
-    /// `nil` for the no-op with which a primary starts its epoch.
+    /// The key written, or `nil` for the no-op with which a primary starts its epoch.
     package var key: Int?
     package var value: Int
   }
@@ -20,7 +20,7 @@ extension PrimaryBackup {
   }
 
   package enum Message: Sendable {
-    /// A self-message: the log is durable up to `through`.
+    /// A message that the node sends to itself once its log is durable up to `through`.
     case synced(epoch: Int, through: Int)
     /// The primary's entries after `previous` (none in a heartbeat), and the last acknowledged
     /// index.
@@ -48,11 +48,11 @@ extension PrimaryBackup {
   package enum Timer: Hashable, Sendable {
     /// The next heartbeat, or the coordinator's next check.
     case heartbeat
-    /// No message from a primary has arrived.
+    /// The election timeout, which fires when no message has arrived from a primary.
     case election
-    /// Standbys did not acknowledge in time.
+    /// The timeout for acknowledgments from standbys.
     case acknowledgement
-    /// Sends a standby its batch.
+    /// Sends the pending batch of entries to a standby.
     case dispatch(to: NodeID)
   }
 
@@ -62,11 +62,11 @@ extension PrimaryBackup {
   }
 
   package enum Response: Sendable, Hashable {
-    /// `nil` if the key has no value.
+    /// The value of the key, or `nil` if the key has no value.
     case value(Int?)
     /// The write is as durable as the settings require.
     case written
-    /// This node cannot serve the request. Includes the primary, if known.
+    /// This node cannot serve the request. The response includes the primary, if known.
     case notPrimary(NodeID?)
   }
 

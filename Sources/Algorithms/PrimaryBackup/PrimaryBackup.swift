@@ -7,9 +7,9 @@ import Quantities
 /// is lost on failover. When the old primary rejoins, it truncates the entries that the new primary
 /// lacks.
 ///
-/// Differences from real products: there are no snapshots, so the whole log is kept and sent from
-/// the point where logs match. The coordinator is a single node that persists its epochs, whereas
-/// products use a replicated store. Retried client writes are not deduplicated.
+/// Differences from real products: there are no snapshots, so the whole log is kept, and a standby
+/// is sent all entries after the last matching one. The coordinator is a single node that persists
+/// its epochs, whereas products use a replicated store. Retried client writes are not deduplicated.
 ///
 /// - Sources: the manuals of PostgreSQL (synchronous replication), MySQL (semi-synchronous
 ///   replication), MongoDB (elections, rollbacks), Patroni (leader key); for epochs, Oki & Liskov,
@@ -19,7 +19,7 @@ package struct PrimaryBackup: Process {
     case standby
     case candidate
     case primary
-    /// Appoints primaries.
+    /// The node that appoints primaries.
     case coordinator
   }
 
@@ -29,13 +29,13 @@ package struct PrimaryBackup: Process {
   let resumes: Bool?
 
   package internal(set) var role: Role
-  /// The latest known epoch. Persisted before any message is sent in it.
+  /// The latest known epoch. It is persisted before the node sends any message in that epoch.
   package internal(set) var epoch: Int
   /// The node's vote in that epoch.
   var vote: NodeID?
-  /// All writes; `acknowledged <= log.count`.
+  /// The log of all writes. Invariant: `acknowledged <= log.count`.
   package internal(set) var log: [Entry]
-  /// For each key, the log indices that write it, in ascending order.
+  /// For each key, the log indices of the writes to that key, in ascending order.
   var keyIndices: [Int: [Int]] = [:]
   /// The last acknowledged index. Reads on the primary see no later entries.
   package internal(set) var acknowledged = 0
@@ -48,7 +48,7 @@ package struct PrimaryBackup: Process {
   // MARK: Primary state
   /// For each replica, the last index known to match. For this node, the last durable index.
   var matched: [Int]
-  /// For each replica, the next index to send: `matched < next`.
+  /// For each replica, the next index to send. Invariant: `matched < next`.
   var next: [Int]
   /// For each replica, the last index sent, if replication is delayed.
   var dispatched: [Int]
@@ -56,8 +56,9 @@ package struct PrimaryBackup: Process {
   var isBatching: [Bool]
   /// For each replica, the time of its last response in this epoch.
   var lastResponse: [LocalTime]
-  /// The first index of this epoch. Older entries count as acknowledged only once this one does,
-  /// because replicating an older entry does not stop a later epoch from overwriting it.
+  /// The index of the first entry of this epoch. Older entries count as acknowledged only once this
+  /// entry is acknowledged, because replicating an older entry does not stop a later epoch from
+  /// overwriting it.
   var epochStart = 0
   /// Writes awaiting acknowledgment, in index order.
   var waiting: [(index: Int, request: RequestID)] = []

@@ -1,6 +1,7 @@
 extension PrimaryBackup {
   package struct Settings: Sendable {
-    /// Node IDs below this number are replicas. The coordinator, if any, has this ID.
+    /// The number of replicas. Node IDs below this number are replicas, and the coordinator, if
+    /// any, has this number as its ID.
     package var replicas: Int
     package var acknowledgement: Acknowledgement
     /// When a standby acknowledges an entry.
@@ -20,14 +21,15 @@ extension PrimaryBackup {
     package var heartbeat: Nanoseconds = 50_000_000
     /// How long a primary can be silent before it is considered failed.
     package var timeout: Nanoseconds = 250_000_000
-    /// The duration of the primary's lease with ``Fencing/lease``. Less than ``timeout``.
+    /// The duration of the primary's lease with ``Fencing/lease``. It must be less than
+    /// ``timeout``.
     package var leaseTerm: Nanoseconds = 200_000_000
     /// The maximum relative drift between the clocks of the primary and the coordinator.
     package var drift = 0.001
     /// The election quorum for a given number of replicas; a majority by default.
     package var votesNeeded: @Sendable (Int) -> Int = { $0 / 2 + 1 }
-    /// Whether a replica at the first log position may be promoted over one at the second. By
-    /// default it must not be behind.
+    /// Returns whether a replica at the first log position may be promoted in preference to a
+    /// replica at the second. By default, the promoted replica must not be behind.
     package var mayReplace: @Sendable (Position, Position) -> Bool = { $0 >= $1 }
 
     package init(replicas: Int, acknowledgement: Acknowledgement, failover: Failover) {
@@ -36,19 +38,20 @@ extension PrimaryBackup {
       self.failover = failover
     }
 
-    /// The number of replicas that the coordinator must seal so that one of them has every
-    /// acknowledged write. The sealed set must intersect the set that holds a write: the primary
-    /// and `copies` standbys. With asynchronous replication no number is enough, so all but one are
-    /// sealed.
+    /// The number of replicas that the coordinator must seal (fence off from the old primary) so
+    /// that at least one of them has every acknowledged write. The sealed replicas must overlap the
+    /// replicas that hold a write, which are the primary and `copies` standbys. With asynchronous
+    /// replication no number is enough, so all but one are sealed.
     var sealsNeeded: Int { max(1, replicas - max(1, acknowledgement.guaranteedStandbys)) }
   }
 
-  /// What a write waits for in addition to the primary's disk.
+  /// The standby acknowledgments that a write waits for, in addition to the primary's disk.
   package enum Acknowledgement: Sendable, Hashable {
     case asynchronous
     /// Waits for `copies` standbys. After `timeout` without enough acknowledgments, waits for only
-    /// `least` until all have caught up. Waiting for all standbys with `least` of 1 or more models
-    /// an in-sync replica set, in which a new primary starts with the replicas that are reachable.
+    /// `least` standbys until all have caught up. Waiting for all standbys with `least` set to 1 or
+    /// more models an in-sync replica set, in which a new primary starts with the replicas that are
+    /// reachable.
     case semiSynchronous(copies: Int, least: Int = 0, timeout: Nanoseconds)
     /// Waits indefinitely for this many standbys.
     case synchronous(copies: Int)
@@ -70,7 +73,8 @@ extension PrimaryBackup {
       }
     }
 
-    /// Whether unresponsive standbys leave an in-sync replica set, down to the minimum.
+    /// Whether this mode models an in-sync replica set, from which unresponsive standbys are
+    /// removed until it reaches its minimum size.
     var isInSyncSet: Bool {
       if case .semiSynchronous(_, let least, _) = self { least > 0 } else { false }
     }
@@ -79,11 +83,12 @@ extension PrimaryBackup {
     var guaranteedStandbys: Int { least > 0 ? least : copies }
   }
 
-  /// When a standby acknowledges.
+  /// The point at which a standby acknowledges an entry.
   package enum StandbyDurability: Sendable {
-    /// On receipt. A crash of the standby may lose acknowledged entries.
+    /// The standby acknowledges an entry on receipt. A crash of the standby may lose acknowledged
+    /// entries.
     case inMemory
-    /// Once the entry is on disk.
+    /// The standby acknowledges an entry once it is on disk.
     case onDisk
   }
 

@@ -6,8 +6,8 @@
 /// it sends itself a message after the barrier, which arrives without network delay.
 package struct Effects<P: Process>: Sendable {
   package enum Effect: Sendable {
-    /// Sends a message. A self-message arrives immediately, or after the barrier if one precedes
-    /// it.
+    /// Sends a message. A message to the node itself arrives immediately or, if it follows a
+    /// `sync`, once that sync completes.
     case send(P.Message, to: NodeID)
     case respond(P.Response, to: RequestID)
     /// Sets or resets a timer, on the node's local clock.

@@ -6,7 +6,7 @@ package struct KeyValueStore: Sendable, Hashable {
   package enum Command: Sendable, Hashable {
     case read(Int)
     case write(Int, Int)
-    /// Set a key if it has the expected value.
+    /// Sets a key if it has the expected value.
     case compareAndSet(Int, expected: Int, Int)
 
     package var key: Int {

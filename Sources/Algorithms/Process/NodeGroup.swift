@@ -1,11 +1,11 @@
 /// A bit set of node IDs from 0 to 63.
 package struct NodeGroup: Sendable, Hashable, ExpressibleByArrayLiteral, CustomStringConvertible {
-  /// Bit i is node i.
+  /// The bit mask, in which bit i is set if node i is a member.
   package var bits: UInt64
 
   @inlinable package init(bits: UInt64 = 0) { self.bits = bits }
 
-  /// Ignores IDs that are out of range.
+  /// Creates a group from `nodes`, ignoring IDs that are out of range.
   package init(_ nodes: some Sequence<NodeID>) {
     bits = 0
     for node in nodes where (0..<64).contains(node) { bits |= 1 << UInt64(node) }

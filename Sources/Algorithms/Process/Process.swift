@@ -20,7 +20,7 @@ package protocol Process: Sendable {
   mutating func step(
     _ input: Input<Self>, at now: LocalTime, effects: inout Effects<Self>)
 
-  /// Applies one record to the durable state. Snapshots compact `disk` here.
+  /// Applies one record to the durable state. Applying a snapshot record compacts `disk`.
   static func write(_ record: Record, to disk: inout Disk)
 
   /// The encoded size of a message in bytes; 0 by default.
@@ -50,7 +50,7 @@ package enum Input<P: Process>: Sendable {
   case start
   /// A message arrives. The network may lose, duplicate and reorder messages.
   case message(P.Message, from: NodeID)
-  /// A timer fires that was neither reset nor canceled.
+  /// A timer fires. Timers that were reset or canceled do not fire at their original deadline.
   case timer(P.Timer)
   case request(P.Request, id: RequestID)
 }

@@ -12,8 +12,8 @@ extension Raft {
     }
   }
 
-  /// Voters are eligible. So is a node whose removal is uncommitted, because it may be the only one
-  /// that can win (Ongaro 2014, section 4.2.2).
+  /// Whether this node may stand for election. Voters may, and so may a node whose removal is not
+  /// yet committed, because it may be the only node that can win (Ongaro 2014, section 4.2.2).
   private var isPromotable: Bool {
     configuration.voters.contains(id) || configuration(at: commit).voters.contains(id)
   }
@@ -88,7 +88,8 @@ extension Raft {
         && now - lastLeaderContact < policy.electionTimeout.lowerBound
   }
 
-  /// Whether a leader may hold a read lease that this node lost track of in a restart.
+  /// Whether lease reads are enabled. If so, a leader may hold a read lease that this node no
+  /// longer knows about after a restart.
   private var usesLeaseReads: Bool {
     if case .lease = policy.reads { true } else { false }
   }

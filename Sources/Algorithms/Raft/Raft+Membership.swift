@@ -28,7 +28,8 @@ extension Raft {
     return old.learners.contains(node) && progress[node].match >= commit
   }
 
-  /// A removed leader stays in office until its removal is committed.
+  /// Steps down if this leader has been removed from the voters. A removed leader continues to lead
+  /// until its removal is committed.
   mutating func stepDownIfRemoved(_ effects: inout Effects<Raft>) {
     guard role == .leader, !configuration.voters.contains(id),
       (configurations.last?.index ?? 0) <= commit

@@ -1,7 +1,7 @@
 struct PendingRead: Sendable {
   var request: RequestID
   var key: Int
-  /// The heartbeat round that a majority must acknowledge first.
+  /// The heartbeat round that a majority must acknowledge before the read is served.
   var round: Int
 }
 
@@ -11,7 +11,7 @@ struct HeartbeatRounds: Sendable {
   private(set) var last = 0
   /// The last round that a majority acknowledged.
   private(set) var confirmed = 0
-  /// When that round was sent.
+  /// The time at which the `confirmed` round was sent.
   private(set) var confirmedAt: LocalTime?
   private var sent: [LocalTime] = []
 

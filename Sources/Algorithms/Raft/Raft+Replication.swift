@@ -1,6 +1,6 @@
 /// A leader's view of one follower.
 struct ReplicationProgress: Sendable {
-  /// The next index to send: `match < next`.
+  /// The next index to send. Invariant: `match < next`.
   var next: Int
   /// The last index known to match the leader's log.
   var match = 0
@@ -95,7 +95,7 @@ extension Raft {
     effects.send(.append(message), to: node)
   }
 
-  /// Sends heartbeats, or steps down if a majority is not active.
+  /// Sends heartbeats, or steps down if a majority of the voters has not responded recently.
   mutating func broadcastHeartbeat(_ effects: inout Effects<Raft>) {
     guard role == .leader else { return }
     if policy.checkQuorum, !isQuorumActive() {
@@ -166,7 +166,8 @@ extension Raft {
     setElectionTimer(&effects)
   }
 
-  /// Entries covered by the local snapshot are committed, so they match the leader's.
+  /// Removes the entries that the local snapshot covers from `append`. Those entries are committed,
+  /// so they match the leader's.
   private func dropCompactedEntries(_ append: inout RaftAppend) {
     let cut = log.base.index - append.previous.index
     guard cut > 0 else { return }

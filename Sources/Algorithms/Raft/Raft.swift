@@ -7,9 +7,9 @@ import Quantities
 ///
 /// Differences from the papers:
 /// - A candidate sends its vote requests before its own vote is durable, which saves one sync per
-///   election. It becomes leader only once that vote is durable. A campaign ID in requests and
-///   responses excludes votes that the node requested before a restart, with a log that it has
-///   since lost.
+///   election. It becomes leader only once that vote is durable. Requests and responses carry a
+///   campaign ID, so that the node ignores votes that it requested before a restart on the basis of
+///   a log that it has since lost.
 /// - The leader writes to its disk in parallel with replication (Ongaro 2014, section 10.2.1).
 /// - The node's clock must be monotonic.
 /// - A group has at most 64 nodes. Sessions do not expire. There is no leadership transfer.
@@ -45,7 +45,7 @@ package struct Raft: Process {
 
   package enum Role: Sendable, Hashable {
     case follower
-    /// Runs a pre-vote.
+    /// The node is running a pre-vote.
     case preCandidate
     case candidate
     case leader
@@ -61,11 +61,11 @@ package struct Raft: Process {
   package internal(set) var term: Int
   /// The node's vote in `term`.
   package internal(set) var vote: NodeID?
-  /// Invariant: `log.base.index <= applied <= commit <= log.lastIndex`.
+  /// The log. Invariant: `log.base.index <= applied <= commit <= log.lastIndex`.
   package internal(set) var log: RaftLog
   /// The last index known to be committed.
   package internal(set) var commit: Int
-  /// The last index whose entry is in `store`.
+  /// The index of the last entry applied to `store`.
   package internal(set) var applied: Int
   /// The state after `applied` entries.
   package internal(set) var store: KeyValueStore
@@ -130,7 +130,8 @@ package struct Raft: Process {
     switch input {
     case .start:
       lastLeaderContact = now
-      // Campaign only in a new group. Later it would disrupt the leader.
+      // Start an election at startup only in a new group. In an existing group, an election would
+      // disrupt the leader.
       if policy.campaignsAtStart, term == 0 {
         campaignIfDue(&effects)
       } else {

@@ -4,7 +4,7 @@ package struct RaftDisk: Sendable, Hashable {
   /// The node's vote in `term`.
   package var vote: NodeID?
   package var log = RaftLog()
-  /// The state that covers the compacted entries.
+  /// The state machine snapshot that covers the compacted entries.
   package var snapshot: RaftSnapshot?
 
   package init() {}
@@ -15,6 +15,7 @@ package enum RaftRecord: Sendable, Hashable {
   case entry(RaftEntry)
   /// Replaces all entries after an index.
   case entries(after: Int, [RaftEntry])
-  /// Stores a snapshot, and either compacts the log up to `cut` or restarts it after the snapshot.
+  /// Stores a snapshot, and either compacts the log up to `cut` or resets it to an empty log that
+  /// follows the snapshot.
   case snapshot(RaftSnapshot, cut: Int)
 }

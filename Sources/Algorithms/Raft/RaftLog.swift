@@ -26,7 +26,7 @@ package struct RaftEntry: Sendable, Hashable {
     /// The first entry of a leader's term.
     case noOp
     case operation(KeyValueStore.Operation)
-    /// The membership from this entry on.
+    /// A new membership, which takes effect from this entry onward.
     case configuration(RaftConfiguration)
   }
 }
@@ -61,13 +61,14 @@ package struct RaftLog: Sendable, Hashable {
   @inline(__always)
   package var lastIndex: Int { base.index + entries.count }
 
-  /// `nil` if the entry is compacted or does not exist yet.
+  /// The entry at `index`, or `nil` if it has been compacted or does not exist yet.
   package subscript(index: Int) -> RaftEntry? {
     let offset = index - base.index - 1
     return entries.indices.contains(offset) ? entries[offset] : nil
   }
 
-  /// `nil` if the entry is compacted or does not exist yet.
+  /// Returns the term of the entry at `index`, or `nil` if the entry has been compacted or does not
+  /// exist yet.
   @inline(__always)
   package func term(at index: Int) -> Int? {
     if index == base.index { return base.term }
@@ -105,7 +106,7 @@ package struct RaftLog: Sendable, Hashable {
     entries = []
   }
 
-  /// The last index of `term` that is at most `index`; `nil` if there is none.
+  /// Returns the index of the last entry of `term` at or before `index`, or `nil` if there is none.
   func lastIndex(of term: Int, upTo index: Int) -> Int? {
     var index = min(index, lastIndex)
     while index > base.index, let other = self.term(at: index) {
@@ -116,7 +117,7 @@ package struct RaftLog: Sendable, Hashable {
     return nil
   }
 
-  /// The first index of the term of the entry at `index`.
+  /// Returns the index of the first entry that has the same term as the entry at `index`.
   func firstIndexOfTerm(at index: Int) -> Int {
     guard let term = term(at: index) else { return index }
     var index = index

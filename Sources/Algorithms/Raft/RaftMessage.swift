@@ -7,7 +7,7 @@ package enum RaftMessage: Sendable, Hashable {
   case appendResponse(RaftAppendResponse)
   /// InstallSnapshot, sent in place of compacted entries.
   case snapshot(term: Int, RaftSnapshot)
-  /// A self-message: the log is durable up to this position.
+  /// A message that the leader sends to itself once its log is durable up to this position.
   case durable(LogPosition)
 }
 
@@ -26,7 +26,7 @@ package struct RaftVoteResponse: Sendable, Hashable {
   package var term: Int
   package var isGranted: Bool
   package var isPreVote: Bool
-  /// The campaign of the request.
+  /// The campaign ID from the request.
   package var campaign: UInt64
 }
 
@@ -35,7 +35,7 @@ package struct RaftAppend: Sendable, Hashable {
   package var term: Int
   /// The position before the entries.
   package var previous: LogPosition
-  /// Empty in a heartbeat.
+  /// The entries to append. A heartbeat has none.
   package var entries: [RaftEntry]
   /// The leader's commit index.
   package var commit: Int
@@ -46,8 +46,8 @@ package struct RaftAppend: Sendable, Hashable {
 package struct RaftAppendResponse: Sendable, Hashable {
   /// The follower's term.
   package var term: Int
-  /// The term of the request. A response to an earlier leader means nothing to a later one, even if
-  /// both are the same node.
+  /// The term of the request. A leader ignores responses to requests from earlier terms, even if it
+  /// sent them itself.
   package var leaderTerm: Int
   /// Whether the preceding entry matched.
   package var matches: Bool
@@ -56,7 +56,7 @@ package struct RaftAppendResponse: Sendable, Hashable {
   package var index: Int
   /// On a mismatch, the term of the conflicting entry and that term's first index (section 5.3).
   package var conflict: LogPosition
-  /// The round of the request.
+  /// The heartbeat round from the request.
   package var round: Int
 }
 

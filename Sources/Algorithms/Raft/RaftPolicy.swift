@@ -12,15 +12,16 @@ package struct RaftPolicy: Sendable, Hashable {
 
   /// The heartbeat interval.
   package var heartbeat: Nanoseconds
-  /// A node campaigns after this long without a leader. Randomized each time. The range must be
-  /// nonempty and well above the heartbeat interval and the round-trip time.
+  /// The election timeout range. A node starts an election after this long without a leader, and
+  /// picks a new random timeout each time. The range must be nonempty and well above the heartbeat
+  /// interval and the round-trip time.
   package var electionTimeout: ClosedRange<Nanoseconds>
   /// Whether the node campaigns at startup, so that it becomes the first leader of a new group.
   package var campaignsAtStart = false
   /// Whether a node checks that it could win before it starts a term (Ongaro 2014, section 9.6).
   package var preVote: Bool
-  /// Whether a leader steps down without an active majority, and nodes withhold votes while they
-  /// hear from a leader (sections 6.2, 4.2.3).
+  /// Whether a leader steps down when it has not heard from a majority, and nodes refuse to vote
+  /// while they are hearing from a leader (sections 6.2, 4.2.3).
   package var checkQuorum: Bool
   package var reads: Reads
   /// The maximum number of entries per message; at least 1.
@@ -29,12 +30,12 @@ package struct RaftPolicy: Sendable, Hashable {
   package var window: Int
   /// The number of applied entries between snapshots.
   package var snapshotEvery: Int
-  /// The number of entries before a snapshot to retain for slightly lagging nodes.
+  /// The number of entries before a snapshot that are kept in the log for slightly lagging nodes.
   package var trailing: Int
   /// Rules to disable, for testing the checkers.
   package var omissions: RaftOmissions
 
-  /// The default timing suits a single region.
+  /// Creates a policy. The default timeouts are suitable for a single region.
   package init(
     heartbeat: Nanoseconds = 50_000_000,
     electionTimeout: ClosedRange<Nanoseconds> = 150_000_000...300_000_000, preVote: Bool = true,
@@ -58,7 +59,7 @@ package struct RaftPolicy: Sendable, Hashable {
     return max(1, (voters - 1) / 2 + 1)
   }
 
-  /// The duration of a lease, counted from when its round was sent.
+  /// The duration of a lease, measured from the time its heartbeat round was sent.
   var leaseDuration: Nanoseconds {
     guard case .lease(let drift) = reads else { return 0 }
     let margin = omissions.contains(.leaseMargin) ? 0 : max(0, drift)

@@ -42,7 +42,7 @@ package enum RaftRule: Int, Sendable, Hashable, CaseIterable {
   case commitWhatMatches
   /// A response is sent only once the state that it reports is durable (figure 2).
   case syncBeforeAnswer
-  /// The leader counts its own log toward the quorum only once it is durable.
+  /// The leader counts its own log toward the quorum only once the log is durable.
   case ownCopyDurable
   /// Learners do not count toward the quorum.
   case learnersDoNotCount
@@ -63,14 +63,14 @@ package enum RaftRule: Int, Sendable, Hashable, CaseIterable {
   case sessions
   /// Snapshots include the sessions.
   case sessionsInSnapshot
-  /// One membership change at a time (Ongaro 2014, section 4.1).
+  /// Only one membership change is in progress at a time (Ongaro 2014, section 4.1).
   case oneChangeAtATime
-  /// A leader makes no membership change until it has committed an entry of its term (the bug found
-  /// in 2015).
+  /// A leader makes no membership change until it has committed an entry of its term (the fix for a
+  /// Raft bug found in 2015).
   case changeAfterOwnCommit
 }
 
-/// The rules that a test disables. Empty in normal use.
+/// The rules that a test disables. The set is empty in normal use.
 package struct RaftOmissions: Sendable, Hashable, ExpressibleByArrayLiteral {
   private var bits: UInt64 = 0
 

@@ -15,7 +15,7 @@ package enum SagaNode: Process {
   case orchestrator(SagaOrchestrator)
   case service(SagaService)
 
-  /// The defaults are the correct behavior.
+  /// Configuration options. The defaults give the correct behavior.
   package struct Policy: Sendable {
     package var compensationOrder = CompensationOrder.reverse
     package var progress = ProgressDurability.forced
@@ -32,19 +32,19 @@ package enum SagaNode: Process {
   }
 
   package enum CompensationOrder: Sendable {
-    /// Last step first, which is required if steps depend on each other.
+    /// Compensates the last step first, which is required if steps depend on each other.
     case reverse
     case forward
   }
 
   /// How the orchestrator persists its progress.
   package enum ProgressDurability: Sendable {
-    /// Synced before the next command is sent.
+    /// Progress is synced before the next command is sent.
     case forced
-    /// Written at each step, but synced only at the start, at the end, and when compensation
-    /// begins.
+    /// Progress is written at each step, but synced only at the start, at the end, and when
+    /// compensation begins.
     case lazy
-    /// In memory only.
+    /// Progress is kept in memory only.
     case volatile
   }
 
@@ -91,7 +91,7 @@ package enum SagaNode: Process {
     package init() {}
   }
 
-  /// Node 0 is the orchestrator, and the rest are services.
+  /// Restores a node from `disk`. Node 0 is the orchestrator, and the rest are services.
   package init(id: NodeID, policy: Policy = Policy(), disk: Disk = Disk()) {
     self =
       id == 0

@@ -81,8 +81,8 @@ package struct SagaOrchestrator: Sendable {
     effects.respond(progress.stepsToCompensate == nil ? .completed : .compensated, to: saga)
   }
 
-  /// Persists the switch to compensation, so that after a crash the saga does not rerun compensated
-  /// steps.
+  /// Starts compensation and persists that decision, so that the saga does not rerun compensated
+  /// steps after a crash.
   private mutating func beginCompensation(
     _ saga: RequestID, compensating count: Int, _ effects: inout Effects<SagaNode>
   ) {

@@ -34,7 +34,7 @@ package struct SagaPlan: Hashable, Sendable {
     case compensatable
     /// The point of no return: once it succeeds, the saga runs to completion.
     case pivot
-    /// Retried until it succeeds.
+    /// A step that is retried until it succeeds.
     case retriable
   }
 }
@@ -49,7 +49,7 @@ package enum SagaOutcome: Hashable, Sendable {
 package struct SagaKey: Hashable, Sendable {
   /// The client request that started the saga.
   package var saga: RequestID
-  /// The step, from 0.
+  /// The zero-based index of the step.
   package var step: Int
   package var isCompensation: Bool
 

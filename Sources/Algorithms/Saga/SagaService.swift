@@ -40,8 +40,9 @@ package struct SagaService: Sendable {
     return answer
   }
 
-  /// Compensating a step that never ran has no effect, but blocks that step from then on, because
-  /// its command may still be in flight.
+  /// Returns the response to a command and whether the command has an effect. Compensating a step
+  /// that never ran has no effect, but it prevents the step from running later, because the step's
+  /// command may still be in flight.
   private func decide(_ key: SagaKey, _ step: SagaPlan.Step) -> (SagaNode.Answer, Bool) {
     var other = key
     other.isCompensation.toggle()

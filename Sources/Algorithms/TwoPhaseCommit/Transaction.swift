@@ -1,6 +1,6 @@
 /// A distributed transaction.
 package struct Transaction: Hashable, Sendable {
-  /// One branch per participant.
+  /// The branches of the transaction, one per participant.
   package var branches: [Branch]
   /// Whether the branches execute sequentially before the prepare phase, like the statements of a
   /// program. Otherwise each branch is sent with its prepare message.

@@ -74,7 +74,7 @@ extension TwoPhaseCommitNode {
   }
 
   /// Ends the prepare phase. The forced commit record is the commit point. An abort writes no
-  /// record, because a missing record means aborted.
+  /// record, because a transaction without a record is presumed aborted.
   mutating func decide(
     _ id: TransactionID, _ outcome: TransactionOutcome,
     _ effects: inout Effects<TwoPhaseCommitNode>
@@ -117,8 +117,8 @@ extension TwoPhaseCommitNode {
     record(.ended(id), &effects)
   }
 
-  /// Presumed abort: a transaction that is neither voting nor committed was aborted or never
-  /// existed.
+  /// Responds to a participant's inquiry about the outcome. Under presumed abort, a transaction
+  /// that is neither collecting votes nor committed was aborted or never existed.
   func answer(
     _ id: TransactionID, _ from: NodeID, _ effects: inout Effects<TwoPhaseCommitNode>
   ) {

@@ -33,8 +33,8 @@ extension TwoPhaseCommitNode {
     effects.setTimer(.outcome(id), after: policy.doubtTimeout)
   }
 
-  /// Applies the outcome to a prepared branch. A commit is forced before it is acknowledged. Losing
-  /// an abort record only makes the participant inquire again.
+  /// Applies the outcome to a prepared branch. A commit is forced to disk before it is
+  /// acknowledged. Losing an abort record only makes the participant inquire again.
   mutating func resolve(
     _ id: TransactionID, _ outcome: TransactionOutcome,
     _ effects: inout Effects<TwoPhaseCommitNode>
@@ -64,7 +64,7 @@ extension TwoPhaseCommitNode {
   }
 
   /// Sends the outcome to another participant. A participant that has not voted aborts permanently,
-  /// so the transaction can only abort. One that is in doubt does not respond.
+  /// so the transaction can only abort. A participant that is in doubt does not respond.
   mutating func answerPeer(
     _ id: TransactionID, _ from: NodeID, _ effects: inout Effects<TwoPhaseCommitNode>
   ) {

@@ -1,25 +1,25 @@
 /// A node of two-phase commit with presumed abort. It coordinates the transactions of its own
-/// clients and participates in those in which it has a branch.
+/// clients and participates in any transaction in which it has a branch.
 ///
 /// A commit costs 4N messages, 1 forced write at the coordinator and 2 at each participant. An
 /// abort needs no forced write at the coordinator and no acknowledgments. A coordinator with no
 /// record of a transaction reports it as aborted. An in-doubt participant keeps its locks and
 /// queries its coordinator, then the other participants. Any participant that knows the outcome or
-/// has not voted resolves the doubt. If all have voted yes, all block.
+/// has not voted resolves the doubt. If all participants have voted yes, they all block.
 ///
 /// Differences from the paper:
 /// - There is no tree of subordinates, and no one-phase commit for a single participant.
 /// - Participants keep outcomes forever so that they can respond to each other. Garbage collection
 ///   is not modeled.
 /// - Locks are exclusive and acquired at prepare time. A conflict causes a no vote, so no
-///   transaction waits for a lock. Earlier work (`Transaction.worksFirst`) costs time and 2
-///   messages per branch, but changes no data.
+///   transaction waits for a lock. Executing branches before the prepare phase
+///   (`Transaction.worksFirst`) costs time and 2 messages per branch, but changes no data.
 ///
 /// - Source: Mohan, Lindsay & Obermarck, Transaction Management in the R* Distributed Database
 ///   Management System, ACM TODS 11(4), 1986, section 3; cooperative termination: Bernstein,
 ///   Hadzilacos & Goodman, Concurrency Control and Recovery in Database Systems, 1987, section 7.4.
 package struct TwoPhaseCommitNode: Process {
-  /// The defaults are the correct behavior.
+  /// Configuration options. The defaults give the correct behavior.
   package struct Policy: Sendable {
     /// Whether a participant forces its prepare record to disk before voting yes.
     package var forcesVote = true
@@ -88,7 +88,7 @@ package struct TwoPhaseCommitNode: Process {
     case prepared(TransactionID, Prepared)
     /// The participant has applied the outcome.
     case resolved(TransactionID, TransactionOutcome)
-    /// The coordinator's commit record: the commit point.
+    /// The coordinator's commit record. Writing this record is the commit point.
     case committing(TransactionID, [NodeID])
     /// All participants have acknowledged.
     case ended(TransactionID)
@@ -219,7 +219,7 @@ package struct TwoPhaseCommitNode: Process {
     effects.persist(record)
   }
 
-  /// Reacquires the locks of prepared branches, inquires about them, and resends commits.
+  /// Reacquires the locks of prepared branches, asks for their outcomes, and resends commits.
   private mutating func recover(
     at now: LocalTime, _ effects: inout Effects<TwoPhaseCommitNode>
   ) {

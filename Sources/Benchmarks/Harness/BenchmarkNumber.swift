@@ -1,6 +1,7 @@
 /// Formats benchmark numbers with three significant digits and thousands separators.
 package enum BenchmarkNumber {
-  /// Three significant digits, or more if they precede the decimal point: `1.23`, `45.6`, `1,235`.
+  /// Formats `value` with three significant digits, or more if its integer part is longer: `1.23`,
+  /// `45.6`, `1,235`.
   package static func decimal(_ value: Double) -> String {
     guard value.isFinite, abs(value) < 1e15 else { return "-" }
     let magnitude = abs(value)
@@ -39,8 +40,8 @@ package enum BenchmarkNumber {
     return (number < 0 ? "-" : "") + text
   }
 
-  /// A bar that fills `share` of `columns`, in eighths of a column. Any positive share gets at
-  /// least one eighth.
+  /// Returns a bar whose length is the fraction `share` of `columns`, with a resolution of one
+  /// eighth of a column. Any positive share produces at least one eighth.
   package static func bar(_ share: Double, columns: Int) -> String {
     guard share > 0, share.isFinite, columns > 0 else { return "" }
     let eighths = max(1, Int((min(1, share) * Double(columns * 8)).rounded()))

@@ -16,7 +16,7 @@ package struct BenchmarkTable: Sendable, Hashable {
   }
 
   package var title: String
-  /// A sentence below the title; empty for none.
+  /// A sentence shown below the title, or an empty string if there is none.
   package var remark: String
   package var columns: [Column]
   /// Each row has a cell for every column.

@@ -2,7 +2,7 @@ import Quantities
 
 /// A power-law fit of running time against input size.
 package struct GrowthFit: Sendable, Hashable {
-  /// The slope of log time over log size: 0 constant, 1 linear, 2 quadratic.
+  /// The slope of log time against log size: 0 for constant time, 1 for linear and 2 for quadratic.
   package var exponent: Double
   /// The standard error of the slope; 0 if the points are collinear.
   package var error: Double

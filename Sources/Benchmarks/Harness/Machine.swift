@@ -3,7 +3,7 @@ package struct Machine: Sendable, Hashable {
   /// The CPU model, as reported by the operating system.
   package var processor: String
   package var cores: Int
-  /// Kernel and architecture: `Linux 6.8 x86_64`.
+  /// The kernel and architecture, such as `Linux 6.8 x86_64`.
   package var system: String
   /// The tool version, compiler and build mode: `dsdesign 0.1.0, Swift 6.3, release`.
   package var build: String

@@ -4,8 +4,9 @@ package struct OperationBenchmark: Sendable {
   package let name: String
   /// The number of operations per iteration. Times are reported per operation.
   package let operations: Int
-  /// Builds a fresh state, untimed. The harness calls this every round, because memory layout and
-  /// hash seeds are random effects that a single state would keep for the whole run.
+  /// Builds a fresh state, which is not timed. The harness calls this in every round, because
+  /// memory layout and hash seeds affect timings randomly, and a single state would have the same
+  /// bias for the whole run.
   let begin: @Sendable () -> any BenchmarkRound
 
   /// Creates a benchmark whose operation does not change the size of its state.
@@ -40,9 +41,9 @@ private final class Round<State>: BenchmarkRound {
   func run(_ iterations: Int) { loop(&state, iterations) }
 }
 
-/// An algorithm at one size: its operations and its space costs.
+/// The benchmarks of one algorithm at one size, together with its space costs.
 package struct BenchmarkSubject: Sendable {
-  /// In table order.
+  /// The operation benchmarks, in the order in which tables list them.
   package var operations: [OperationBenchmark]
   /// The metadata overhead of a message or version; `nil` if not applicable.
   package var metadataBytes: Int?
@@ -80,7 +81,7 @@ package struct AlgorithmBenchmarks: Sendable {
   package let summary: String
   /// The unit of size, such as `nodes` or `elements`.
   package let parameter: String
-  /// In ascending order.
+  /// The sizes to measure, in ascending order.
   package let sizes: [Int]
   let subject: @Sendable (Int) -> BenchmarkSubject
 

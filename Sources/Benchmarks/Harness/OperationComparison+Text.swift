@@ -1,5 +1,5 @@
 extension OperationComparison {
-  /// Explains the criteria for a change.
+  /// The text that explains when a timing counts as changed.
   package static let method =
     "A timing counts as changed if the round medians differ in a Mann-Whitney test (p <= 0.01) "
     + "and the shift exceeds both 5% and the combined uncertainty of the two runs."

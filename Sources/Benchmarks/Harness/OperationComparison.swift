@@ -1,9 +1,9 @@
 /// Compares a run with a baseline, and finds the changes that exceed the noise of both.
 ///
-/// A timing has changed if three conditions hold: the round medians differ in a Mann-Whitney test
-/// (p <= 0.01); the shift exceeds the combined uncertainty of the runs (the root sum of squares);
-/// and it exceeds 5%, which is how much runs can differ on a quiet machine. Metadata sizes are
-/// exact, so any difference is a change.
+/// A timing counts as changed if three conditions hold: the round medians differ in a Mann-Whitney
+/// test (p <= 0.01); the shift exceeds the combined uncertainty of the runs (the root sum of
+/// squares); and the shift exceeds 5%, which is how much runs can differ on a quiet machine.
+/// Metadata sizes are exact, so any difference is a change.
 package struct OperationComparison: Sendable, Hashable {
   /// The largest p-value at which two timings count as different.
   package static let significance = 0.01
@@ -15,9 +15,9 @@ package struct OperationComparison: Sendable, Hashable {
     case slower
   }
 
-  /// One operation at one size in both runs.
+  /// The timings of one operation at one size in both runs.
   package struct Row: Sendable, Hashable {
-    /// For example, `vector-clock merge at 100 nodes`.
+    /// The benchmark's name, such as `vector-clock merge at 100 nodes`.
     package var name: String
     /// Nanoseconds per operation in the baseline.
     package var before: Double
@@ -33,20 +33,21 @@ package struct OperationComparison: Sendable, Hashable {
   }
 
   package struct ByteChange: Sendable, Hashable {
-    /// For example, `vector-clock at 100 nodes: metadata`.
+    /// The measurement's name, such as `vector-clock at 100 nodes: metadata`.
     package var name: String
     package var before: Int
     package var now: Int
   }
 
-  /// Operations that both runs have.
+  /// The operations that were measured in both runs.
   package var rows: [Row] = []
   /// Changes in metadata size, and changes of more than 5% in memory use. Smaller memory changes
   /// are ignored because the allocator rounds sizes and caches blocks.
   package var bytes: [ByteChange] = []
-  /// Operations that only this run has.
+  /// The operations that were measured only in this run.
   package var added: [String] = []
-  /// Operations that only the baseline has, among the algorithms in this run.
+  /// The operations that were measured only in the baseline. Only algorithms in this run are
+  /// considered.
   package var missing: [String] = []
 
   /// Whether the runs have enough rounds for the rank test to reach significance.

@@ -10,19 +10,20 @@ import Quantities
 /// confidence intervals and comparisons.
 package struct OperationHarness {
   package struct Settings: Sendable, Hashable {
-    /// With 9 rounds, the second smallest and second largest medians form a 96% confidence interval
-    /// for the true median.
+    /// The number of rounds. With 9 rounds, the second smallest and second largest medians form a
+    /// 96% confidence interval for the true median.
     package var rounds: Int
     /// Samples per benchmark per round.
     package var samples: Int
-    /// The duration of a sample, which must be far above the cost of reading the clock.
+    /// The duration of a sample, which must be much longer than the cost of reading the clock.
     package var sampleTime: Nanoseconds
-    /// How long a benchmark runs before its first sample counts.
+    /// How long a benchmark runs before its first sample is recorded.
     package var warmUp: Nanoseconds
-    /// Shuffles the benchmarks in each round.
+    /// The seed used to shuffle the order of the benchmarks in each round.
     package var seed: UInt64
 
-    /// Raises `warmUp` to at least 0, and the other counts and durations to at least 1.
+    /// Creates the settings, clamping `warmUp` to at least 0 and the other counts and durations to
+    /// at least 1.
     package init(
       rounds: Int = 9, samples: Int = 5, sampleTime: Nanoseconds = 1_000_000,
       warmUp: Nanoseconds = 5_000_000, seed: UInt64 = 1
@@ -35,7 +36,8 @@ package struct OperationHarness {
     }
   }
 
-  /// Caps the iterations per sample in case the clock does not advance.
+  /// The maximum number of iterations per sample, which guards against a clock that does not
+  /// advance.
   static let maxIterations = 1 << 30
 
   private let settings: Settings
@@ -104,7 +106,7 @@ package struct OperationHarness {
     var rounds: [[Double]] = []
   }
 
-  /// Warms up and returns the number of iterations that fill a sample.
+  /// Warms up the benchmark and returns the number of iterations that take one sample's duration.
   private func calibrated(_ benchmark: OperationBenchmark) -> Int {
     let round = benchmark.begin()
     let start = clock()
@@ -125,7 +127,7 @@ package struct OperationHarness {
 
   private func measure(_ entry: inout Entry) {
     let round = entry.benchmark.begin()
-    // Warm the caches with the new state. A quarter of a sample is enough.
+    // Warm the caches with the new state. A quarter of a sample's iterations is enough.
     round.run(max(1, entry.iterations / 4))
     let operations = Double(entry.iterations * max(1, entry.benchmark.operations))
     entry.rounds.append(
@@ -147,7 +149,7 @@ package struct OperationHarness {
     return used(count, states).map { Int(SampleStatistics($0.map(Double.init)).median) }
   }
 
-  /// Three measurements of the bytes per state, keeping the earlier states alive.
+  /// Measures the bytes per state three times, keeping the states from earlier measurements alive.
   private func used(_ count: Int, _ states: (Int) -> AnyObject) -> [Int]? {
     var kept: [AnyObject] = []
     kept.reserveCapacity(3)

@@ -2,7 +2,7 @@ import JSONDocument
 
 /// Encodes and decodes the operation benchmarks that `--save` writes and `--baseline` reads.
 package enum OperationJSON {
-  /// The keys include the units.
+  /// Encodes a report as JSON. Key names include their units.
   package static func value(_ report: OperationReport) -> JSONValue {
     let settings = report.settings
     var root: JSONObject = [
@@ -109,7 +109,7 @@ package enum OperationJSON {
 // MARK: - Reading
 
 extension OperationJSON {
-  /// Decodes a report; `nil` if `json` is not one.
+  /// Decodes a report, or returns `nil` if `json` is not a valid report.
   ///
   /// Derived values are recomputed from the round medians, so a file cannot be inconsistent.
   package static func report(_ json: JSONValue) -> OperationReport? {

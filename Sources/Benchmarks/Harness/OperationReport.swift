@@ -5,7 +5,7 @@ package struct OperationReport: Sendable, Hashable {
   /// The cost of an empty loop in nanoseconds per iteration. Every timing includes it.
   package var emptyLoop: Double?
   package var results: [AlgorithmResult]
-  /// `nil` in a run that was read from a file.
+  /// The repeatability assessment, or `nil` if the report was read from a file.
   package var repeatability: Repeatability?
 
   package init(
@@ -19,7 +19,7 @@ package struct OperationReport: Sendable, Hashable {
     self.repeatability = repeatability
   }
 
-  /// Explains the method and how to read the tables.
+  /// The introductory text, which explains the method and how to read the tables.
   package var preamble: [String] {
     let sample = BenchmarkNumber.decimal(Double(settings.sampleTime) / 1e6)
     var method =

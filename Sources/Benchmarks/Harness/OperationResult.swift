@@ -3,7 +3,7 @@ package struct AlgorithmResult: Sendable, Hashable {
   package var summary: String
   /// The unit of size.
   package var parameter: String
-  /// In ascending order.
+  /// The results for each size, in ascending order of size.
   package var sizes: [SizeResult]
 
   /// The operation names, in benchmark order.
@@ -39,8 +39,8 @@ package struct SizeResult: Sendable, Hashable {
 package struct OperationResult: Sendable, Hashable {
   /// The largest relative uncertainty at which a median counts as repeatable.
   package static let tolerance = 0.05
-  /// With fewer rounds, even the range of the round medians covers the true median less than 90% of
-  /// the time.
+  /// The minimum number of rounds. With fewer, even the full range of the round medians contains
+  /// the true median less than 90% of the time.
   package static let minimumRounds = 5
 
   package let name: String
@@ -56,7 +56,8 @@ package struct OperationResult: Sendable, Hashable {
   package let outliers: Int
   package let samples: Int
 
-  /// `rounds` holds the samples of each round, in nanoseconds per operation.
+  /// Creates a result from `rounds`, which holds the samples of each round in nanoseconds per
+  /// operation.
   package init(name: String, rounds: [[Double]]) {
     let all = SampleStatistics(rounds.joined())
     self.init(
@@ -88,11 +89,12 @@ package struct OperationResult: Sendable, Hashable {
   /// Whether there are enough rounds for `uncertainty` to be meaningful.
   package var hasEnoughRounds: Bool { roundMedians.count >= Self.minimumRounds }
 
-  /// Whether another run should be within 5%, based on the variation between rounds.
+  /// Whether the median of another run is expected to be within 5% of this one, based on the
+  /// variation between rounds.
   package var isRepeatable: Bool { hasEnoughRounds && uncertainty <= Self.tolerance }
 
   /// The relative change of the median from the first half of the run to the second: 0.1 means 10%
-  /// slower. `nil` with fewer than four rounds.
+  /// slower. The value is `nil` if there are fewer than four rounds.
   package var drift: Double? {
     guard roundMedians.count >= 4 else { return nil }
     let half = roundMedians.count / 2

@@ -59,7 +59,7 @@ package struct ProtocolBenchmarks: Sendable {
   }
 
   static let second: Nanoseconds = 1_000_000_000
-  /// How long a failed leader stays down. Longer than any failover timeout.
+  /// How long a failed leader stays down. This is longer than any failover timeout.
   static let outageDuration = 40 * second
   static let partitionLength = 20 * second
 
@@ -110,7 +110,7 @@ package struct ProtocolBenchmarks: Sendable {
     return result
   }
 
-  /// The fault-free latency of writes and transactions from each site.
+  /// Measures the latency of writes and transactions from each site when there are no faults.
   private func latency(_ run: ProtocolRun) -> [ProtocolMeasurement.Latency] {
     var run = run
     run.load.reads = 0
@@ -143,7 +143,8 @@ package struct ProtocolBenchmarks: Sendable {
     // Data loss depends on the writes in flight, so raise the rate before the crash.
     run.load.perSecondBeforeFault = 100
     run.load.duration = Self.outageDuration + 15 * Self.second
-    // Crash at a different phase of heartbeats and lease terms in each run.
+    // Vary the crash time, so that each run crashes at a different point in the heartbeat and lease
+    // cycles.
     let phase = Nanoseconds(number) * 370_000_000
     run.faults = [.init(at: 2 * Self.second + phase, lasting: Self.outageDuration, .leaderCrash)]
     return run
@@ -175,7 +176,8 @@ package struct ProtocolBenchmarks: Sendable {
       }, violations: figures.violations)
   }
 
-  /// Partitions the first site's region from the others, or its zone if there is only one region.
+  /// Returns a partition that separates the first site's region from the other regions. If there is
+  /// only one region, it separates the site's zone instead.
   static func cut(of site: ProtocolDeployment) -> (name: String, groups: [[Fault.Target]])? {
     guard let first = site.nodes.first.map({ site.places[$0] }) else { return nil }
     let regions = uniqued(site.places.map(\.region))

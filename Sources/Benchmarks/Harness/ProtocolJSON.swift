@@ -3,7 +3,7 @@ import JSONDocument
 
 /// Encodes protocol benchmarks as JSON, and compares two encoded runs.
 package enum ProtocolJSON {
-  /// The keys include the units.
+  /// Encodes a report as JSON. Key names include their units.
   package static func value(_ report: ProtocolReport) -> JSONValue {
     let plan = report.plan
     return [

@@ -4,7 +4,7 @@ import Simulation
 /// The benchmark results of one protocol.
 package struct ProtocolResult: Sendable, Hashable {
   package var kind: ProtocolKind
-  /// In ascending order of group size.
+  /// The measurements, in ascending order of group size.
   package var sizes: [ProtocolMeasurement]
 }
 
@@ -20,9 +20,9 @@ package struct ProtocolMeasurement: Sendable, Hashable {
   }
 
   package struct LeaderLoss: Sendable, Hashable {
-    /// For each run, the longest time in which no client got a response. Sorted.
+    /// For each run, the longest time in which no client got a response. The values are sorted.
     package var gaps: [Nanoseconds] = []
-    /// Summed over all runs.
+    /// The violation counts, summed over all runs.
     package var violations: [ProtocolMetrics.ViolationCount] = []
 
     package var medianGap: Nanoseconds? { gaps.isEmpty ? nil : gaps[gaps.count / 2] }
@@ -31,9 +31,9 @@ package struct ProtocolMeasurement: Sendable, Hashable {
   package struct Detection: Sendable, Hashable {
     /// The detection times over all runs.
     package var times = LatencyHistogram()
-    /// Healthy members that were suspected.
+    /// The number of healthy members that were suspected.
     package var falseSuspicions = 0
-    /// Members that never detected the failure.
+    /// The number of members that never detected the failure.
     package var unnoticed = 0
   }
 
@@ -67,7 +67,7 @@ package struct ProtocolMeasurement: Sendable, Hashable {
   package var costs: ProtocolCosts?
   package var latency: [Latency] = []
   package var leaderLoss: LeaderLoss?
-  /// Set for failure detectors only.
+  /// The failure detection results. This is set only for failure detectors.
   package var detection: Detection?
   package var partition: Partition?
   package var saturation: Saturation?

@@ -3,10 +3,11 @@ import Algorithms
 extension ProtocolBenchmarks {
   /// The protocol is saturated once throughput grows by less than this factor.
   static let noticeableGain = 1.05
-  /// The search stops at this many operations per second. Beyond it, the clients are the limit.
+  /// The search stops at this many operations per second. Above this rate, the clients are the
+  /// bottleneck.
   static let throughputCap = 4_000.0
 
-  /// The maximum throughput when messages cost CPU time.
+  /// Finds the maximum throughput when each message costs CPU time.
   ///
   /// Adds closed-loop clients until throughput stops rising. A closed loop never queues more
   /// requests than there are clients, so the result measures the protocol and not a retry storm.
@@ -27,9 +28,10 @@ extension ProtocolBenchmarks {
     run.deployment.processing = plan.processing
     run.deployment.clients = Array(repeating: run.deployment.clients, count: max(1, clients))
       .flatMap { $0 }
-    // Enough keys that two clients rarely contend for one.
+    // Use enough keys that two clients rarely contend for the same key.
     (run.load.reads, run.load.keys) = (0, 10_000)
-    // Leave enough time for the first election, which is shorter with the plan's settings.
+    // Shorten the warm-up, but leave enough time for the first election, which is faster with the
+    // plan's settings.
     run.load.warmUp = max(3 * Self.second, run.load.warmUp - 2 * Self.second)
     run.load.thinking = 0
     (run.load.duration, run.load.settling) = (Self.second / 2, Self.second)
@@ -39,7 +41,7 @@ extension ProtocolBenchmarks {
 }
 
 extension ProtocolMeasurement.Saturation {
-  /// The same result, marked as the true maximum.
+  /// A copy of this result that is marked as the maximum throughput instead of a lower bound.
   fileprivate var saturated: Self {
     var result = self
     result.isLowerBound = false

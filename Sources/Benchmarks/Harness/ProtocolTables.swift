@@ -10,7 +10,7 @@ package struct ProtocolReport: Sendable {
     self.results = results
   }
 
-  /// Explains the setup behind the results.
+  /// The introductory text, which describes the setup that produced the results.
   package var preamble: [String] {
     let families = Set(results.map(\.kind.family))
     let origin =
@@ -20,7 +20,7 @@ package struct ProtocolReport: Sendable {
       + describedSettings
   }
 
-  /// For each store in the spec, names the protocols that use its parameters.
+  /// One sentence for each store in the spec, naming the protocols that use the store's parameters.
   private var describedSettings: [String] {
     let ran = results.map(\.kind)
     var stores: [String] = []
@@ -70,7 +70,7 @@ package struct ProtocolReport: Sendable {
     ]
   }
 
-  /// Two tables per protocol, and one per failure detector.
+  /// The result tables: two for each protocol and one for each failure detector.
   package var tables: [BenchmarkTable] {
     results.flatMap { result -> [BenchmarkTable] in
       guard !result.sizes.isEmpty else { return [] }
@@ -149,7 +149,7 @@ package struct ProtocolReport: Sendable {
 
   // MARK: Cells
 
-  /// Drops the region prefix if all sites share it.
+  /// Removes the region prefix from the site names if all sites are in the same region.
   private static func short(_ places: [String]) -> [String] {
     let regions = Set(places.map { $0.prefix { $0 != "/" } })
     guard regions.count == 1, places.count > 1 else { return places }
@@ -177,7 +177,7 @@ package struct ProtocolReport: Sendable {
     span.map { BenchmarkNumber.decimal(Double($0) / 1e9) } ?? "-"
   }
 
-  /// Never rounds a share below 1 up to 100%.
+  /// Formats a fraction as a percentage. A value below 1 is never rounded up to 100%.
   private static func share(_ share: Double?) -> String {
     guard let share else { return "-" }
     if share > 0.99, share < 1 { return "> 99%" }

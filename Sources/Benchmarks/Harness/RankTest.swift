@@ -5,8 +5,8 @@ package enum RankTest {
   /// The two-sided p-value under the hypothesis that both samples have the same distribution; 1 if
   /// a sample is empty.
   ///
-  /// Exact if there are no ties and each sample has at most 40 observations. Otherwise uses the
-  /// normal approximation, with tie and continuity corrections.
+  /// The result is exact if there are no ties and each sample has at most 40 observations.
+  /// Otherwise the test uses the normal approximation, with tie and continuity corrections.
   ///
   /// - Source: Mann & Whitney, Annals of Mathematical Statistics 18, 1947.
   package static func probability(_ left: [Double], _ right: [Double]) -> Double {
@@ -26,12 +26,13 @@ package enum RankTest {
   /// P(U <= limit): the fraction of all orderings of the two samples with at most `limit`
   /// inversions.
   private static func exactTail(_ limit: Int, _ left: Int, _ right: Int) -> Double {
-    // ways[m][u] counts the orderings of m and n observations with u inversions, as n rises from 0.
+    // `orderings[m][u]` counts the orderings of m and n observations that have u inversions. The
+    // loop below increases n from 0.
     var orderings = (0...left).map { _ in [1.0] }
     for count in 1...right {
       for size in 1...left {
         // The largest value is either in the left sample, adding `count` inversions, or in the
-        // right.
+        // right sample.
         var row = Array(repeating: 0.0, count: size * count + 1)
         for (inversions, number) in orderings[size - 1].enumerated() {
           row[inversions + count] += number

@@ -1,9 +1,9 @@
 /// Estimates from the variation between rounds whether another run on this machine would give the
-/// same results, and if not, what probably disturbed this run.
+/// same results. If not, it also identifies the likely sources of noise.
 package struct Repeatability: Sendable, Hashable {
   /// A benchmark whose rounds vary too much.
   package struct UncertainBenchmark: Sendable, Hashable {
-    /// For example, `vector-clock merge at 100 nodes`.
+    /// The benchmark's name, such as `vector-clock merge at 100 nodes`.
     package var name: String
     /// The extent of the confidence interval, as a fraction of the median.
     package var uncertainty: Double
@@ -21,7 +21,7 @@ package struct Repeatability: Sendable, Hashable {
   /// The likely sources of noise, most likely first; empty if there are none.
   package var causes: [String]
 
-  /// A larger drift across all benchmarks is attributed to the machine.
+  /// The drift threshold. A larger drift across all benchmarks is attributed to the machine.
   static let noticeableDrift = 0.03
   /// The run is noisy if more than this fraction of its benchmarks is uncertain.
   static let tolerableShare = 0.05
@@ -29,7 +29,8 @@ package struct Repeatability: Sendable, Hashable {
   /// Whether every benchmark is accurate to 5% and the two halves of the run agree.
   package var holds: Bool { isKnown && doubtful.isEmpty && !drifts }
 
-  /// Whether the noise is widespread enough to blame the machine instead of a benchmark.
+  /// Whether the noise is widespread enough to be attributed to the machine instead of to
+  /// individual benchmarks.
   package var isNoisy: Bool {
     drifts || Double(doubtful.count) > Self.tolerableShare * Double(measured)
   }
@@ -62,7 +63,7 @@ package struct Repeatability: Sendable, Hashable {
     if isKnown, !holds { causes = Self.causes(drift: drift, machine, before, after) }
   }
 
-  /// Ordered from the strongest evidence to the weakest.
+  /// Returns the likely causes of noise, ordered from the strongest evidence to the weakest.
   private static func causes(
     drift: Double?, _ machine: Machine, _ before: MachineReading, _ after: MachineReading
   ) -> [String] {

@@ -3,17 +3,17 @@ package struct SampleStatistics: Sendable, Hashable {
   /// The observations in ascending order.
   package let sorted: [Double]
 
-  /// Ignores observations that are not finite.
+  /// Creates a sample, ignoring observations that are not finite.
   package init(_ observations: some Sequence<Double>) {
     sorted = observations.filter(\.isFinite).sorted()
   }
 
-  /// NaN for an empty sample.
+  /// The median, or NaN if the sample is empty.
   package var median: Double { quantile(0.5) }
 
   /// The quantile, by linear interpolation between order statistics; NaN for an empty sample.
   ///
-  /// - Parameter share: From 0 to 1.
+  /// - Parameter share: The quantile as a fraction from 0 to 1.
   /// - Source: Hyndman & Fan 1996, definition 7.
   package func quantile(_ share: Double) -> Double {
     guard let first = sorted.first, let last = sorted.last else { return .nan }
@@ -35,8 +35,8 @@ package struct SampleStatistics: Sendable, Hashable {
     return sorted.count { $0 < low || $0 > high }
   }
 
-  /// A distribution-free confidence interval for the median of independent observations. Both ends
-  /// are observations.
+  /// A distribution-free confidence interval for the median of independent observations. Both
+  /// endpoints are values from the sample.
   package struct MedianInterval: Sendable, Hashable {
     package var low: Double
     package var high: Double
@@ -44,9 +44,9 @@ package struct SampleStatistics: Sendable, Hashable {
     package var coverage: Double
   }
 
-  /// The narrowest interval from the k-th smallest to the k-th largest observation with at least
-  /// the given `coverage`. With too few observations, returns the full range and its actual
-  /// coverage. `nil` for an empty sample.
+  /// Returns the narrowest interval from the k-th smallest to the k-th largest observation with at
+  /// least the given `coverage`. With too few observations, returns the full range and its actual
+  /// coverage. Returns `nil` for an empty sample.
   ///
   /// - Source: David & Nagaraja, Order Statistics, 2003, section 7.1.
   package func medianInterval(coverage: Double = 0.95) -> MedianInterval? {

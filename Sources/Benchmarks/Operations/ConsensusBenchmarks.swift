@@ -17,7 +17,7 @@ extension OperationBenchmarks {
 
   private static func raftRecording(_ nodes: Int, observing node: NodeID) -> Recording<Raft> {
     let voters = RaftConfiguration(voters: NodeGroup(0..<nodes))
-    // Node 0 campaigns first.
+    // Give node 0 a short election timeout, so that it starts an election first.
     var group = DirectGroup(
       (0..<nodes).map { id in
         let low: Nanoseconds = id == 0 ? 1_000_000 : 150_000_000
@@ -33,7 +33,7 @@ extension OperationBenchmarks {
     }
   }
 
-  /// Ten clients that write ten keys in turn.
+  /// Returns an operation from a workload in which ten clients write to ten keys in turn.
   private static func operation(_ number: Int) -> KeyValueStore.Operation {
     KeyValueStore.Operation(
       client: number % 10, number: number, command: .write(number * 7 % 10, number))

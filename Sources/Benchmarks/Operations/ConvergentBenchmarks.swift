@@ -142,7 +142,8 @@ extension OperationBenchmarks {
   ) { characters in
     var text = FugueSequence<UInt8>()
     for position in 0..<characters { text.insert(0x61, at: position, by: 0) }
-    // Few enough insertions to keep the size stable, but enough to amortize the reset.
+    // Use few enough insertions to keep the text size stable, but enough to amortize the cost of
+    // resetting the text.
     let typed = max(2, min(32, characters / 4))
     var other = text
     let deltas = (0..<typed).compactMap { other.insert(0x63, at: characters / 2 + $0, by: 2) }
@@ -172,7 +173,7 @@ extension OperationBenchmarks {
       })
   }
 
-  /// Merges full states, cycling through those of eight replicas.
+  /// Returns a benchmark that merges full states, cycling through the states of eight replicas.
   private static func merge<State: ConvergentState>(
     _ state: @escaping @Sendable (Int) -> State, _ name: String = "merge"
   ) -> OperationBenchmark {

@@ -1,7 +1,7 @@
 import Algorithms
 
-/// A group of nodes with no network or disk latency, which leaves only the protocol's own
-/// computation. It records one node's inputs for replay.
+/// A group of nodes with no network or disk latency, so that only the protocol's own computation
+/// takes time. The group records one node's inputs for replay.
 struct DirectGroup<P: Process> {
   private(set) var nodes: [P]
   private(set) var answers: [RequestID: P.Response] = [:]
@@ -77,10 +77,11 @@ struct DirectGroup<P: Process> {
   }
 }
 
-/// A node's initial state and its inputs during a number of decisions.
+/// A node's initial state and the inputs that it received while the group made a number of
+/// decisions.
 ///
-/// Processes are deterministic, so replaying the inputs repeats the same work. This lets one node's
-/// share of a decision be timed in isolation.
+/// Processes are deterministic, so replaying the inputs repeats the same work. The work of one node
+/// can therefore be timed in isolation.
 struct Recording<P: Process>: Sendable {
   var node: P
   var decisions: Int

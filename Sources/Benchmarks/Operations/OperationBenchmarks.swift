@@ -1,6 +1,6 @@
 /// Microbenchmarks of the CPU cost of the reference algorithms, excluding network and disk.
 package enum OperationBenchmarks {
-  /// In table order.
+  /// All operation benchmarks, in the order in which tables list them.
   package static let all: [AlgorithmBenchmarks] =
     clocks + convergentStates + [phiAccrual, raft, multiPaxos, pbft, twoPhaseCommit, lease, saga]
     + [outbox]

@@ -61,7 +61,7 @@ struct RaftBench: ClientBench {
       RegisterWorkload(run.load), clients(of: 0..<nodes, retries: true), disk: RaftDisk()
     ) { id, disk, seed in
       var policy = policy
-      // The first replica is the initial leader, as in a spec.
+      // The first replica is the initial leader, as it is in a system spec.
       policy.campaignsAtStart = id == 0
       return Raft(id: id, configuration: group, policy: policy, disk: disk, seed: seed)
     }
@@ -74,7 +74,8 @@ struct RaftBench: ClientBench {
   func violations(of result: RunResult<RegisterWorkload<Raft>>) -> [ProtocolMetrics.ViolationCount]
   {
     let processes = result.simulator.processes
-    // Any survivor of a majority has the committed entries, even if it has not applied them yet.
+    // Any surviving member of a majority has the committed entries, even if it has not applied them
+    // yet.
     let last = survivors(of: result).isEmpty ? nil : processes.max { $0.applied < $1.applied }
     return result.violations(
       surviving: { key in last?.store.values[key].map { [$0] } ?? [] },
@@ -124,8 +125,8 @@ struct PaxosBench: ClientBench {
   }
 }
 
-/// PBFT with only honest replicas. The clients at each site form a node, because they take part in
-/// the protocol.
+/// PBFT with only honest replicas. The clients at each site run on a simulated node, because PBFT
+/// clients take part in the protocol.
 struct PBFTBench: ClientBench {
   struct Numbers: Workload {
     typealias P = PBFTNode
@@ -153,7 +154,8 @@ struct PBFTBench: ClientBench {
     configuration.resendInterval = max(run.settings.heartbeat, 3 * trip)
     configuration.clientTimeout = clients(of: 0..<replicas, retries: true).timeout
     configuration.clientDeadline = run.load.deadline
-    // The paper uses 100 and 200 (section 4.3). Use more if the window would throttle the load.
+    // The paper uses a checkpoint interval of 100 and a window of 200 (section 4.3). Use larger
+    // values if that window would throttle the load.
     let perSecond = max(run.load.perSecond, run.load.perSecondBeforeFault)
     let inFlight = perSecond * Double(run.deployment.clients.count) * Double(4 * trip) / 1e9
     configuration.checkpointInterval = Int(min(1e6, max(100, inFlight)))

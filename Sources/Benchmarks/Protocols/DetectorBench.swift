@@ -73,7 +73,8 @@ extension SwimNode: DetectorProcess {
   var failedMembers: [NodeID] { failed }
 }
 
-/// Members that monitor each other. Leader faults affect the first member.
+/// A benchmark in which members monitor each other. Faults that target the leader affect the first
+/// member.
 struct DetectorBench<P: DetectorProcess>: ProtocolBench {
   let run: ProtocolRun
 
@@ -105,8 +106,8 @@ struct DetectorBench<P: DetectorProcess>: ProtocolBench {
       })
   }
 
-  /// The offset of faults within an interval. It is spread evenly over the seeds, because detection
-  /// time depends on the time since the last heartbeat.
+  /// The time offset of faults within a heartbeat interval. The offset varies evenly across seeds,
+  /// because detection time depends on the time since the last heartbeat.
   private var phase: Nanoseconds {
     let share = Double(run.seed % 1_000_000) * 0.6180339887498949
     return Nanoseconds((share - share.rounded(.down)) * Double(run.settings.interval))

@@ -6,7 +6,7 @@ extension LeaderlessQuorum: RegisterProcess {
   static func request(_ demand: RegisterRequest, client: Int, number: Int) -> Request {
     switch demand {
     case .read(let key): .read(key: key)
-    // A blind write: it replaces only versions that the coordinator already has.
+    // This is a blind write, so its causal context is empty.
     case .write(let key, let value): .write(key: key, value: value, context: .init())
     }
   }
@@ -36,7 +36,8 @@ extension MultiLeader: RegisterProcess {
   }
 }
 
-/// Leaderless quorums. The node nearest to a client is the coordinator.
+/// A benchmark of leaderless quorum replication. The node nearest to a client coordinates its
+/// requests.
 struct QuorumBench: ClientBench {
   let run: ProtocolRun
 
@@ -89,7 +90,7 @@ struct QuorumBench: ClientBench {
   }
 }
 
-/// Every node is a leader.
+/// A benchmark of multi-leader replication, in which every node is a leader.
 struct MultiLeaderBench: ClientBench {
   let run: ProtocolRun
 

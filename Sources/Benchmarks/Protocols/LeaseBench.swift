@@ -3,7 +3,8 @@ import Checkers
 import Quantities
 import Simulation
 
-/// Writes to a resource under a leased lock. Clients contact the nearest holder.
+/// A benchmark that writes to a resource under a leased lock. Clients contact the nearest lock
+/// holder.
 struct LeaseBench: ClientBench {
   struct Writes: Workload {
     typealias P = LeasedLock

@@ -5,8 +5,8 @@ import Simulation
 struct MetricsCollector {
   let run: ProtocolRun
   private let faults: FaultSchedule
-  /// From the start of the first fault to the end of the last, in virtual time; `nil` without
-  /// faults.
+  /// The period from the start of the first fault to the end of the last, in virtual time, or `nil`
+  /// if there are no faults.
   private let span: ClosedRange<VirtualTime>?
 
   init(run: ProtocolRun, faults: FaultSchedule) {
@@ -26,7 +26,7 @@ struct MetricsCollector {
       $0.lowerBound - run.load.warmUp...$0.upperBound - run.load.warmUp
     }
     let outcomes = outcomes.filter { isMeasured($0) && !isFromFailedSite($0) }
-    // Client sites with the same name are reported as one.
+    // Client sites with the same name are reported as a single site.
     for place in run.deployment.clients {
       let name = run.deployment.places[place].name
       guard !figures.regions.contains(where: { $0.name == name }) else { continue }
@@ -91,7 +91,8 @@ struct MetricsCollector {
     }
   }
 
-  /// Operations invoked after this time had less than a client's deadline to complete.
+  /// The cutoff time for measuring operations during a fault. Operations invoked after this time
+  /// had less than a client's deadline in which to complete.
   private var lastMeasured: VirtualTime {
     guard let span else { return 0 }
     let isLong = span.upperBound - span.lowerBound > 2 * run.load.deadline

@@ -2,7 +2,8 @@ import Algorithms
 import Quantities
 import Simulation
 
-/// Commits a row and publishes its event, through an outbox or a dual write.
+/// A benchmark that commits a row and publishes its event, through either an outbox or a dual
+/// write.
 struct OutboxBench: ClientBench {
   struct Rows: Workload {
     typealias P = OutboxNode

@@ -19,7 +19,8 @@ extension PrimaryBackup: RegisterProcess {
   }
 }
 
-/// A primary and its standbys. The failover manager, if any, is co-located with the first standby.
+/// A benchmark of a primary and its standbys. The failover manager, if any, is co-located with the
+/// first standby.
 struct PrimaryBackupBench: ClientBench {
   let run: ProtocolRun
 
@@ -40,7 +41,8 @@ struct PrimaryBackupBench: ClientBench {
     settings.shrinkNeedsCoordinator = run.settings.managerControlsISR && failover != .none
     settings.timeout = run.settings.failoverTimeout
     settings.heartbeat = min(run.settings.heartbeat, settings.timeout / 3)
-    // The first standby campaigns one heartbeat after the timeout.
+    // Subtract one heartbeat interval, because the first standby starts an election one interval
+    // after the timeout.
     if failover == .election { settings.timeout -= settings.heartbeat }
     // If the manager stops the old primary, that primary serves until the failover timeout.
     settings.leaseTerm =
@@ -102,7 +104,8 @@ struct PrimaryBackupBench: ClientBench {
   {
     let processes = result.simulator.processes
     let left = survivors(of: result)
-    // If no standby has replaced a destroyed primary, an operator would promote the most current.
+    // If no standby has replaced a destroyed primary, an operator would promote the most up-to-date
+    // standby.
     let owner =
       primary(in: processes).flatMap { left.contains($0) ? $0 : nil }
       ?? left.max { processes[$0].log.count < processes[$1].log.count }

@@ -16,7 +16,7 @@ protocol ClientBench: ProtocolBench {
   var run: ProtocolRun { get }
   init(run: ProtocolRun)
 
-  /// The run without its faults.
+  /// The scenario for the run, without its faults.
   var scenario: Scenario<W> { get }
   /// The current leader; `nil` if there is none.
   func leader(in simulator: borrowing Simulator<W.P>) -> NodeID?
@@ -53,7 +53,7 @@ extension ClientBench {
     max(100_000_000, 4 * run.deployment.longestRoundTrip + 40_000_000)
   }
 
-  /// Clients that generate the load and contact any of `nodes`.
+  /// Returns clients that generate the load and contact any of `nodes`.
   ///
   /// - Parameter retries: Whether requests are safe to retry.
   func clients(of nodes: Range<NodeID>, retries: Bool) -> Clients {
@@ -67,7 +67,7 @@ extension ClientBench {
     if let first = run.faults.map(\.at).min(), run.load.perSecondBeforeFault > 0 {
       let at = run.load.warmUp + first
       // Extend the burst briefly past a leader failure, because unavailability is measured from the
-      // next invocation.
+      // first operation invoked after the failure.
       let isLeader = run.faults.contains { $0.what == .leaderCrash || $0.what == .leaderLoss }
       clients.burst = .init(
         from: max(0, at - 500_000_000), to: at + (isLeader ? 100_000_000 : 0),
@@ -173,7 +173,8 @@ extension ClientBench {
 }
 
 extension ProtocolFault.FaultAction {
-  /// The simulator faults that implement this one, given the leader and the number of nodes.
+  /// Returns the simulator faults that implement this action, given the leader and the number of
+  /// nodes.
   func faults(of leader: NodeID, among nodes: Int) -> [Fault] {
     let others = (0..<nodes).filter { $0 != leader }.map { Fault.Target.node($0) }
     return switch self {

@@ -1,4 +1,4 @@
-/// The cost of one operation on an otherwise idle system, in counts instead of times.
+/// The cost of one operation on an otherwise idle system, expressed as counts instead of durations.
 package struct ProtocolCosts: Sendable, Hashable {
   /// Messages between nodes, excluding background traffic. For a failure detector, messages per
   /// second per member.
@@ -7,7 +7,7 @@ package struct ProtocolCosts: Sendable, Hashable {
   package var bytes: Double
   /// The sequential round trips between nodes that an operation waits for; `nil` for a detector.
   package var roundTrips: Double?
-  /// Disk flushes, over all nodes; `nil` for a detector.
+  /// The number of disk flushes across all nodes, or `nil` for a failure detector.
   package var flushes: Double?
   /// The metadata per item or message, for protocols in which it grows with the group.
   package var metadataBytes: Int?

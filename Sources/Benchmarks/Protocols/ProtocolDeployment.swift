@@ -37,7 +37,8 @@ package struct ProtocolDeployment: Sendable, Hashable {
   }
 
   package var places: [Topology.SimulatedSite]
-  /// One row per site. The diagonal holds the path between two nodes at the same site.
+  /// The network paths between sites, with one row per site. The diagonal holds the path between
+  /// two nodes at the same site.
   package var paths: [[NetworkPath]]
   /// The site of each node, in the order in which ``ProtocolKind`` assigns roles.
   package var nodes: [Topology.SiteID]
@@ -99,7 +100,7 @@ package struct ProtocolDeployment: Sendable, Hashable {
     for from in ends.indices {
       for to in ends.indices where from != to {
         let path = path(ends[from], ends[to])
-        // Each client has a separate connection.
+        // Client messages are not ordered, because each client has a separate connection.
         let isOrdered = path.isOrdered && from < nodes.count && to < nodes.count
         var link = Link(
           jitter: path.jitter, loss: path.loss, reordering: isOrdered ? 0 : 1, reorderingDelay: 0)
@@ -132,8 +133,8 @@ package struct ProtocolDeployment: Sendable, Hashable {
     return there.roundTrip + there.typicalJitter + back.typicalJitter
   }
 
-  /// The same nodes with a uniform round trip between them and a client co-located with all of
-  /// them, for counting costs.
+  /// Returns a deployment for counting costs. It has the same nodes, with a uniform round-trip time
+  /// between them, and one client that has no latency to any node.
   func unit(roundTrip: Nanoseconds) -> ProtocolDeployment {
     let client = nodes.count
     let paths = (0...client).map { from in

@@ -2,11 +2,11 @@
 ///
 /// Each case documents the roles of the nodes in a ``ProtocolDeployment``.
 package enum ProtocolKind: String, Sendable, Hashable, CaseIterable {
-  /// Every node is a voter.
+  /// Raft. Every node is a voter.
   case raft
-  /// Every node is an acceptor.
+  /// Multi-Paxos. Every node is an acceptor.
   case multiPaxos = "multi-paxos"
-  /// Multi-Paxos with a write quorum of two nodes and an election quorum of all but one.
+  /// Multi-Paxos with a write quorum of two nodes and an election quorum of all but one node.
   case flexiblePaxos = "flexible-paxos"
   /// Every node is a replica, and clients run on additional nodes.
   case pbft
@@ -36,9 +36,10 @@ package enum ProtocolKind: String, Sendable, Hashable, CaseIterable {
   case lease
   /// All-to-all heartbeats with a fixed timeout. Every node is a member, and the first one fails.
   case heartbeat
-  /// Heartbeats evaluated against their usual interval.
+  /// The φ accrual failure detector, which compares the time since the last heartbeat with the
+  /// usual interval.
   case phiAccrual = "phi-accrual"
-  /// SWIM: probes, indirect probes, suspicion.
+  /// The SWIM failure detector, which uses direct probes, indirect probes and suspicion.
   case swim
 
   /// The kind of service that a protocol provides, which determines its metrics.
@@ -83,6 +84,7 @@ package enum ProtocolKind: String, Sendable, Hashable, CaseIterable {
     }
   }
 
-  /// The maximum number of nodes. Voter sets are 64-bit words.
+  /// The maximum number of nodes, which is limited because sets of voters are stored in 64-bit
+  /// words.
   package static let maxNodes = 60
 }

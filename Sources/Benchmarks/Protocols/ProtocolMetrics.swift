@@ -11,7 +11,7 @@ package struct ProtocolMetrics: Sendable, Hashable {
     /// Operations before the first fault, or all operations if there is no fault.
     package var before: OperationCounts
     /// Operations during the faults. A response after the faults end does not count as a success.
-    /// Operations invoked so late that they could wait out the fault are excluded.
+    /// Operations invoked so late that the fault could end before they time out are excluded.
     package var during: OperationCounts
     /// Operations after the last fault has ended.
     package var after: OperationCounts
@@ -48,13 +48,14 @@ package struct ProtocolMetrics: Sendable, Hashable {
   package struct ViolationCount: Sendable, Hashable {
     package var kind: ProtocolViolationKind
     package var count: Int
-    /// The number of opportunities for this violation.
+    /// The number of cases in which this violation could have occurred.
     package var of: Int
     /// A description of the first violation; empty if there is none.
     package var first: String
     /// The affected value or request ID, as it appears in traces.
     package var item: Int?
-    /// When a client received the wrong response, if the violation is a wrong response.
+    /// The time at which a client received the incorrect response, if the violation is an incorrect
+    /// response.
     package var heard: VirtualTime?
 
     package init(
@@ -75,7 +76,7 @@ package struct ProtocolMetrics: Sendable, Hashable {
     case lostWrites = "lost-writes"
     /// Reads that missed a write acknowledged before they began.
     case staleReads = "stale-reads"
-    /// 1 if the register history is not linearizable, otherwise 0.
+    /// A register history that is not linearizable. The count is 1 if so, and 0 otherwise.
     case notLinearizable = "not-linearizable"
     /// Operations that were partially applied, or whose outcome differs from the response.
     case halfDone = "half-done"
@@ -102,7 +103,8 @@ package struct ProtocolMetrics: Sendable, Hashable {
     package init() {}
   }
 
-  /// The metrics of each client site, in deployment order. Empty for a failure detector.
+  /// The metrics of each client site, in deployment order. The list is empty for a failure
+  /// detector.
   package var regions: [SiteMetrics]
   /// The longest time without a response to any client, from the first fault on; `nil` without
   /// faults.
@@ -114,8 +116,8 @@ package struct ProtocolMetrics: Sendable, Hashable {
   package var bucket: Nanoseconds
   /// Operations by invocation time, measured from the end of the warm-up.
   package var timeline: [Bucket]
-  /// From the start of the first fault to the end of the last, measured from the end of the
-  /// warm-up.
+  /// The period from the start of the first fault to the end of the last, measured from the end of
+  /// the warm-up.
   package var faultSpan: ClosedRange<Nanoseconds>?
   /// The number of events that the simulator processed.
   package var events: Int

@@ -9,7 +9,7 @@ package struct ProtocolRun: Sendable, Hashable {
   package var settings: ProtocolSettings
   package var deployment: ProtocolDeployment
   package var load: ProtocolLoad
-  /// Fault times are measured from the end of the warm-up.
+  /// The faults to inject. Their times are measured from the end of the warm-up.
   package var faults: [ProtocolFault]
   package var seed: UInt64
   /// Whether to also check the registers for linearizability, which is the slowest check.
@@ -48,7 +48,8 @@ package struct ProtocolRun: Sendable, Hashable {
     return bench.measure()
   }
 
-  /// Counts the cost of one operation on the same nodes, without distances, faults or other load.
+  /// Counts the cost of one operation on the same nodes, ignoring the distances between sites and
+  /// without faults or other load.
   ///
   /// - Returns: `nil` if the run is invalid.
   package func costs() -> ProtocolCosts? {
@@ -62,7 +63,8 @@ package struct ProtocolRun: Sendable, Hashable {
     return bench.trace()
   }
 
-  /// A rough count of the events to simulate. For planning only, not for reports.
+  /// A rough estimate of the number of events to simulate. It is intended only for planning, not
+  /// for reports.
   package var estimatedEvents: Int {
     let nodes = Double(deployment.nodes.count)
     let seconds = Double(load.warmUp + load.duration + load.settling) / 1e9
@@ -123,20 +125,21 @@ package struct ProtocolLoad: Sendable, Hashable {
   package var perSecond: Double
   /// The fraction of operations that are reads, if the protocol has reads.
   package var reads: Double
-  /// The operations to measure, if reads and writes differ.
+  /// Selects whether reads, writes or all operations are measured.
   package var judged = MeasuredOperations.all
   /// The number of distinct keys.
   package var keys: Int
   /// How long clients send requests after the warm-up.
   package var duration: Nanoseconds
-  /// Unmeasured time at the start, for elections and for averages to settle.
+  /// The initial period that is not measured, which allows elections to finish and averages to
+  /// settle.
   package var warmUp: Nanoseconds
   /// How long the run continues after the last request.
   package var settling: Nanoseconds
   /// How long a client waits before it gives up.
   package var deadline: Nanoseconds
   /// Operations per second from each site in the half second before the first fault, if higher than
-  /// `perSecond`. Data loss depends on the operations in flight.
+  /// `perSecond`. The rate is raised because data loss depends on the operations in flight.
   package var perSecondBeforeFault: Double = 0
   /// If set, each site has one closed-loop client with this think time instead of random arrivals.
   package var thinking: Nanoseconds?
@@ -147,7 +150,7 @@ package struct ProtocolLoad: Sendable, Hashable {
     case writes
   }
 
-  /// The defaults are the smallest load that gives meaningful results.
+  /// Creates a workload. The defaults are the smallest load that gives meaningful results.
   package init(
     perSecond: Double = 20, reads: Double = 0.5, keys: Int = 4,
     duration: Nanoseconds = 10_000_000_000, warmUp: Nanoseconds = 5_000_000_000,
@@ -177,7 +180,7 @@ package struct ProtocolFault: Sendable, Hashable {
 
   /// The start time, measured from the end of the warm-up.
   package var at: Nanoseconds
-  /// The duration; `nil` lasts until the end of the run.
+  /// The duration of the fault, or `nil` if it lasts until the end of the run.
   package var lasting: Nanoseconds?
   package var what: FaultAction
 

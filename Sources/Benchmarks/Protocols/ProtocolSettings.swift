@@ -6,14 +6,15 @@ package struct ProtocolSettings: Sendable, Hashable {
 
   /// The heartbeat interval of a leader or primary.
   package var heartbeat: Nanoseconds = 100_000_000
-  /// How long a follower waits for a heartbeat before it campaigns. Randomized each time.
+  /// How long a follower waits for a heartbeat before it starts an election. A new random timeout
+  /// is picked from this range each time.
   package var electionTimeout: ClosedRange<Nanoseconds> = 1_000_000_000...2_000_000_000
   /// Whether a follower checks that it could win before it starts a new term.
   package var preVote = true
   /// The number of standbys that a write waits for; at least 1.
   package var standbysAwaited = 1
-  /// The number of standbys that a semi-synchronous write waits for even after a timeout. If all
-  /// standbys are awaited, they form an in-sync replica set.
+  /// The number of standbys that a semi-synchronous write waits for even after a timeout. If writes
+  /// wait for all standbys, they form an in-sync replica set.
   package var minStandbys = 0
   /// Whether the manager, not the primary, decides which standbys leave the in-sync replica set.
   package var managerControlsISR = false
@@ -35,7 +36,7 @@ package struct ProtocolSettings: Sendable, Hashable {
     case none
     /// A manager promotes a standby without fencing the old primary.
     case unfenced
-    /// A manager first makes the replicas reject the old primary.
+    /// A manager makes the replicas reject the old primary before it promotes a standby.
     case fenced
     /// Like `fenced`, and the primary also serves only while it holds a lease from the manager.
     case leased
@@ -49,9 +50,9 @@ package struct ProtocolSettings: Sendable, Hashable {
 
   /// The replication factor; `nil` for all nodes.
   package var copies: Int?
-  /// `nil` for a majority of the replicas.
+  /// The read quorum, or `nil` for a majority of the replicas.
   package var readQuorum: Int?
-  /// `nil` for a majority of the replicas.
+  /// The write quorum, or `nil` for a majority of the replicas.
   package var writeQuorum: Int?
   /// Whether concurrent versions are kept as siblings. Otherwise the last writer wins.
   package var keepsSiblings = false
@@ -60,7 +61,8 @@ package struct ProtocolSettings: Sendable, Hashable {
 
   // MARK: Multi-step operations
 
-  /// The steps, on nodes numbered from 1; `nil` for one step on every node except the first.
+  /// The steps of an operation, which run on nodes numbered from 1. If `nil`, one step runs on
+  /// every node except the first.
   package var steps: [Step]?
   /// Whether the two-phase commit coordinator persists its decision before announcing it.
   package var persistsDecision = true
@@ -110,7 +112,8 @@ package struct ProtocolSettings: Sendable, Hashable {
   /// How long a member must be silent for φ to reach the threshold, on a healthy network.
   package var phiSilence: Nanoseconds {
     switch phiFit {
-    // φ rises steeply after the pause, because the deviation is barely above its minimum.
+    // φ rises steeply after the acceptable pause, because the standard deviation is barely above
+    // its minimum.
     case .akka: interval + Self.acceptablePause + interval
     case .gossip: Nanoseconds(phi * 2.302585 * Double(interval))
     }

@@ -70,8 +70,8 @@ extension RunResult where W.Call == RegisterRequest, W.Answer == RegisterResult 
   /// - Parameters:
   ///   - surviving: The values of a key at the end of the run.
   ///   - kept: All surviving values, if the protocol keeps every write. Any other acknowledged
-  ///     write is then lost. Without it, a write is lost only if no later write can have replaced
-  ///     it.
+  ///     write is then lost. If this is `nil`, a write is lost only if no later write can have
+  ///     replaced it.
   ///   - overwritten: Additional writes that are known to be lost.
   ///   - since: A read is stale only if it misses a write invoked at or after this time.
   func violations(
@@ -104,8 +104,8 @@ extension RunResult where W.Call == RegisterRequest, W.Answer == RegisterResult 
 }
 
 extension RegisterOperations {
-  /// Acknowledged writes that were lost to older ones: every surviving value of the key was
-  /// acknowledged before the write was invoked.
+  /// Returns the acknowledged writes that were lost in favor of older writes. A write is lost in
+  /// this way if every surviving value of its key was acknowledged before the write was invoked.
   func lostToOlderWrites(surviving: (Int) -> [Int]) -> [Int] {
     var writes: [Int: Operation] = [:]
     for operation in operations {

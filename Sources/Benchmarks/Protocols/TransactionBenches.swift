@@ -56,11 +56,12 @@ struct TwoPhaseCommitBench: ClientBench {
     policy.resendInterval = max(100_000_000, 2 * trip)
     policy.doubtTimeout = max(150_000_000, 2 * trip)
     policy.forcesDecision = run.settings.persistsDecision
-    // Databases under one coordinator cannot contact each other.
+    // The participants are databases that cannot contact each other, so they query only the
+    // coordinator.
     policy.inDoubt = .askCoordinator
     let fixed = policy
     return scenario(
-      // Explicit steps execute in order before the prepare phase.
+      // Explicitly configured steps execute in order before the prepare phase.
       Transactions(participants: participants, worksFirst: run.settings.steps != nil),
       clients(of: 0..<1, retries: false), disk: TwoPhaseCommitNode.Disk()
     ) { id, disk, _ in TwoPhaseCommitNode(id: id, policy: fixed, disk: disk) }

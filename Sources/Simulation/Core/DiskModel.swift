@@ -8,7 +8,7 @@ package struct DiskModel: Sendable, Hashable {
   /// (group commit).
   package var overlaps: Bool
 
-  /// `sync` should pass `DelayModel.validate`.
+  /// Creates a disk model. The `sync` delay should pass `DelayModel.validate`.
   package init(sync: DelayModel, overlaps: Bool = false) {
     self.sync = sync
     self.overlaps = overlaps
@@ -19,10 +19,11 @@ package struct DiskModel: Sendable, Hashable {
 
 /// What a crash does to records that were written but not synced.
 package enum UnsyncedWrites: String, Sendable, Hashable, CaseIterable {
-  /// All are lost, as in a power failure.
+  /// All unsynced records are lost, as in a power failure.
   case lost
-  /// A random prefix survives.
+  /// A random prefix of the unsynced records survives.
   case partlyLost = "partly-lost"
-  /// All survive, as when only the process crashes and the operating system flushes them.
+  /// All unsynced records survive, as when only the process crashes and the operating system
+  /// flushes them.
   case kept
 }

@@ -15,10 +15,10 @@ package struct Environment<P: Process>: Sendable {
   package var clocks: [NodeID: ClockModel]
   package var costs: ProcessingCosts
   package var faults: FaultSchedule
-  /// The Byzantine behaviors, by the names that faults use.
+  /// The Byzantine behaviors, keyed by the names that faults use to refer to them.
   package var behaviours: [String: Behaviour]
 
-  /// The defaults are an ideal environment without faults.
+  /// Creates an environment. The defaults describe ideal conditions without faults.
   package init(
     disk: DiskModel = .instant, disks: [NodeID: DiskModel] = [:],
     clocks: [NodeID: ClockModel] = [:], costs: ProcessingCosts = ProcessingCosts(),

@@ -2,15 +2,17 @@
 ///
 /// It is a 4-ary heap: half as deep as a binary heap, with the four children in one or two cache
 /// lines. Removing the earliest entry leaves the root vacant for the next insertion, because one
-/// event usually schedules another, so the pair costs a single sift-down. The events are stored in
-/// an ``EventPool``, which keeps an entry at two words.
+/// event usually schedules another, so a removal followed by an insertion costs a single sift-down.
+/// The events are stored in an ``EventPool``, which keeps each heap entry two words long.
 package struct EventQueue: Sendable {
-  /// `order` packs the insertion counter (upper 38 bits) and the payload (lower 26 bits).
+  /// A heap entry. `order` packs the insertion counter (upper 38 bits) and the payload (lower 26
+  /// bits).
   @usableFromInline struct Entry: Sendable {
     @usableFromInline var time: VirtualTime
     @usableFromInline var order: UInt64
 
-    /// Branch-free, to avoid mispredictions. Times are capped at `Int64.max - 1`.
+    /// Returns whether this entry precedes `other`. The comparison is branch-free to avoid
+    /// mispredictions. Times are capped at `Int64.max - 1`.
     @inlinable @inline(__always)
     func isBefore(_ other: Entry) -> Bool {
       time < other.time &+ (order < other.order ? 1 : 0)

@@ -1,6 +1,6 @@
 /// The message and byte counts of a run.
 ///
-/// Self-messages and client traffic are not counted as messages.
+/// Messages from a node to itself and client traffic are not counted as messages.
 package struct MessageCounts: Sendable, Hashable {
   /// Messages sent, by their kind (`Process.kind(of:)`).
   package internal(set) var sent: [Int]

@@ -1,22 +1,25 @@
 import Algorithms
 
-/// The scalar state of one node. Large values are in ``NodeStore``: if reading a counter also
-/// copied the disk, the next disk write would trigger a full copy-on-write.
+/// The scalar state of one node. Large values are kept separately in ``NodeStore``. Otherwise,
+/// reading a counter would also copy the disk, and the next disk write would trigger a full
+/// copy-on-write.
 struct Node: Sendable {
   let place: Topology.SiteID
   var clock: NodeClock
 
-  /// Counts of records over the whole run: `synced <= syncing <= persisted`.
+  /// The numbers of records written and synced over the whole run. Invariant:
+  /// `synced <= syncing <= persisted`.
   var persisted = 0
   var synced = 0
   /// Records up to this count are durable or being synced.
   var syncing = 0
   let syncsOverlap: Bool
 
-  /// The numbers of active faults that crash and pause the node.
+  /// The number of active faults that crash the node, and the number that pause it.
   var downs = 0
   var pauses = 0
-  /// Increases with each crash, so that events from before a restart can be discarded.
+  /// A counter that increases with each crash, so that events from before a restart can be
+  /// discarded.
   var incarnation = 0
 
   /// The number of events in the inbox.
@@ -40,7 +43,7 @@ struct Node: Sendable {
 struct NodeStore<P: Process>: Sendable {
   /// A message or response that is waiting for a sync.
   private struct Held: Sendable {
-    /// The number of records that must be durable first.
+    /// The number of records that must be durable before the output is sent.
     var needed: Int
     var effect: Outgoing<P>
   }
@@ -62,7 +65,7 @@ struct NodeStore<P: Process>: Sendable {
     }
   }
 
-  /// Holds an output until `needed` records are durable.
+  /// Delays a message or response until `needed` records are durable.
   mutating func hold(_ effect: consuming Outgoing<P>, needed: Int) {
     held.append(Held(needed: needed, effect: effect))
   }
@@ -73,7 +76,7 @@ struct NodeStore<P: Process>: Sendable {
     return held.removeFirst()?.effect
   }
 
-  /// The number of durable records that the first held output needs.
+  /// The number of records that must be durable before the first delayed output can be sent.
   var firstNeeded: Int? { held.first?.needed }
 
   /// Discards all volatile state.
@@ -92,7 +95,7 @@ enum Outgoing<P: Process>: Sendable {
 
 enum Event<P: Process>: Sendable {
   case message(P.Message, from: NodeID, to: NodeID)
-  /// A self-message, which is dropped if the node restarts.
+  /// A message from a node to itself, which is dropped if the node restarts.
   case ownMessage(P.Message, node: NodeID, incarnation: Int)
   case timer(P.Timer, node: NodeID, generation: Int)
   case request(P.Request, id: RequestID, node: NodeID)

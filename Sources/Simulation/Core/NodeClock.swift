@@ -2,19 +2,20 @@ import Algorithms
 
 /// The skew and drift of a node's clock.
 package struct ClockModel: Sendable, Hashable {
-  /// The reading at the start of the run.
+  /// The clock's reading at the start of the run.
   package var skew: Nanoseconds
-  /// Positive if the clock runs fast. Must be above -1,000,000.
+  /// The drift in parts per million, which is positive if the clock runs fast. It must be greater
+  /// than -1,000,000.
   package var driftPartsPerMillion: Double
 
-  /// The defaults describe a perfect clock.
+  /// Creates a clock model. The defaults describe a perfect clock.
   package init(skew: Nanoseconds = 0, driftPartsPerMillion: Double = 0) {
     self.skew = skew
     self.driftPartsPerMillion = driftPartsPerMillion
   }
 }
 
-/// A node's clock, which is linear since the last change of its drift.
+/// A node's clock, which advances at a constant rate between changes of its drift.
 ///
 /// Clock jumps affect readings but not timers, because timers count oscillator ticks.
 struct NodeClock: Sendable {

@@ -10,7 +10,7 @@ package struct ProcessingCosts: Sendable, Hashable {
   /// The cost of each byte sent, in nanoseconds.
   package var perByte: Double
 
-  /// All costs must be nonnegative.
+  /// Creates a cost model. All costs must be nonnegative.
   package init(perInput: Nanoseconds = 0, perSend: Nanoseconds = 0, perByte: Double = 0) {
     self.perInput = perInput
     self.perSend = perSend

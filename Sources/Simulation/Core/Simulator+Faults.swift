@@ -1,7 +1,8 @@
 import Algorithms
 
 extension Simulator {
-  /// Schedules the start and end of a fault, repeatedly if it flaps.
+  /// Schedules the start and end of a fault. A flapping partition is scheduled to start and end
+  /// repeatedly.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func plan(_ entry: FaultSchedule.Entry, number: Int) {
     let begin = max(0, entry.at)
@@ -186,7 +187,7 @@ extension Simulator {
 }
 
 extension Fault.Target {
-  /// Whether the target includes everything at a site.
+  /// Returns whether this target covers the whole site.
   package func covers(_ place: Topology.SimulatedSite) -> Bool {
     switch self {
     case .node: false

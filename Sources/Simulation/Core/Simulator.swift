@@ -69,7 +69,8 @@ package struct Simulator<P: Process>: Sendable {
         syncsOverlap: (environment.disks[$0] ?? environment.disk).overlaps)
     }
     stores = all.map { _ in NodeStore(disk: disk) }
-    // Share the sampler, because building one takes as long as a short run.
+    // Share one sampler among the nodes that use the default disk, because building a sampler takes
+    // as long as a short simulation run.
     let usual = Self.sampler(environment.disk)
     diskSamplers = all.map { environment.disks[$0].map(Self.sampler) ?? usual }
     tampering = Array(repeating: nil, count: all.count)
@@ -314,7 +315,7 @@ package struct Simulator<P: Process>: Sendable {
     if let needed = stores[node].firstNeeded, needed > nodes[node].syncing { startSync(node) }
   }
 
-  /// Makes the first `count` records durable. With overlapping syncs they may already be.
+  /// Makes the first `count` records durable. If syncs overlap, the records may already be durable.
   mutating func makeDurable(_ node: NodeID, upTo count: Int) {
     guard count > nodes[node].synced else { return }
     stores[node].write(count - nodes[node].synced)

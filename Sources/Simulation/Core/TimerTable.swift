@@ -2,22 +2,23 @@ import Algorithms
 
 /// The timers of one node.
 ///
-/// Postponing a timer, as every heartbeat does, creates no new event: when the pending event fires,
-/// it finds the new deadline and is rescheduled. Obsolete events are recognized by their
-/// generation.
+/// Postponing a timer, as every heartbeat does, does not create a new event. Instead, when the
+/// pending event fires, it is rescheduled for the new deadline. Obsolete events are recognized by
+/// their generation.
 struct TimerTable<Timer: Hashable & Sendable>: Sendable {
   private struct Entry: Sendable {
     var timer: Timer
     /// When the timer fires; `nil` once it is canceled.
     var deadline: VirtualTime?
     var generation: Int
-    /// When the pending event fires. Never after `deadline`.
+    /// The time of the event that is already scheduled for this timer. It is never later than
+    /// `deadline`.
     var pending: VirtualTime
   }
 
   private var entries = ContiguousArray<Entry>()
-  /// An index into `entries`, built once there are too many for a linear search. Most processes
-  /// have only one or two timers.
+  /// A lookup table from each timer to its position in `entries`. It is built once there are too
+  /// many timers for a linear search. Most processes have only one or two timers.
   private var positions: [Timer: Int]?
   private var generation = 0
 
@@ -45,7 +46,7 @@ struct TimerTable<Timer: Hashable & Sendable>: Sendable {
   }
 
   /// Sets or resets `timer`. Returns the generation of a new event to schedule at `deadline`, or
-  /// `nil` if the pending event suffices.
+  /// `nil` if the event that is already scheduled can be reused.
   mutating func set(_ timer: Timer, to deadline: VirtualTime) -> Int? {
     let position = position(of: timer)
     if let position, entries[position].pending <= deadline {
@@ -69,7 +70,7 @@ struct TimerTable<Timer: Hashable & Sendable>: Sendable {
     case stale
   }
 
-  /// Handles the event of `generation`, and returns whether `timer` has expired.
+  /// Handles the timer event with the given `generation`, and returns whether `timer` has expired.
   mutating func arrive(_ timer: Timer, generation: Int, at now: VirtualTime) -> Arrival {
     guard let position = position(of: timer), entries[position].generation == generation else {
       return .stale

@@ -6,11 +6,12 @@ package enum Fault: Sendable, Hashable {
   case crash([Target], unsynced: UnsyncedWrites = .lost)
   /// The nodes pause. Messages and timers queue up until the fault ends.
   case pause([Target])
-  /// Drops all messages between the groups. A node in no group can reach all of them.
+  /// Drops all messages between the groups. A node that is not in any group can reach every group.
   case partition([[Target]])
   /// An asymmetric partition, which drops messages in one direction only.
   case oneWayCut(from: [Target], to: [Target])
-  /// A partition that is repeatedly active for `on` and healed for `off`.
+  /// A partition that repeatedly starts, lasts for the duration `on`, and then heals for the
+  /// duration `off`.
   case flappingPartition([[Target]], on: Nanoseconds, off: Nanoseconds)
   /// Links drop, duplicate and delay messages.
   case poorLinks(
@@ -25,7 +26,8 @@ package enum Fault: Sendable, Hashable {
   case slowNode([Target], perInput: Nanoseconds)
   /// Multiplies the duration of each sync.
   case slowDisk([Target], factor: Double)
-  /// Passes the nodes' outgoing messages through the environment's behavior of this name.
+  /// Passes the nodes' outgoing messages through the Byzantine behavior that the environment
+  /// defines under this name.
   case byzantine([Target], behaviour: String)
 
   package enum Target: Sendable, Hashable {
@@ -42,7 +44,7 @@ package enum Fault: Sendable, Hashable {
 package struct FaultSchedule: Sendable, Hashable {
   package struct Entry: Sendable, Hashable {
     package var at: VirtualTime
-    /// The duration; `nil` lasts until the end of the run.
+    /// The duration of the fault, or `nil` if it lasts until the end of the run.
     package var lasting: Nanoseconds?
     package var fault: Fault
 
@@ -58,7 +60,7 @@ package struct FaultSchedule: Sendable, Hashable {
 
   package init(_ entries: [Entry] = []) { self.entries = entries }
 
-  /// When the last fault ends; `nil` if one lasts until the end of the run.
+  /// When the last fault ends; `nil` if any fault lasts until the end of the run.
   package var end: VirtualTime? {
     var end: VirtualTime = 0
     for entry in entries {

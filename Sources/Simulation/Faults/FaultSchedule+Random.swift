@@ -65,7 +65,7 @@ private struct FaultDraw {
     range.lowerBound + Int64(random.next() % UInt64(range.upperBound - range.lowerBound + 1))
   }
 
-  /// At least one node, but not all of them if there are several.
+  /// Returns a random nonempty set of nodes. If there are several nodes, at least one is left out.
   mutating func some() -> [Fault.Target] {
     let count = 1 + index(below: max(1, nodes - 1))
     var all = Array(0..<nodes)
@@ -75,7 +75,8 @@ private struct FaultDraw {
 
   mutating func one() -> [Fault.Target] { [.node(index(below: nodes))] }
 
-  /// Usually a single node, because losing a majority only stalls the protocol.
+  /// Returns a random set of nodes that usually has a single member, because losing a majority only
+  /// stalls the protocol.
   mutating func few() -> [Fault.Target] {
     index(below: 4) == 0 ? some() : one()
   }

@@ -9,11 +9,12 @@ package struct RegisterOperations: Sendable {
     /// The value that a read returned; `nil` if there was none.
     package var found: Int?
     package var called: Int64
-    /// `.max` if there was no response. Such a write may have been applied; such a read is ignored.
+    /// The time of the response, or `.max` if there was none. A write without a response may have
+    /// been applied, and a read without a response is ignored.
     package var answered: Int64
   }
 
-  /// In recording order.
+  /// The operations, in the order in which they were recorded.
   package var operations: [Operation] = []
 
   package init() {}
@@ -34,9 +35,10 @@ package struct RegisterOperations: Sendable {
     operations.compactMap { $0.answered < .max ? $0.written : nil }
   }
 
-  /// The reads that returned an overwritten value. The missed write began after the returned one
-  /// was acknowledged, and was itself acknowledged before the read began. Such a register is not
-  /// even regular.
+  /// The reads that returned an overwritten value, each with a write that it missed. The missed
+  /// write began after the write of the returned value was acknowledged, and was itself
+  /// acknowledged before the read began. A register that allows this does not even satisfy regular
+  /// semantics.
   ///
   /// - Source: Lamport, On Interprocess Communication II, 1986.
   package var staleReads: [(read: Operation, missed: Operation)] {

@@ -22,7 +22,7 @@ struct Network: Sendable {
   /// Parameters shared by many links.
   private struct LinkProfile: Sendable {
     var link: Link
-    /// `nil` if there is no jitter.
+    /// The sampler for the link's jitter, or `nil` if there is no jitter.
     var jitter: DelaySampler?
     var isPlain: Bool
   }
@@ -147,7 +147,8 @@ struct Network: Sendable {
     return arrivals
   }
 
-  /// The link's next value in a low-discrepancy sequence, which covers (0, 1) evenly at any length.
+  /// The link's next value in a low-discrepancy sequence, which covers (0, 1) evenly however many
+  /// values are drawn.
   private mutating func nextEvenSample(_ index: Int) -> Double {
     states[index].sent &+= 1
     let turns = Double(states[index].sent) * 0.6180339887498949
@@ -163,7 +164,7 @@ struct Network: Sendable {
   }
 }
 
-/// Adds `span` to `time`, saturating at the end of virtual time.
+/// Adds `span` to `time`, saturating at the largest virtual time.
 @inline(__always)
 func later(_ time: VirtualTime, _ span: Nanoseconds) -> VirtualTime {
   let (sum, overflow) = time.addingReportingOverflow(max(0, span))

@@ -12,11 +12,11 @@ package struct Topology: Sendable {
     /// The failure domain within the region, such as an availability zone.
     package var zone: String
     package var region: String
-    /// The region that this site's clients come from, if it is a different one. A partition between
-    /// the two regions isolates them.
+    /// The region that this site's clients come from, if it differs from the site's region. A
+    /// partition between the two regions isolates those clients.
     package var origin: String?
 
-    /// The zone and region default to `name`.
+    /// Creates a site. The zone and region default to `name`.
     package init(
       _ name: String, zone: String? = nil, region: String? = nil, origin: String? = nil
     ) {
@@ -28,11 +28,12 @@ package struct Topology: Sendable {
   }
 
   package var places: [SimulatedSite]
-  /// The round trip between each pair of sites. The diagonal applies within a site.
+  /// The round-trip time between each pair of sites. The diagonal holds the round-trip time within
+  /// each site.
   package var roundTrips: [[Nanoseconds]]
   /// The site of each node.
   package var nodes: [SiteID]
-  /// The default link, unless ``links`` overrides it.
+  /// The link settings used for every pair of endpoints that ``links`` does not override.
   package var link: Link
   /// Per-link overrides, by sender and receiver.
   package var links: [NodePair: Link]
@@ -47,7 +48,8 @@ package struct Topology: Sendable {
     }
   }
 
-  /// `roundTrips` is a square matrix with one row per site. Missing cells count as 0.
+  /// Creates a topology. `roundTrips` is a square matrix with one row per site, and missing cells
+  /// are treated as 0.
   package init(
     places: [SimulatedSite], roundTrips: [[Nanoseconds]], nodes: [SiteID], link: Link = Link(),
     links: [NodePair: Link] = [:]
@@ -59,7 +61,8 @@ package struct Topology: Sendable {
     self.links = links
   }
 
-  /// A single site whose nodes are `roundTrip` away from each other and from the clients.
+  /// Creates a topology with a single site, in which the round-trip time between any two nodes, or
+  /// between a client and a node, is `roundTrip`.
   package static func cluster(
     nodes: Int, roundTrip: Nanoseconds, link: Link = Link()
   ) -> Topology {
@@ -69,7 +72,7 @@ package struct Topology: Sendable {
       link: link)
   }
 
-  /// One node per site, with one site for each row of `roundTrips`.
+  /// Creates a topology with one site for each row of `roundTrips` and one node at each site.
   ///
   /// - Parameter within: The round trip from a client to the node at its own site.
   package static func spread(
@@ -89,8 +92,8 @@ package struct Topology: Sendable {
   }
 }
 
-/// The behavior of a link. Messages stay in order, as on a single connection, except for
-/// ``reordering``.
+/// The behavior of a link. Messages stay in order, as on a single connection, except for the
+/// fraction given by ``reordering``.
 package struct Link: Sendable, Hashable {
   /// The delay of each message in addition to half the round trip.
   package var jitter: DelayModel
@@ -110,7 +113,7 @@ package struct Link: Sendable, Hashable {
   /// Whether both ends are on one machine, so that the latency within the site does not apply.
   package var isLocal = false
 
-  /// The defaults describe a perfect link.
+  /// Creates a link. The defaults describe a perfect link.
   package init(
     jitter: DelayModel = .constant(milliseconds: 0), loss: Double = 0, duplication: Double = 0,
     reordering: Double = 0, reorderingDelay: Nanoseconds = 50_000_000,

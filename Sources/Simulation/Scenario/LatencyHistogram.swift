@@ -2,16 +2,17 @@ import Algorithms
 
 /// A histogram of durations with a relative precision of 1/128.
 ///
-/// Durations up to 255 ns have one bucket each. Above that, each doubling has 128 buckets.
+/// Durations up to 255 ns have one bucket each. Above that, each power-of-two range is divided into
+/// 128 buckets.
 package struct LatencyHistogram: Sendable, Hashable {
-  /// Covers only the range of nonempty buckets, because single runs produce short histograms that
-  /// are merged by the thousand.
+  /// The sample count of each bucket. The array spans only the range of nonempty buckets, because
+  /// individual runs produce small histograms and thousands of them are merged.
   private var counts: [Int] = []
   private var lowest = 0
   package private(set) var count = 0
-  /// 0 if the histogram is empty.
+  /// The longest recorded duration, or 0 if the histogram is empty.
   package private(set) var longest: Nanoseconds = 0
-  /// 0 if the histogram is empty.
+  /// The shortest recorded duration, or 0 if the histogram is empty.
   package private(set) var shortest: Nanoseconds = 0
   private var sum = 0.0
 
@@ -86,10 +87,9 @@ package struct LatencyHistogram: Sendable, Hashable {
   /// The exact mean; `nil` if the histogram is empty.
   package var mean: Double? { count == 0 ? nil : sum / Double(count) }
 
-  /// The duration that a given fraction of all samples does not exceed; `nil` if the histogram is
-  /// empty.
+  /// Returns the given quantile of the recorded durations, or `nil` if the histogram is empty.
   ///
-  /// - Parameter share: From 0 to 1, such as 0.99.
+  /// - Parameter share: The quantile as a fraction from 0 to 1, such as 0.99.
   package func quantile(_ share: Double) -> Nanoseconds? {
     guard count > 0 else { return nil }
     let rank = max(1, min(Double(count), (share * Double(count)).rounded(.up)))

@@ -7,7 +7,7 @@ package struct Scenario<W: Workload>: Sendable {
   package var environment: Environment<W.P>
   package var workload: W
   package var clients: Clients
-  /// The time until which clients start operations.
+  /// The time at which clients stop starting new operations.
   package var duration: Nanoseconds
   /// How long the run continues after `duration`, to let responses arrive.
   package var settling: Nanoseconds
@@ -15,7 +15,7 @@ package struct Scenario<W: Workload>: Sendable {
   package var warmUp: Nanoseconds
   /// The width of a bucket of the timeline.
   package var bucket: Nanoseconds
-  /// Whether to record the client history. Without it, memory use stays constant.
+  /// Whether to record the client history. If it is not recorded, memory use stays constant.
   package var recordsHistory: Bool
   package var isTracing: Bool
   /// The initial contents of every disk.
@@ -44,8 +44,8 @@ package struct Scenario<W: Workload>: Sendable {
 
   /// Runs the scenario. The same seed gives the same result.
   ///
-  /// - Parameter observers: Inspect the nodes after each step. The run ends at the first violation
-  ///   that one of them reports.
+  /// - Parameter observers: The observers that inspect the nodes after each step. The run ends at
+  ///   the first violation that one of them reports.
   package func run(seed: UInt64, observers: [any StepObserver<W.P>] = []) -> RunResult<W> {
     var run = ScenarioRun(self, seed: seed, observers: observers)
     return run.complete()
@@ -72,7 +72,7 @@ package struct RunResult<W: Workload>: Sendable {
   /// The latency of completed operations, for each client site.
   package var latencies: [LatencyHistogram]
   package var timeline: Timeline
-  /// Messages since the warm-up.
+  /// The message counts since the end of the warm-up.
   package var counts: MessageCounts
   /// The number of operations completed since the warm-up.
   package var answered: Int

@@ -18,12 +18,14 @@ struct ScenarioRun<W: Workload> {
   private struct PendingOperation {
     var call: W.Call
     var called: VirtualTime
-    /// A run-wide attempt number, for recognizing stale timeouts and responses.
+    /// An attempt number that is unique within the run, used to recognize stale timeouts and
+    /// responses.
     var attempt: Int
     var request: RequestID
   }
 
-  /// The purpose of a wakeup. Its tag also holds the client (24 bits) and, above that, the attempt.
+  /// The purpose of a wakeup. The wakeup's tag also encodes the client (24 bits) and, in the higher
+  /// bits, the attempt number.
   private enum WakeupPurpose: Int { case begin, again, timeout, arrival }
 
   private let scenario: Scenario<W>
@@ -98,7 +100,7 @@ struct ScenarioRun<W: Workload> {
     return clients.count - 1
   }
 
-  /// Whether the client's pending operation goes to its reader.
+  /// Returns whether the client's pending operation is a read that is sent to its `reader` node.
   private func isReading(_ client: Int) -> Bool {
     guard clients[client].reader != nil, let open = clients[client].open else { return false }
     return workload.isRead(open.call)
@@ -166,7 +168,8 @@ struct ScenarioRun<W: Workload> {
       rate = max(rate, burst.perSecond)
     }
     var span = DelaySampler.exponential(&random) / rate * 1e9
-    // Arrivals are memoryless, so a wait that extends into the burst is resampled from its start.
+    // Arrivals are memoryless, so if the wait would extend into the burst, sample a new wait from
+    // the start of the burst.
     if let burst = scenario.clients.burst, burst.perSecond > rate, simulator.now < burst.from,
       span > Double(burst.from - simulator.now)
     {
@@ -303,7 +306,7 @@ struct ScenarioRun<W: Workload> {
 }
 
 extension Simulator {
-  /// All nodes, nearest to the site first.
+  /// Returns all nodes in ascending order of distance from `place`.
   package func nodesByDistance(from place: Topology.SiteID) -> [NodeID] {
     topology.nodes.indices.sorted {
       (topology.oneWay(place, topology.nodes[$0]), $0)

@@ -32,8 +32,8 @@ package struct Timeline: Sendable, Hashable {
     counts[index] += 1
   }
 
-  /// The longest time without a response in `from...to`, including at both ends. After a leader
-  /// failure, this is the downtime.
+  /// Returns the longest time without a response in `from...to`, including the gaps at the start
+  /// and end of the range. After a leader failure, this is the downtime.
   package func longestGap(from: VirtualTime, to: VirtualTime) -> Nanoseconds {
     var last = from
     var longest: Nanoseconds = 0

@@ -4,9 +4,9 @@ import Quantities
 /// Generates the client operations for a protocol and interprets its responses.
 package protocol Workload: Sendable {
   associatedtype P: Process
-  /// An operation, as the checker represents it.
+  /// An operation, as it is recorded in the history.
   associatedtype Call: Sendable
-  /// An operation's result, as the checker represents it.
+  /// An operation's result, as it is recorded in the history.
   associatedtype Answer: Sendable
 
   /// A client's next operation; `nil` if it has no more.
@@ -15,7 +15,7 @@ package protocol Workload: Sendable {
   /// Builds the request for an operation.
   ///
   /// - Parameters:
-  ///   - client: The client's ID, for sessions.
+  ///   - client: The client's ID, which identifies its session.
   ///   - number: The client's operation count, starting at 1. A retry uses the same number.
   func request(_ call: Call, client: Int, number: Int) -> P.Request
 
@@ -28,7 +28,7 @@ extension Workload {
   package func isRead(_ call: Call) -> Bool { false }
 }
 
-/// The meaning of a response to the client.
+/// The client's interpretation of a response.
 package enum Reply<Answer: Sendable>: Sendable {
   case done(Answer)
   /// The operation had no effect and never will.
@@ -67,12 +67,12 @@ package struct Clients: Sendable {
   /// Clients send reads to the nearest of these nodes; `nil` sends reads to the same node as
   /// writes.
   package var readers: [NodeID]?
-  /// For sites whose clients run on a node, that node. Those clients contact no other.
+  /// Maps each site whose clients run on a node to that node. Those clients contact no other node.
   package var ownNodes: [Topology.SiteID: NodeID] = [:]
   /// A period in which open-loop operations arrive at a different rate.
   package var burst: LoadBurst?
-  /// How long after invocation a client abandons an operation, regardless of retries; `nil` for
-  /// never.
+  /// How long after invocation a client abandons an operation, regardless of retries; if `nil`,
+  /// there is no deadline.
   package var deadline: Nanoseconds?
 
   package struct LoadBurst: Sendable, Hashable {

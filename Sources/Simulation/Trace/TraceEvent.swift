@@ -19,7 +19,7 @@ package struct TraceEvent: Sendable, Hashable {
     case respond
     /// A response reaches its client.
     case answer
-    /// Records are durable.
+    /// A disk sync completes.
     case sync
     case fault
     case heal
@@ -27,9 +27,10 @@ package struct TraceEvent: Sendable, Hashable {
 
   package var time: VirtualTime
   package var kind: Kind
-  /// The affected node. For a message this is the sender, except on receipt.
+  /// The affected node. For a message this is the sender, except in a `receive` event, where it is
+  /// the receiver.
   package var node: NodeID?
-  /// The other end of a message.
+  /// The other node involved in a message.
   package var peer: NodeID?
   /// The message, timer, request or fault.
   package var text: String
