@@ -8,18 +8,22 @@ import SystemGraph
 
 /// The inputs of an analysis other than the spec and the knowledge base.
 public struct AnalysisOptions: Sendable {
-  /// The current date as `YYYY-MM-DD`. Accepted risks dated before it have expired. If `nil`, none
-  /// expires.
+  /// The current date as `YYYY-MM-DD`. An accepted risk has expired if its expiry date is earlier
+  /// than this date. If the value is `nil`, accepted risks never expire.
   public var today: String?
   public var seed: UInt64
-  /// Which findings are reported. Ignore comments in the source files always apply.
+  /// The options that select which findings are reported. Ignore comments in the source files
+  /// always apply.
   public var rules = RuleControl()
-  /// The names of subjects whose findings get a search for settings, however many others there are.
+  /// The names of the subjects for whose findings the analyzer always searches for corrective
+  /// settings, regardless of the number of other findings.
   package var subjectsToFix: Set<String> = []
-  /// How many of each rule's other findings get that search.
+  /// The maximum number of findings per rule for which the analyzer searches for corrective
+  /// settings, not counting the findings about `subjectsToFix`.
   package var remediesPerRule = 3
-  /// Set for a scan. Drops or rewrites each finding before rule control applies. The analysis then
-  /// has no remedies, decisions, questions or assumptions, which all refer to a spec.
+  /// A function that drops or rewrites each finding of a scan before `rules` is applied. If it is
+  /// set, the analysis has no remedies, decisions, questions or assumptions, because all of those
+  /// refer to a spec.
   package var screen: (@Sendable (Finding) -> Finding?)?
 
   public init(today: String? = nil, seed: UInt64 = 1) {
@@ -32,7 +36,7 @@ public struct AnalysisOptions: Sendable {
 public struct Analysis: Sendable {
   /// The spec that was analyzed.
   public let description: SystemDescription
-  /// The facts from stage 1, including those that later stages added.
+  /// The facts about the spec, including those that were added after the first analysis stage.
   public let facts: FactBase
   public let knowledge: KnowledgeBase
   public let options: AnalysisOptions
@@ -44,7 +48,7 @@ public struct Analysis: Sendable {
   public let decisions: [Decision]
   /// Sorted by importance, with accepted risks last.
   public let findings: [Finding]
-  /// The findings that rule control or an ignore comment removed from `findings`.
+  /// The findings that `options.rules` or an ignore comment removed from `findings`.
   public let suppressed: [Finding]
   /// Ignore comments that are malformed or suppress nothing.
   package let commentWarnings: [Diagnostic]
@@ -66,17 +70,19 @@ public struct Analysis: Sendable {
   var graph: Graph { facts.graph }
 }
 
-/// The guarantees that one operation requires and those that it gets.
+/// The guarantees that one operation requires and the guarantees that are provided to it.
 public final class OperationAnalysis: Sendable {
   public let subject: Subject
   public let needs: Needs
-  /// The IDs of the consistency models that it gets, or `nil` if a store's guarantees are unknown.
+  /// The IDs of the consistency models provided to the operation, or `nil` if a store's guarantees
+  /// are unknown.
   public let provided: [String]?
-  /// The IDs of the required models that its stores do not provide.
+  /// The IDs of the required consistency models that the operation's stores do not provide.
   public let missing: [String]
-  /// An example of an anomaly that the missing models allow, or `nil` if none is missing.
+  /// An example of an anomaly that can occur because a required consistency model is missing, or
+  /// `nil` if no model is missing.
   public let violation: Violation?
-  /// Models that are provided but not required, with the cost of each.
+  /// The consistency models that are provided but not required, with the cost of each.
   public let excess: [ExcessGuarantee]
   /// The lower bound on latency from round trips alone, or `nil` if the distances are unknown.
   public let floor: Duration?
@@ -105,11 +111,12 @@ public final class OperationAnalysis: Sendable {
   }
 }
 
-/// Runs the four analysis stages. It never reads files, the clock or a random source.
+/// Runs the four analysis stages. The analyzer never reads files, the clock or a source of
+/// randomness.
 public struct Analyzer: Sendable {
   private let knowledge: KnowledgeBase
 
-  /// - Parameter knowledge: Must have loaded without errors.
+  /// - Parameter knowledge: A knowledge base that loaded without errors.
   public init(knowledge: KnowledgeBase) { self.knowledge = knowledge }
 
   /// Builds only the facts and requirements, for queries.
@@ -127,7 +134,8 @@ public struct Analyzer: Sendable {
     analyze(description, in: file, options: options) { _, _ in [] }
   }
 
-  /// - Parameter search: Called once; its violations are ranked together with the rules' findings.
+  /// - Parameter search: The model checker, which is called once. The violations that it returns
+  ///   are ranked together with the findings of the rules.
   package func analyze(
     _ description: SystemDescription, in file: SourceFile, options: AnalysisOptions,
     search: @escaping ModelSearch
@@ -175,7 +183,8 @@ public struct Analyzer: Sendable {
     var remedies = RemedyStage(
       knowledge: knowledge, facts: facts, operations: operations,
       regressionRules: RegressionRules(ruleIndex.take(), findings: ruleFindings))
-    // This fills the cache. The final order, which the budget follows, depends on the violations.
+    // This call only warms the remedy cache. Remedies are assigned below, because the search limit
+    // is applied in the final order of the findings, which depends on the violations.
     _ = remedies.withRemedies(
       filter.applied(to: found).reported.map(\.finding), options: options)
     let (reported, suppressed, commentWarnings) = filter.applied(
@@ -255,8 +264,8 @@ public struct Analyzer: Sendable {
     subject.record.values[index] = value
   }
 
-  /// Returns an assumption for each store that has no version and had weaker defaults in an older
-  /// one.
+  /// Returns an assumption for each store that has no specified version and whose product had
+  /// weaker defaults in an older version.
   private func versionAssumptions(_ graph: Graph, _ findings: [Finding]) -> [Assumption] {
     graph.stores.compactMap { store in
       guard let defaults = store.weakerDefaults else { return nil }
@@ -320,7 +329,7 @@ public struct Analyzer: Sendable {
     let results = Chunks.map(pieces, count: pieces.count, smallest: 2) { pieces in
       pieces.map { work($0.asked, $0.turns) }
     }.flatMap(\.self)
-    // However the work was split, keep the results grouped by subject.
+    // Keep the results grouped by subject, regardless of how the work was split.
     var turns: [(subjects: ArraySlice<Subject>, results: [([[Found]], OpenQuestions)])] = []
     for (piece, results) in zip(pieces, results) {
       if piece.asked.startIndex == 0 {
@@ -370,7 +379,8 @@ public struct Analyzer: Sendable {
   ) -> [Assumption] {
     var stage = AssumptionStage()
     var traced: [String: Int] = [:]
-    /// Limits tracing, because in a large system one rule uses the same default many times.
+    /// Counts one use of the rule and returns whether the rule has exceeded its tracing limit. In a
+    /// large system, one rule uses the same default many times.
     func isEnough(_ rule: String) -> Bool {
       traced[rule, default: 0] += 1
       return traced[rule]! > 200

@@ -13,11 +13,11 @@ import YAMLDocument
 public struct ExampleRunner {
   private let knowledge: KnowledgeBase
 
-  /// - Parameter knowledge: Must have loaded without errors.
+  /// - Parameter knowledge: A knowledge base that loaded without errors.
   public init(knowledge: KnowledgeBase) { self.knowledge = knowledge }
 
-  /// Returns the properties with a stated violation. Without it, the examples of rules with `search`
-  /// are skipped.
+  /// A function that returns the properties whose violation follows from specified facts. If it is
+  /// `nil`, the examples of rules that have a `search` key are skipped.
   package var violatedProperties: ((Analysis) -> Set<String>)?
 
   public struct Outcome: Sendable {

@@ -7,20 +7,23 @@ import SystemGraph
 public struct ProductNotes: Sendable {
   public let store: String
   public let product: Product
-  /// `nil` if no version is specified.
+  /// The product version, or `nil` if no version is specified.
   public let version: String?
-  /// `nil` if the catalog has no support dates that apply to this store.
+  /// The product's support schedule, or `nil` if the catalog has no support dates that apply to
+  /// this store.
   public let support: ProductSupport?
   /// The pitfalls that apply to this store, worst first.
   public let pitfalls: [(text: String, sources: [Source])]
   /// The texts of the pitfalls that apply because of how this store is set up or used.
   package let setupPitfalls: [String]
-  /// Relevant settings that are left at their defaults: those that the pitfalls read, those that
-  /// appear in the guarantees, and the enumerated settings that select the guarantees. Numeric
-  /// settings in conditions are omitted because another setting may override them.
+  /// The relevant settings that are left at their defaults. A setting is relevant if a pitfall
+  /// reads it, if it appears in a guarantee, or if it is an enumerated setting that selects the
+  /// guarantees. Numeric settings in conditions are omitted because another setting may override
+  /// them.
   public let defaults: [(setting: String, value: String)]
 
-  /// A date, a month or `ended`; `nil` if unknown.
+  /// The end of support for this version, as a date, a month or `ended`. The value is `nil` if it
+  /// is unknown.
   public var supportEnds: String? {
     version.flatMap { Version($0) }.flatMap { support?.end(of: $0) }
   }

@@ -4,12 +4,13 @@ import Knowledge
 import SystemModel
 import SystemGraph
 
-/// Asks what a product guarantees under given settings, why, and which changes would affect that.
+/// A query for the guarantees that a product provides under given settings, the reasons for them,
+/// and the setting changes that would affect them.
 public struct ProductQuery: Sendable {
   public let product: Product
-  /// The settings as the user entered them, under any of their names.
+  /// The settings as the user entered them. A setting may appear under any of its names.
   public let stated: [(name: String, value: String)]
-  /// `nil` if no version is specified.
+  /// The product version, or `nil` if no version is specified.
   public let version: String?
   /// The number of nodes, spread over three zones per region.
   public let nodes: Int
@@ -75,7 +76,7 @@ public struct ProductQuery: Sendable {
       })
   }
 
-  /// A spec with a single store. Strings use JSON quoting, which is valid YAML.
+  /// The YAML text of a spec with a single store. Strings use JSON quoting, which is valid YAML.
   private var description: String {
     var text =
       "dsdesign: 1\nsystem: {name: inquiry}\noperations: {idle: {}}\ntopology:\n  regions:\n"
@@ -126,7 +127,8 @@ public struct ProductQuery: Sendable {
     }
   }
 
-  /// The condition without `store.settings[…]`, for example `w == 'majority' && nodes > 1`.
+  /// Returns the text of the condition with each `store.settings[…]` lookup shortened to the
+  /// setting's name, as in `w == 'majority' && nodes > 1`.
   private static func condition(_ when: Program, _ record: Expressions.Record) -> String {
     var text = when.source
     while let start = text.range(of: "store.settings['"),
@@ -143,7 +145,7 @@ public struct ProductQuery: Sendable {
     return product.settings.map { $0.names[0] }.filter { source.contains("'\($0)'") }
   }
 
-  /// Finds every change to a single setting that would change a fact.
+  /// Returns every change to a single setting that would change a fact that the product provides.
   private func switches(_ store: StoreNode, _ product: Product, _ variants: DesignVariants)
     -> [ProductEvaluation.SettingEffect]
   {
@@ -180,7 +182,7 @@ extension String {
 
 /// The guarantees of a product under given settings.
 public struct ProductEvaluation: Sendable {
-  /// Where a setting's effective value comes from.
+  /// The source of a setting's effective value.
   public enum Origin: String, Sendable {
     /// Specified by the user.
     case stated
@@ -197,13 +199,14 @@ public struct ProductEvaluation: Sendable {
     public let origin: Origin
     /// Whether the newest version has a different default.
     public let newestDiffers: Bool
-    /// Why the value is a guess; `nil` if it is specified or a real default.
+    /// The reason that the value had to be assumed, or `nil` if the value is specified or is the
+    /// product's actual default.
     package let assumption: String?
   }
 
   /// A product profile and whether it applies.
   public struct Profile: Sendable {
-    /// `nil` if the profile always applies.
+    /// The condition under which the profile applies, or `nil` if it always applies.
     public let condition: String?
     public let holds: Bool
     /// The settings that the condition reads.
@@ -226,7 +229,7 @@ public struct ProductEvaluation: Sendable {
   public let product: Product
   /// Support dates and pitfalls.
   public let notes: ProductNotes
-  /// The capacity limits that the catalog knows for this configuration.
+  /// The capacity limits that the catalog lists for this configuration.
   package let limits: [(name: LimitName, limit: StoreLimit)]
   /// Every relevant setting, in catalog order.
   public let settings: [Setting]
@@ -236,7 +239,7 @@ public struct ProductEvaluation: Sendable {
   public let profiles: [Profile]
   /// The effect of each change to a single setting.
   public let switches: [SettingEffect]
-  /// Describes the defaults of an older version, or is `nil` if they are not assumed.
+  /// A description of the older version's defaults, or `nil` if those defaults are not assumed.
   public let versionNote: String?
   /// Parts of this configuration that the product rejects or does not honor.
   public let refused: [String]

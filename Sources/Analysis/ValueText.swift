@@ -24,9 +24,10 @@ public enum ValueText {
     }
   }
 
-  /// Delimiters around a name in text produced by an expression, so that renderers can format it.
+  /// The delimiters that enclose a name in text produced by an expression, so that renderers can
+  /// format the name.
   ///
-  /// They are private-use characters, which no spec needs. `plain` removes them.
+  /// They are Unicode private-use characters, which no spec needs. `plain` removes them.
   public static let nameMarks: (start: Unicode.Scalar, end: Unicode.Scalar) = Budgets.nameMarks
 
   /// Wraps a name in `nameMarks`.
@@ -34,7 +35,8 @@ public enum ValueText {
     "\u{E000}" + unmarked(name) + "\u{E001}"
   }
 
-  /// A fast check for `nameMarks` that has rare false positives.
+  /// Returns whether the text may contain `nameMarks`. The check is fast and has rare false
+  /// positives.
   public static func mayHoldMarks(_ text: String) -> Bool {
     // Both delimiters start with this byte, and few other characters do.
     text.utf8.withContiguousStorageIfAvailable { $0.contains(0xEE) } ?? text.utf8.contains(0xEE)
@@ -60,7 +62,7 @@ public enum ValueText {
     }
   }
 
-  /// `a`, `a and b`, `a, b and c`.
+  /// Joins words into an English list, such as `a`, `a and b` or `a, b and c`.
   public static func joined(_ words: [String]) -> String {
     guard words.count > 1 else { return words.first ?? "nothing" }
     return words.dropLast().joined(separator: ", ") + " and " + words[words.count - 1]
@@ -83,7 +85,8 @@ public enum ValueText {
     guard number.isFinite else { return number.isNaN ? "undefined" : "unbounded" }
     if number == number.rounded(), abs(number) < 1e15 { return grouped(Int64(number)) }
     let magnitude = abs(number)
-    // Keep more digits just below one, where the nines of an availability matter.
+    // Keep more digits for values just below 1, where the number of nines in an availability figure
+    // matters.
     let fraction = magnitude > 0.99 ? 7 : 3
     let digits = magnitude >= 100 ? 0 : magnitude >= 10 ? 1 : magnitude >= 1 ? 2 : fraction
     var scale = 1.0

@@ -18,8 +18,8 @@ package struct ComputedFact<Context>: Sendable {
   }
 }
 
-/// A fact's computation without its documentation, which keeps it cheap to fill thousands of
-/// records.
+/// A fact's computation without its documentation. Omitting the documentation keeps it cheap to
+/// fill thousands of records.
 package struct Computation<Context>: Sendable {
   /// The fact's index in the record.
   package let place: Int

@@ -217,8 +217,8 @@ package enum CoordinationFacts {
 
 /// Facts derived for a failure detector.
 package enum DetectionFacts {
-  /// The silence, in mean heartbeat intervals, at which φ reaches 8 for exponential intervals: 8 ln
-  /// 10.
+  /// The number of mean heartbeat intervals without a heartbeat after which φ reaches 8, assuming
+  /// exponentially distributed intervals. The value is 8 ln 10.
   static let intervalsAtPhi8 = 18.42
 
   package static let all: [ComputedFact<Located<DetectionNode>>] = [
@@ -237,8 +237,9 @@ package enum DetectionFacts {
     },
   ]
 
-  /// The specified timeout, or otherwise interval × missed. For phi accrual with exponential
-  /// intervals, t = interval × φ ln 10 (Hayashibara et al. 2004; Cassandra's fit).
+  /// Returns the detection time, which is the specified timeout or otherwise interval × missed. For
+  /// a phi accrual detector with exponentially distributed intervals, the time is interval × φ ln
+  /// 10 (Hayashibara et al. 2004, with Cassandra's fit).
   package static func detection(_ value: FailureDetection) -> Duration? {
     if let timeout = value.timeout?.value { return timeout }
     guard let interval = value.interval?.value else { return nil }

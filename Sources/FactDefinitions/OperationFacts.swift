@@ -197,7 +197,7 @@ package enum OperationFacts {
       }
     }
     let stepCalls = operation.steps.flatMap(\.calls)
-    // A call outside any step may be read-only.
+    // A call that is not part of any step may be read-only.
     let called = unique(stepCalls + sideEffectingCalls(operation).filter(\.isExternal)).map(\.name)
     return unique(stores + called)
   }

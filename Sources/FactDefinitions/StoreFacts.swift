@@ -71,14 +71,15 @@ package enum StoreFacts {
     },
   ]
 
-  /// Accepts vendor spellings of a level, in any case and with spaces, hyphens or underscores.
+  /// Returns the isolation level that the store's settings select. Vendor spellings are accepted in
+  /// any letter case and with spaces, hyphens or underscores.
   private static func namedIsolation(_ store: StoreNode) -> String? {
     if let setting = store.product?.levelSetting {
       let value = store.settings.first { $0.name == setting.names[0] }?.value
       return value.flatMap { IsolationLevel(named: $0)?.rawValue }
     }
     let levels = ["serializable", "repeatable-read", "read-committed", "read-uncommitted"]
-    // "serializable" is the shortest level name.
+    // Skip values that are shorter than "serializable", which is the shortest level name.
     return store.settings.lazy.filter { $0.value.utf8.count >= "serializable".utf8.count }.map {
       String(
         decoding: $0.value.utf8.map { byte in
@@ -105,7 +106,7 @@ package enum StoreFacts {
     }
   }
 
-  /// A flag that is false unless the catalog sets it.
+  /// Returns a Boolean fact that is false unless the catalog sets it.
   private static func hazard(_ fact: ProvidedFact, _ meaning: String) -> ComputedFact<
     Located<StoreNode>
   > {
@@ -114,7 +115,7 @@ package enum StoreFacts {
     }
   }
 
-  /// A string that is empty unless the catalog sets it.
+  /// Returns a string fact that is empty unless the catalog sets it.
   private static func optionalWord(_ fact: ProvidedFact, _ meaning: String) -> ComputedFact<
     Located<StoreNode>
   > {

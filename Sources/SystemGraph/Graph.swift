@@ -61,7 +61,7 @@ package class ComponentNode: Node, @unchecked Sendable {
   package var dependsOn: [ComponentNode] = []
   package var recoversWith: [ComponentNode] = []
   package var neededBy: [ComponentNode] = []
-  /// The components that need this one in order to recover.
+  /// The components that need this component in order to recover.
   package var recovers: [ComponentNode] = []
   package var watchedBy: [DetectionNode] = []
   package var changedBy: [ChangeNode] = []
@@ -101,7 +101,8 @@ package final class DataNode: Node, @unchecked Sendable {
   package var stores: [StoreNode] = []
   package var readers: [OperationNode] = []
   package var writers: [OperationNode] = []
-  /// Whether each region or zone has its own stores for the item and contacts no others.
+  /// Whether each region or zone has its own stores for the item and does not contact the stores of
+  /// other sites.
   package var isStoredPerSite: Bool { !stores.isEmpty && stores.allSatisfy { $0.value.per != nil } }
   /// Whether each item has a single write region: its home region, or the only region that writes.
   package var hasSingleWriteRegion: Bool {
@@ -158,19 +159,20 @@ package final class ServiceNode: ComponentNode, @unchecked Sendable {
 package final class StoreNode: ComponentNode, @unchecked Sendable {
   package let value: Store
   package var product: Product?
-  /// Settings by documented name, defaults filled in.
+  /// The store's settings, including defaults, under their documented names.
   package var settings: [(name: String, value: String)] = []
   package var provided = ProvidedFacts()
   /// For each fact, the index of the product profile that last set it.
   package var decidedBy = FactTable<Int>()
-  /// Set if no version is specified and an older version's defaults give weaker guarantees.
+  /// The defaults of an older version, if no version is specified and those defaults give weaker
+  /// guarantees.
   package var weakerDefaults: WeakerDefaults?
   package var nodes = StoreNodes(nodes: [])
   package var scheme = StoreNodes.Scheme(hasLeader: false, tolerance: .leaderBased)
   package var data: [DataNode] = []
   package var readers: [OperationNode] = []
   package var writers: [OperationNode] = []
-  /// Operations that publish to it or consume from it.
+  /// The operations that publish to the store or consume from it.
   package var messaging: [OperationNode] = []
   package var guards: [CoordinationNode] = []
   package var coordinatedBy: [CoordinationNode] = []
@@ -181,7 +183,8 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
     super.init(store.name, at: store.nameSpan, type, section: "stores")
   }
 
-  /// An unconfigured overlay that inherits the store's facts until they are overridden.
+  /// Creates an unconfigured overlay of `store`, which inherits the store's facts until they are
+  /// overridden.
   package convenience init(over store: StoreNode) {
     self.init(linkedLike: store, record: Expressions.Record(over: store.record))
   }
@@ -236,7 +239,8 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
     }
   }
 
-  /// Whether any single failure stops writes; `nil` if one might but none is known to.
+  /// Returns whether any single failure stops writes. The result is `nil` if some failure might
+  /// stop writes but no failure is known to do so.
   private func anyLossStopsWrites(_ loss: (Place) -> (Place) -> Bool) -> Bool? {
     guard !nodes.nodes.isEmpty else { return nil }
     var isOpen = false
@@ -253,7 +257,8 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
   /// The role to assume if the spec gives none; see `ProductStage`.
   package var defaultRole = StoreRole.sourceOfTruth
   package var role: StoreRole { value.role?.value ?? defaultRole }
-  /// Whether the store replicates across zones in a region that is listed without a zone.
+  /// Returns whether `place` is a region without a zone and the store replicates across that
+  /// region's zones.
   package func spans(_ place: Place) -> Bool {
     place.zone == nil && provided[.spansZones] == "true"
   }
@@ -277,13 +282,13 @@ package final class OperationNode: Node, @unchecked Sendable {
   package var steps: [StepNode] = []
   package var publishes: [(event: String, store: StoreNode?)] = []
   package var consumes: [(event: String, store: StoreNode?)] = []
-  /// Cached, because several facts need it.
+  /// The regions of the operation's clients. The value is cached because several facts need it.
   package lazy var clientRegions: [String] = {
     let stated = unique(value.from.values.map(\.region))
     return stated.isEmpty ? unique(service?.places.map(\.region) ?? []) : stated
   }()
   package var floor: Duration?
-  /// The stores as configured by the operation's own settings, by name.
+  /// The stores with the operation's own settings applied, keyed by store name.
   package var effectiveStores: [String: StoreNode] = [:]
 
   package init(_ operation: Named<Operation>, _ type: RecordType) {
@@ -291,8 +296,8 @@ package final class OperationNode: Node, @unchecked Sendable {
     super.init(operation.name, at: operation.nameSpan, type, section: "operations")
   }
 
-  /// A copy that uses `store` in place of the store with the same name, dropping the operation's
-  /// own settings for it.
+  /// Creates a copy of the operation that uses `store` in place of the store with the same name.
+  /// The operation's own settings for that store are dropped.
   package init(_ operation: OperationNode, using store: StoreNode) {
     var copies: [String: DataNode] = [:]
     for item in operation.reads + operation.writes
@@ -338,9 +343,9 @@ package final class OperationNode: Node, @unchecked Sendable {
     effectiveStores[store.name] ?? store
   }
 
-  /// The stores where the operation accesses an item. If several stores hold the item, and the
-  /// operation only reads it or concurrent changes are merged, only the stores in the operation's
-  /// own regions count.
+  /// Returns the stores in which the operation accesses an item. If several stores hold the item,
+  /// and either the operation only reads the item or concurrent changes are merged, only the stores
+  /// in the operation's own regions are included.
   package func stores(of item: DataNode) -> [StoreNode] {
     let conflict = item.value.conflict?.value
     let isMerged = conflict == .merge || conflict == .application
@@ -353,7 +358,7 @@ package final class OperationNode: Node, @unchecked Sendable {
     return near.contains(where: \.isSourceOfTruth) ? near : item.stores
   }
 
-  /// The region of the first leader that it writes to or reads from.
+  /// The region of the first leader that the operation writes to or reads from.
   package var homeRegion: String? {
     (writtenStores + readStores).first { $0.scheme.hasLeader && $0.value.per == nil }?
       .nodes.leader?.region

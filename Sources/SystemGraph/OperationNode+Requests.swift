@@ -19,8 +19,8 @@ extension OperationNode {
     return unique(awaited.compactMap(\.0.store))
   }
 
-  /// Events that accompany writes and have no `via`. The operation is assumed to wait for their
-  /// brokers.
+  /// The events that the operation publishes along with its writes and that have no `via` field.
+  /// The operation is assumed to wait for the brokers of these events.
   package var assumedDualWrites: [(event: String, store: StoreNode)] {
     guard !writes.isEmpty, !publishes.isEmpty else { return [] }
     let written = writtenStores

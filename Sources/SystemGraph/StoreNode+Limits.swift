@@ -11,9 +11,10 @@ extension StoreNode {
     return seconds
   }
 
-  /// A capacity limit under the store's effective settings; `nil` if the catalog does not know it.
+  /// Returns a capacity limit under the store's effective settings, or `nil` if the catalog does
+  /// not list the limit.
   ///
-  /// - Parameter operation: An operation whose own settings override the store's.
+  /// - Parameter operation: An operation whose own settings override the store's settings.
   package func limit(_ name: LimitName, for operation: OperationNode? = nil) -> StoreLimit? {
     guard let product else { return nil }
     var effective = settings

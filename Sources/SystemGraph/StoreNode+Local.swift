@@ -8,7 +8,8 @@ extension StoreNode {
   }
   package var isLocal: Bool { isInProcess || value.unit?.value == .instance }
 
-  /// The services that each have their own copy; empty if the store is not local.
+  /// Returns the services that each have their own copy of the store. The array is empty if the
+  /// store is not local.
   package func owners(in graph: Graph) -> [ServiceNode] {
     guard isLocal else { return [] }
     let locks = guards.map(\.name)
@@ -18,7 +19,8 @@ extension StoreNode {
     return unique(users + neededBy.compactMap { $0 as? ServiceNode })
   }
 
-  /// Whether two requests can reach different copies; `nil` if the instances are not specified.
+  /// Returns whether two requests can reach different copies of the store, or `nil` if the
+  /// service's instances are not specified.
   package func hasSeparateCopies(in graph: Graph) -> Bool? {
     guard isLocal else { return false }
     let owners = owners(in: graph)

@@ -1,6 +1,7 @@
 import Knowledge
 
-/// Defaults that are assumed because no version is specified and an older version guarantees less.
+/// The default settings that are assumed because no version is specified and an older version has
+/// weaker guarantees.
 package struct WeakerDefaults {
   package struct Setting {
     package let name: String
@@ -23,7 +24,8 @@ package struct WeakerDefaults {
     self.settings = settings
   }
 
-  /// For example, `w is 1 before 5.0, majority in the newest version`.
+  /// A description of the changed defaults, such as `w is 1 before 5.0, majority in the newest
+  /// version`.
   package var text: String {
     settings.map { setting in
       "\(setting.name) is \(setting.value.isEmpty ? "empty" : setting.value) before \(before.text), "

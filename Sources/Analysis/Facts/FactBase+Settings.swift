@@ -2,7 +2,8 @@ import Knowledge
 import SystemGraph
 
 extension FactBase {
-  /// Each setting value that, on its own, makes a store's product provide the wanted fact.
+  /// Returns each setting value that, on its own, makes a store's product provide the wanted value
+  /// of `fact`.
   ///
   /// - Parameter index: The store's position in the spec.
   package func settings(

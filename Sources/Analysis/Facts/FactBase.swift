@@ -9,9 +9,10 @@ public struct Subject: Sendable {
   public let kind: SubjectKind
   public let name: String
   public let record: Record
-  /// The location of its name in the spec, used by findings that have no more precise location.
+  /// The location of the subject's name in the spec. Findings use it if they have no more precise
+  /// location.
   public let span: SourceSpan
-  /// Keeps the records that `record` refers to alive.
+  /// The graph, which is retained to keep alive the records that `record` refers to.
   let graph: Graph
 }
 
@@ -40,7 +41,8 @@ public final class FactBase: @unchecked Sendable {
     fact.record.origin(of: fact.field)
   }
 
-  /// The variable values for an expression about `subject`, in the order of its environment.
+  /// Returns the variable values for an expression about `subject`, in the order in which the
+  /// expression's environment declares the variables.
   public func bindings(_ subject: Subject) -> [Value] {
     guard subject.kind != .system else { return globals }
     var bindings: [Value] = []
@@ -50,8 +52,8 @@ public final class FactBase: @unchecked Sendable {
     return bindings
   }
 
-  /// The path at which the fact is or would be specified, such as
-  /// `operations.place-order.retries.backoff`.
+  /// Returns the path of a fact in the spec, such as `operations.place-order.retries.backoff`. The
+  /// fact does not have to be specified.
   public func path(of fact: FactReference) -> String {
     let field = fact.record.type.fields[fact.field].name
     return fact.record.path.isEmpty ? field : "\(fact.record.path).\(field)"

@@ -25,7 +25,8 @@ struct FactBuilder: @unchecked Sendable {
     let key: String
     let value: FieldValue?
     let origin: FactOrigin
-    /// The value as a fact, or `nil` if it contains paths and must be built per operation.
+    /// The requirement's value as a fact, or `nil` if the value contains paths and must therefore
+    /// be built separately for each operation.
     let fact: Value?
   }
 
@@ -52,7 +53,7 @@ struct FactBuilder: @unchecked Sendable {
     base = FactBase(file: file, graph: graph)
   }
 
-  /// - Parameter overrides: Settings that replace those of the spec, by store.
+  /// - Parameter overrides: The settings that replace those in the spec, keyed by store name.
   func build(overrides: [String: [String: String]] = [:]) -> (FactBase, SystemNumbers) {
     Linker(graph: graph).link()
     let system = fill(
@@ -183,7 +184,8 @@ struct FactBuilder: @unchecked Sendable {
         record, "to", link.store.map { .record(node.effectiveStore($0).record) },
         entry.value.to.map { .stated($0.span) }
       )
-      // Publishing after the commit is a dual write, unless the spec names another way.
+      // Publishing after the commit is a dual write, unless the spec names another publishing
+      // pattern.
       let via =
         entry.value.via
         ?? entry.value.when.flatMap {
@@ -257,8 +259,8 @@ struct FactBuilder: @unchecked Sendable {
 
   // MARK: Computed facts
 
-  /// Computes the record's derived facts. A fact whose result is `unstated` keeps its current
-  /// value, which in a new record is an unknown that refers to the fact itself.
+  /// Computes the record's derived facts. If a computation returns `unstated`, the fact keeps its
+  /// current value. In a new record, that value is an unknown that refers to the fact itself.
   private func compute<Context>(
     _ record: Expressions.Record, _ layout: RecordLayout<Context>, _ context: Context
   ) {

@@ -3,7 +3,7 @@ import Knowledge
 
 /// An entry in the output of `dsdesign facts`.
 public struct FactListing: Sendable {
-  /// For example, `operation.needs.partition`.
+  /// The qualified name of the fact, such as `operation.needs.partition`.
   public let name: String
   /// The CEL type.
   public let type: String

@@ -1,15 +1,15 @@
 import Diagnostics
 import Expressions
 
-/// Where a fact's value comes from.
+/// The source of a fact's value.
 public enum FactOrigin: Hashable, Sendable {
-  /// Specified in the spec, at this location.
+  /// The value is specified in the spec at the given location.
   case stated(SourceSpan)
-  /// Not specified, so the documented default of the format or product is used.
+  /// The value is not specified, so the documented default of the format or product is used.
   case assumed
-  /// Derived from other facts.
+  /// The value is derived from other facts.
   case computed
-  /// Not specified and not derivable.
+  /// The value is not specified and cannot be derived.
   case unknown
   /// A safeguard that is not specified and is therefore assumed to be missing.
   case presumed
@@ -34,7 +34,7 @@ extension Record {
     return list[field]
   }
 
-  /// Has no effect on a record that does not track origins.
+  /// Sets the origin of a field. This method has no effect on a record that does not track origins.
   func setOrigin(of field: Int, _ origin: FactOrigin) { attachedOrigins?.list[field] = origin }
 
   private var attachedOrigins: Origins? { attachment.map { unsafeDowncast($0, to: Origins.self) } }

@@ -8,7 +8,8 @@ import FactDefinitions
 /// The fields of one record type: specified fields first, then computed fields ordered by stage.
 struct RecordLayout<Context>: Sendable {
   let name: String
-  /// The fields from the spec model, except those that a computed fact of the same name replaces.
+  /// The fields from the spec model, except those that are replaced by a computed fact of the same
+  /// name.
   let stated: StatedLayout
   let computed: [Computation<Context>]
   let fields: [RecordField]
@@ -57,8 +58,8 @@ struct RecordLayout<Context>: Sendable {
     self.type = type
   }
 
-  /// The type as seen by the rules of one stage. It is a prefix of the full type, so field indices
-  /// match.
+  /// Returns the record type that is visible to the rules of one stage. Its fields are a prefix of
+  /// the full type's fields, so field indices are the same in both types.
   func type(for stratum: AnalysisStage) -> RecordType {
     let count = strata.firstIndex { $0 > stratum } ?? strata.count
     return count == fields.count ? type : RecordType(prefixOf: type, count: count)
@@ -256,7 +257,7 @@ public enum FactTypes {
     return environments[stratum.rawValue].value.adding(variables: own + globals)
   }
 
-  /// One environment per stage, without variables.
+  /// The expression environment for each stage, without any variables.
   private static let environments = AnalysisStage.allCases.map { stratum in
     Once {
       Environment(
@@ -264,7 +265,7 @@ public enum FactTypes {
     }
   }
 
-  /// Every record type, as seen by the rules of one stage.
+  /// Returns all record types, limited to the fields that are visible to the rules of one stage.
   static func recordTypes(_ stratum: AnalysisStage) -> [RecordType] {
     [
       system.type(for: stratum), topology.type(for: stratum), team.type(for: stratum),

@@ -2,7 +2,7 @@ import Parallel
 import SystemModel
 import SystemGraph
 
-/// Resolves the names in a spec to graph nodes. The reader has already checked that each name
+/// Resolves the names in a spec to graph nodes. Spec validation has already checked that each name
 /// exists.
 struct Linker: Sendable {
   let graph: Graph

@@ -50,7 +50,8 @@ extension KnowledgeBase {
 }
 
 extension Store {
-  /// The store with the product's ID, and the version and settings that its name implies.
+  /// Returns a copy of the store that has the product's catalog ID, along with the version and
+  /// settings that the original product name implies.
   fileprivate func resolved(to reference: ProductReference) -> Store {
     guard let name = product else { return self }
     var store = self

@@ -131,7 +131,8 @@ struct StatedLayout: Sendable {
     let key: String
     /// The fact's index, or `nil` if the field is omitted.
     var factIndex: Int?
-    /// For an omitted field, the computed fact that replaces it and inherits its source location.
+    /// The index of the computed fact that replaces an omitted field and inherits the field's
+    /// source location.
     var replacedBy: Int?
     let fallback: FieldValue?
     /// The origin to record if the field is not specified.
@@ -140,7 +141,7 @@ struct StatedLayout: Sendable {
 
   private(set) var fields: [Field]
 
-  /// Keeps the fields in declaration order.
+  /// Creates a layout that keeps the fields in declaration order.
   init(_ descriptors: [FieldDescriptor]) {
     fields = descriptors.enumerated().map { index, field in
       let origin: FactOrigin =

@@ -74,8 +74,8 @@ enum SystemFacts {
     },
   ]
 
-  /// Computed facts about the team. If the spec lists no skills, they are unknown rather than
-  /// absent.
+  /// Computed facts about the team. If the spec lists no skills, the team's skills are treated as
+  /// unknown rather than absent.
   static let team: [ComputedFact<Graph>] = [
     .init(
       "skills", .map(key: .string, value: .string),

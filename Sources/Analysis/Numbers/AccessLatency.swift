@@ -34,7 +34,7 @@ final class AccessLatency: Sendable {
 
   // MARK: Building blocks
 
-  /// A round trip between nodes in two locations.
+  /// Returns the latency of a round trip between nodes in two locations.
   func hop(_ from: Place, _ to: Place) -> LatencyTerm {
     let key = HopKey(from: from, to: to)
     if let known = hops.withLock({ $0[key] }) { return known }
@@ -59,7 +59,7 @@ final class AccessLatency: Sendable {
     }
   }
 
-  /// The assumed median for `key`, with the assumed tail.
+  /// Returns a latency distribution with the assumed median for `key` and the assumed tail latency.
   private func typical(_ key: AssumedValues.Key) -> LatencyTerm {
     let median = assumed.milliseconds(key)
     let tail = max(1, assumed[.tailFactor])
@@ -80,13 +80,13 @@ final class AccessLatency: Sendable {
     part(model, tail: assumed[.tailFactor], keys: AssumedKeySet([.tailFactor]))
   }
 
-  /// The specified distribution. If only a high percentile is given, the median is derived from the
-  /// assumed p99-to-median ratio.
+  /// Returns the specified latency distribution. If only a high percentile is given, the median is
+  /// derived from the assumed p99-to-median ratio.
   private func part(_ model: DelayModel, tail: Double, keys: AssumedKeySet) -> LatencyTerm {
     guard case .percentiles(let points) = model, points.count == 1, let point = points.first,
       point.quantile > 0.5
     else { return table.part(model) }
-    // In a lognormal distribution, the logarithm is linear in the normal quantile.
+    // The logarithm of a lognormal quantile is a linear function of the standard normal quantile.
     let share = StandardNormal.quantile(point.quantile) / StandardNormal.quantile(0.99)
     let median = point.milliseconds / Elementary.pow(max(1, tail), share)
     return table.part(
@@ -96,7 +96,7 @@ final class AccessLatency: Sendable {
   /// The processing time of the service that runs an operation.
   func work(of service: ServiceShape) -> LatencyTerm { stated(service.latency, else: .serviceTime) }
 
-  /// A service call: the round trip plus the response time.
+  /// Returns the latency of a service call, which is the round trip plus the response time.
   func call(_ service: ServiceShape, from place: Place) -> LatencyTerm {
     if service.isExternal {
       // The specified latency is measured by callers, so it already includes the network.
@@ -138,8 +138,9 @@ final class AccessLatency: Sendable {
   /// Returns the latency of one read or write that is sent to a store from a given location.
   ///
   /// - Parameters:
-  ///   - isStatement: Whether the write only goes to the leader and is committed later.
-  /// - Returns: `nil` if the protocol needs a leader or more nodes than the store has.
+  ///   - isStatement: Whether the write is only sent to the leader and is committed later.
+  /// - Returns: The latency, or `nil` if the protocol needs a leader that the store lacks or more
+  ///   nodes than the store has.
   func access(
     _ index: Int, _ shape: StoreShape, from place: Place, _ way: AccessProtocol,
     isStatement: Bool = false
@@ -174,7 +175,7 @@ final class AccessLatency: Sendable {
       guard let leader = leader(shape, nodes, near: place) else { return nil }
       return table.sum(hop(place, leader.place), time)
     case .confirmedRead:
-      // A read that is ordered in a block waits for the block, like a write.
+      // A read that is included in a block must wait for that block, as a write does.
       if shape.blockMilliseconds != nil { return ordered(shape, nodes, from: place, time) }
       guard let leader = leader(shape, nodes, near: place),
         let confirmed = round(
@@ -232,7 +233,8 @@ final class AccessLatency: Sendable {
     return all.first { $0.contains { $0.place == near } }
   }
 
-  /// The leader. If items have home regions, this is the leader for the items local to `place`.
+  /// Returns the leader node. If items have home regions, returns the leader for the items that are
+  /// local to `place`.
   private func leader(_ shape: StoreShape, _ nodes: [StoreShape.Node], near place: Place)
     -> StoreShape.Node?
   {
@@ -257,15 +259,15 @@ final class AccessLatency: Sendable {
     return shape.scheme.tolerance == .byzantine ? copies - (copies - 1) / 3 : copies / 2 + 1
   }
 
-  /// Returns the quorum size to use in estimates. The result is a majority if no size is specified,
-  /// if the store tolerates Byzantine faults, or if the specified size is one, because a quorum of
-  /// one proves nothing.
+  /// Returns the quorum size to use in estimates. The result is a majority if no size is specified
+  /// or if the store tolerates Byzantine faults. It is also a majority if the specified size is
+  /// one, because a quorum of one provides no guarantee.
   private func quorum(
     _ shape: StoreShape, _ nodes: [StoreShape.Node], stated: Int?
   ) -> Int {
     let majority = majority(shape, nodes)
     guard shape.scheme.tolerance != .byzantine, let stated, stated > 1 else { return majority }
-    // Less than a majority is enough if the election quorum is correspondingly larger.
+    // A quorum can be smaller than a majority if the election quorum is correspondingly larger.
     return min(
       shape.isConsensus ? stated : max(stated, majority),
       min(shape.scheme.copies ?? .max, nodes.filter(\.votes).count))
@@ -287,7 +289,7 @@ final class AccessLatency: Sendable {
     return table.mixture(nodes.filter(\.leadsShard).prefix(12).compactMap(led))
   }
 
-  /// The time until the leader and enough other replicas have the write.
+  /// Returns the time until a write is stored on the leader and enough other replicas.
   private func commit(
     _ shape: StoreShape, _ nodes: [StoreShape.Node], _ leader: StoreShape.Node
   ) -> LatencyTerm? {
@@ -299,8 +301,8 @@ final class AccessLatency: Sendable {
         : max(2, shape.scheme.writeQuorum ?? majority(shape, nodes))
     let flush = flush(shape)
     guard shape.isConsensus else {
-      // A primary writes its own log first and then waits for its standbys. A managed store may
-      // list one location without listing the replicas inside it.
+      // A primary writes its own log first and then waits for its standbys. For a managed store,
+      // the spec may list one location without listing the replicas there.
       let others = min(quorum, nodes.filter(\.holdsData).count) - 1
       guard let rest = round(shape, nodes, from: leader, needed: others, flush) else { return nil }
       return table.sum(flush, rest)
@@ -350,9 +352,10 @@ final class AccessLatency: Sendable {
     return table.mixture(rounds)
   }
 
-  /// A request to the nearest node, which coordinates one or more quorum rounds.
+  /// Returns the latency of a request to the nearest node, which coordinates one or more quorum
+  /// rounds.
   ///
-  /// - Parameter own: The configured quorum. If `nil`, a majority is used.
+  /// - Parameter own: The configured quorum. If it is `nil`, a majority is used.
   private func quorum(
     _ shape: StoreShape, _ nodes: [StoreShape.Node], from place: Place, _ own: Access.Quorum?,
     _ each: LatencyTerm

@@ -1,5 +1,5 @@
 extension Analysis {
-  /// The requirement conflicts that rules report, except those that `clashes` already covers. A
+  /// The requirement conflicts that rules report, except those that are already in `clashes`. A
   /// conflict between latency and consistency depends on the topology, so it is reported only if
   /// the feasibility analysis finds it.
   public var ruleConflicts: [Conflict] {

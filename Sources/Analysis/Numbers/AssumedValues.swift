@@ -110,7 +110,7 @@ public struct AssumedValues: Sendable {
 
   func duration(_ key: Key) -> Duration { .nanoseconds(Int64((self[key] * 1e9).rounded())) }
 
-  /// Parses a quantity in spec notation.
+  /// Parses a quantity that is written in the notation of a spec.
   static func number(_ text: String) -> Double? {
     if text.hasSuffix("%") { return (try? Percentage.parse(text))?.fraction }
     if text.hasSuffix("ppm") { return Double(text.dropLast(3)).map { $0 * 1e-6 } }

@@ -6,7 +6,8 @@ import SystemGraph
 public struct AvailabilityEstimate: Sendable {
   /// A single point of failure and its availability.
   public struct Factor: Sendable {
-    /// For example, `region us-east`, `card-processor` or `failover of orders-db`.
+    /// The name of the dependency, such as `region us-east`, `card-processor` or
+    /// `failover of orders-db`.
     public let name: String
     /// The fraction of time that this dependency is up.
     public let availability: Double
@@ -18,7 +19,7 @@ public struct AvailabilityEstimate: Sendable {
 
   /// The fraction of time that the operation is available.
   public let availability: Double
-  /// All single points of failure, by descending downtime.
+  /// All single points of failure, in descending order of downtime.
   public let factors: [Factor]
   /// The availability of the remaining dependencies, given that all `factors` are up. The product
   /// of this value and the availabilities of `factors` is exactly `availability`.
@@ -35,8 +36,8 @@ public struct AvailabilityEstimate: Sendable {
   public var minutesPerMonth: Double { Downtime.minutesPerMonth(availability: availability) }
 }
 
-/// Builds the reliability structure of a route. A dependency that components share appears only
-/// once.
+/// Builds the reliability block diagram of a route. A dependency that several components share
+/// appears only once.
 struct AvailabilityModel {
   let route: Route
   let shapes: [ComponentShape]
@@ -48,7 +49,8 @@ struct AvailabilityModel {
   let distances: Distances
   /// The longest specified network partition between two regions, in seconds.
   let outages: (String, String) -> Double?
-  /// The region whose items the operation requests, or `nil` if all regions share the same items.
+  /// The client region whose data items the operation requests, or `nil` if all regions share the
+  /// same items.
   private var client: String?
 
   init(
@@ -81,10 +83,10 @@ struct AvailabilityModel {
     var keys = AssumedKeySet()
   }
 
-  /// The estimate for the client region with the lowest availability.
+  /// Returns the estimate for the client region with the lowest availability.
   ///
   /// - Returns: `nil` if no dependency has an availability that can be estimated.
-  /// - Throws: If the dependencies are too interconnected to evaluate.
+  /// - Throws: An error if the dependencies are too interconnected to evaluate.
   func estimate() throws -> AvailabilityEstimate? {
     let isOwn = route.components.contains { index in
       guard case .store(let shape) = shapes[index] else { return false }
@@ -232,7 +234,7 @@ struct AvailabilityModel {
     let nodes = shape.instances.compactMap { place -> AvailabilityStructure? in
       let number = counts[place, default: 0] + 1
       counts[place] = number
-      // A fourth instance in the same location has no visible effect on the result.
+      // More than three instances in one location have no noticeable effect on the result.
       return number > 3 ? nil : node(numbered("\(name) at \(place)", number), place, &elements)
     }
     return [.any(nodes)]
@@ -263,7 +265,7 @@ struct AvailabilityModel {
     route.consumes.contains(index) && !route.readStores.contains(index)
   }
 
-  /// The instance that owns the client's items.
+  /// Returns the nodes of the store instance that owns the client's data items.
   private func own(_ shape: StoreShape) -> [[StoreShape.Node]] {
     guard let client else { return shape.instances }
     let place = Place(region: client)
@@ -291,7 +293,7 @@ struct AvailabilityModel {
     let nodes = Array(zip(instance, structures))
     let holders = nodes.filter(\.0.holdsData)
     let (read, write) = (shape.access.read, shape.access.write)
-    // A replica that rejects reads when it is partitioned has the same dependencies as a write.
+    // If a replica rejects reads during a partition, a read has the same dependencies as a write.
     let isLikeWrite = isWrite || read.way == .followerRead && read.partitionBehavior == .refuses
     switch isLikeWrite ? write.way : read.way {
     case .followerRead, .quorumRead: return [quorum(read.quorum, of: shape, holders)]
@@ -330,7 +332,7 @@ struct AvailabilityModel {
       isLikeWrite ? AvailabilityStructure.atLeast(min($0, holders.count), holders.map(\.1)) : nil
     }
     var leading = AvailabilityStructure.any(successors.map(\.1))
-    // As in `StoreUnderFailure`, fewer than half of the nodes cannot promote a replica.
+    // As in `StoreUnderFailure`, promoting a replica requires at least half of the nodes.
     let voters = nodes.filter(\.0.votes).map(\.1)
     if shape.hasUnplacedObservers, shape.scheme.isAutomatic == true, voters.count > 2, let leader {
       leading = .any([leader.1, .all([leading, .atLeast((voters.count + 1) / 2, voters)])])
@@ -377,7 +379,8 @@ struct AvailabilityModel {
   /// The regions from which the operation's stores are accessed.
   private var origins: [String] { served.isEmpty ? route.clients : served }
 
-  /// The time without a leader: the node failure rate multiplied by the failover time.
+  /// Returns an element for the time that the store has no leader, which is the node failure rate
+  /// multiplied by the failover time.
   private func failover(
     _ index: Int, _ shape: StoreShape, _ key: AssumedValues.Key, _ elements: inout Elements
   ) -> AvailabilityStructure {
@@ -403,9 +406,9 @@ struct AvailabilityModel {
     }
   }
 
-  /// Returns the network links that the operation cannot work without: the link from the
-  /// worst-placed client region to the service, and the links from the service to a remote leader
-  /// or a called service.
+  /// Returns the network links that the operation requires: the link from the least favorably
+  /// located client region to the service, and the links from the service to a remote leader or a
+  /// called service.
   private func links(_ elements: inout Elements) -> [AvailabilityStructure] {
     var structures: [AvailabilityStructure] = []
     let (served, origins) = (served, origins)

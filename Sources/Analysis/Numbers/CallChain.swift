@@ -6,15 +6,15 @@ struct CallChain {
   private let routes: CallRoutes
   /// The operations that are waiting for a call, outermost first.
   private var callers: [OperationNode] = []
-  /// The number of further operations that may be followed. This limit keeps the cost of the
-  /// estimates linear in the size of the spec.
+  /// The remaining number of operations that the traversal may visit. This limit keeps the cost of
+  /// the estimates linear in the size of the spec.
   private var budget = 12
 
   init(_ routes: CallRoutes) { self.routes = routes }
 
-  /// Applies `work` to each operation that `caller` waits for in `service`.
+  /// Applies `work` to each operation in `service` that `caller` waits for.
   ///
-  /// - Returns: The results, and whether they cover everything that the call is known to do.
+  /// - Returns: The results, and whether they cover all the known work of the call.
   mutating func follow<Found>(
     _ caller: OperationNode, to service: ServiceNode,
     _ work: (OperationNode, inout CallChain) -> Found

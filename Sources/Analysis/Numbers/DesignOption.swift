@@ -4,12 +4,12 @@ import SystemModel
 /// operation.
 struct DesignOption: Sendable {
   enum Shape: Sendable {
-    /// The leader and its quorum are in one region, and another region follows asynchronously.
+    /// The leader and its quorum are in one region, and another region replicates asynchronously.
     case regional(leader: String)
     /// The leader's quorum includes another region.
     case spread(leader: String)
-    /// The nearest region coordinates a majority of these regions without a leader (Moraru et al.
-    /// 2013). An empty list means the best-placed regions.
+    /// The nearest region coordinates a majority of the listed regions without a leader (Moraru et
+    /// al. 2013). An empty list represents the most favorably located regions.
     case leaderless(among: [String])
     /// Each region accepts writes and waits for one other region. Conflicts are merged later.
     case copied
@@ -34,7 +34,7 @@ struct DesignOption: Sendable {
   let staleMilliseconds: Double
   /// Whether staleness stays bounded during a network partition.
   let boundsStaleness: Bool
-  /// The window of acknowledged writes that a region outage loses.
+  /// The time span of acknowledged writes that are lost in a region outage.
   let regionLossMilliseconds: Double
   let survivesZone: Bool
   let survivesRegion: Bool
@@ -73,8 +73,9 @@ struct DesignOption: Sendable {
     return MetRequirements(mask: mask, isFreshWithoutPartition: isFresh)
   }
 
-  /// The requirements that a design meets. Two requirements depend on others: the RPO applies only
-  /// if a region outage must be tolerated, and staleness depends on availability during partitions.
+  /// The requirements that a design meets. Two requirements depend on others. The RPO applies only
+  /// if a region outage must be tolerated, and the staleness bound depends on whether the operation
+  /// must stay available during a partition.
   struct MetRequirements {
     let mask: UInt8
     let isFreshWithoutPartition: Bool

@@ -8,7 +8,7 @@ struct ElectionModel {
   let graph: Graph
   let latency: AccessLatency
 
-  /// A store's election timing and the assumed values behind it.
+  /// A store's election timing and the assumed values that the timing depends on.
   struct Election {
     var timing: ElectionTiming
     /// The one-way latency to the farthest voter plus one fsync, in milliseconds.
@@ -16,8 +16,8 @@ struct ElectionModel {
     var keys: AssumedKeySet
   }
 
-  /// Returns `nil` if the store holds no elections, or if its product is known but its timeouts are
-  /// not.
+  /// Returns the store's election timing. The result is `nil` if the store holds no elections, or
+  /// if its product is known but its timeouts are not.
   func election(of store: StoreNode) -> Election? {
     let inputs = StoreInputs(
       node: store, inputs: SimulationInputs(graph: graph, assumed: latency.assumed))
@@ -46,8 +46,8 @@ struct ElectionModel {
     return Election(timing: timing, oneWayMilliseconds: way, keys: keys)
   }
 
-  /// The mean time without a leader after a crash, from the product's profile or the election
-  /// timeouts. `nil` if neither is known or elections would never finish.
+  /// Returns the mean time without a leader after a crash, based on the product's profile or the
+  /// election timeouts. The result is `nil` if neither is known or if elections would never finish.
   func interruptionSeconds(of store: StoreNode) -> Double? {
     if let usual = store.time(.failoverTime) {
       return usual.inSeconds

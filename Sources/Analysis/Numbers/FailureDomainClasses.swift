@@ -1,10 +1,11 @@
 import SystemModel
 
-/// Groups regions, and zones within a region, that are interchangeable for a route: they have the
-/// same nodes in the same roles, the same clients and the same shared failure causes. A failure has
-/// the same outcome in each member of a class, so it is evaluated once.
+/// Partitions regions, and the zones within each region, into equivalence classes for a route.
+/// Locations are equivalent if they have the same nodes in the same roles, the same clients and the
+/// same shared failure causes. A failure has the same outcome in each member of a class, so it is
+/// evaluated once.
 struct FailureDomainClasses {
-  /// The class of each location.
+  /// The equivalence class of each location.
   private var zones: [Place: Int] = [:]
   private var regions: [String: Int] = [:]
 
@@ -18,11 +19,12 @@ struct FailureDomainClasses {
     case client, wholeRegion
     case sharedFate(Int)
     case zone(Int)
-    /// A trait that no other location has, which puts the location in a class of its own.
+    /// A trait that no other location has, which puts the location in a separate equivalence class.
     case itself(Place)
   }
 
-  /// - Parameter isFolding: If `false`, every location is in a separate class.
+  /// - Parameter isFolding: Whether to group equivalent locations. If `false`, every location is in
+  ///   a separate class.
   init(_ model: SurvivalModel, isFolding: Bool) {
     var marks = isFolding ? Self.marks(of: model) : [:]
     if !isFolding || Self.dependsOnDistances(model) {
@@ -47,7 +49,7 @@ struct FailureDomainClasses {
     regionClassCount = Set(regions.values).count
   }
 
-  /// The number of region classes.
+  /// The number of equivalence classes of regions.
   private(set) var regionClassCount = 0
 
   func kind(ofRegion region: String) -> Int { regions[region] ?? -1 }
@@ -98,7 +100,8 @@ struct FailureDomainClasses {
     return marks
   }
 
-  /// Whether a caller has no store nodes in its own region and therefore uses the nearest one.
+  /// Returns whether a caller has no store nodes in its own region and therefore uses the nearest
+  /// node.
   private static func dependsOnDistances(_ model: SurvivalModel) -> Bool {
     let asking = model.route.clients + (model.entrances?.map(\.region) ?? [])
     return model.stores.contains { store in

@@ -9,22 +9,23 @@ public struct FailureCase: Sendable, Hashable {
   }
 
   public let kind: Kind
-  /// What fails: `us-east/a`, `orders-db at us-east/a` or `us-east–eu-west`.
+  /// The name of the failed element, such as `us-east/a`, `orders-db at us-east/a` or
+  /// `us-east–eu-west`.
   public let name: String
-  /// The number of other nodes of the same component in the same location, whose failures are
-  /// equivalent to this one.
+  /// The number of other nodes that belong to the same component and location. Their failures are
+  /// equivalent to this failure.
   public internal(set) var alike = 0
   /// Whether the spec declares that this failure happens.
   public internal(set) var isExpected = false
-  /// The name of the affected store or service, if the failure is limited to one of its nodes or to
-  /// its only zone.
+  /// The name of the affected store or service, if the failure is limited to one node of that
+  /// component or to the only zone in which it runs.
   var component: String?
   var isLeader = false
 }
 
-/// How an operation behaves during a failure.
+/// The behavior of an operation during a failure.
 public struct FailureOutcome: Sendable, Hashable {
-  /// Ordered from best to worst.
+  /// The availability of the operation. The cases are ordered from best to worst.
   public enum State: String, Sendable, Hashable, Comparable, CaseIterable {
     /// The operation stays available.
     case goesOn = "goes-on"
@@ -47,20 +48,20 @@ public struct FailureOutcome: Sendable, Hashable {
       }
     }
 
-    /// Better states sort first.
+    /// Returns whether `left` is a better state than `right`.
     public static func < (left: Self, right: Self) -> Bool { left.rank < right.rank }
   }
 
-  /// Which acknowledged writes are lost.
+  /// The kind of acknowledged writes that a failure loses.
   public enum DataLoss: String, Sendable, Hashable, CaseIterable, Comparable {
     /// Writes that were not yet on stable storage.
     case unflushed
     /// Writes that had not reached the promoted replica.
     case unreplicated
-    /// All data, unless the failed nodes recover.
+    /// All data is lost unless the failed nodes recover.
     case everyCopy = "every-copy"
 
-    /// Smaller losses sort first.
+    /// Returns whether `left` is a smaller loss than `right`.
     public static func < (left: Self, right: Self) -> Bool {
       allCases.firstIndex(of: left)! < allCases.firstIndex(of: right)!
     }
@@ -70,8 +71,8 @@ public struct FailureOutcome: Sendable, Hashable {
   public var state: State
   /// The downtime before the operation resumes, or 0 if there is no downtime.
   public var pauseSeconds = 0.0
-  /// If the outage is partial, the affected client regions or the zones that own the affected
-  /// items.
+  /// The affected client regions, or the zones that own the affected data items, if the outage is
+  /// partial.
   public var refusedIn: [String] = []
   /// The worst data loss in any of the operation's stores.
   public var loses: DataLoss?
@@ -79,8 +80,8 @@ public struct FailureOutcome: Sendable, Hashable {
   public internal(set) var losesIn: [StoreLoss] = []
   /// Whether the caches that the operation reads are empty after they restart.
   public var isCold = false
-  /// Whether a power loss discards data that other operations wrote to the stores that this
-  /// operation reads, although none of this operation's own writes are lost.
+  /// Whether a power loss discards data that this operation reads and other operations wrote, even
+  /// though none of this operation's own writes are lost.
   public var findsLess = false
   /// Whether the operation stays available, but the specified capacity that remains is below the
   /// peak load.
@@ -127,13 +128,13 @@ public struct FailureOutcome: Sendable, Hashable {
 
 /// The failures that a route's operations survive.
 public struct Survival: Sendable {
-  /// Every single failure that affects the route, with its outcome. Nodes come first and power loss
-  /// last.
+  /// Each individual failure that affects the route, with its outcome. Node failures come first,
+  /// and power loss comes last.
   public let single: [(loss: FailureCase, outcome: FailureOutcome)]
   /// The outcome when each region keeps running but is partitioned from all the others.
   public let cutOff: [(region: String, outcome: FailureOutcome)]
 
-  /// The single points of failure, nodes first.
+  /// The single points of failure, with node failures listed first.
   public let singlePoints: [FailureCase]
   /// The kinds of failure that never cause an outage or lose acknowledged writes.
   public let survivedKinds: [FailureCase.Kind]
@@ -141,11 +142,13 @@ public struct Survival: Sendable {
   /// Whether only the link failures that the spec declares were evaluated.
   public let areLinksLeftOut: Bool
 
-  /// Link failures are skipped for a route with more regions than this.
+  /// The maximum number of regions for which a route's link failures are evaluated.
   public static let regionLimit = 128
-  /// Pairs of failures are omitted if more than this many cause an outage.
+  /// The maximum number of failure pairs to report. If more pairs cause an outage, all pairs are
+  /// omitted.
   public static let pairLimit = 50_000
-  /// Pairs of failures are also omitted if the search would examine more nodes than this.
+  /// The maximum number of nodes that the search for failure pairs may examine. If the search would
+  /// examine more, all pairs are omitted.
   static let stepLimit = 30_000_000
 
   init(

@@ -1,10 +1,10 @@
 import SystemModel
 
-/// Finds pairs of failures that make a route unavailable although neither does so alone.
+/// Finds pairs of failures that make a route unavailable although neither failure does so alone.
 ///
-/// Two shortcuts keep the search small. The search skips pairs of nodes from different components,
-/// because their failures do not compound. It also tests only one of the pairs that differ only in
-/// interchangeable locations.
+/// Two optimizations keep the search small. The search skips pairs of nodes from different
+/// components, because their failures do not compound. If several pairs differ only in
+/// interchangeable locations, it tests only one of them.
 struct FailurePairSearch {
   private let model: SurvivalModel
   private let alike: FailureDomainClasses
@@ -12,13 +12,13 @@ struct FailurePairSearch {
   private let events: [SurvivalModel.Event]
   /// The indices of the failure events that do not cause an outage on their own.
   private let open: [Int]
-  /// The events in `open`, divided into node failures by component, link failures by endpoint, and
-  /// site outages.
+  /// The events in `open`, divided into node failures (keyed by component), link failures (keyed by
+  /// endpoint) and site outages.
   private var nodes: [Int: [Int]] = [:]
   private var links: [Place: [Int]] = [:]
   private var wide: [Int] = []
-  /// For each event, the components that lose nodes, and the IDs of its locations and their
-  /// regions.
+  /// The components that lose nodes in each event. `sites` holds the IDs of each event's locations
+  /// and of their regions.
   private let touched: [Set<Int>]
   private let sites: [[(place: Int, region: Int)]]
   private var baselines: [Int?: SurvivalModel.OutcomeBaseline] = [:]
@@ -33,8 +33,8 @@ struct FailurePairSearch {
     let overlap: Int
   }
 
-  /// Above this many events, a link failure is paired only with other links of the same region,
-  /// because thirty regions have hundreds of links.
+  /// The number of events above which a link failure is paired only with failures of other links of
+  /// the same region. The limit is needed because thirty regions have hundreds of links.
   private static let linkLimit = 150
 
   init(_ model: SurvivalModel) {
@@ -124,8 +124,8 @@ struct FailurePairSearch {
     return found.sorted()
   }
 
-  /// Whether no component loses nodes in both events. Each component then behaves as it does under
-  /// one event, which causes no outage.
+  /// Returns whether no component loses nodes in both events. In that case, each component
+  /// experiences at most one of the events, and neither event causes an outage alone.
   private func areIndependent(_ first: Int, _ second: Int) -> Bool {
     guard !model.isRegional, events[first].cut == nil, events[second].cut == nil else {
       return false
@@ -145,7 +145,8 @@ struct FailurePairSearch {
     return Key(first: events[pair.0].kind, second: events[pair.1].kind, overlap: meeting)
   }
 
-  /// The cost of testing a pair: the nodes examined plus a fixed overhead.
+  /// Returns the cost of testing a pair, which is the number of nodes examined plus a fixed
+  /// overhead.
   private func steps(_ pair: (Int, Int)) -> Int {
     let changed = [events[pair.0].component, events[pair.1].component].compactMap(\.self)
     let nodes = changed.isEmpty ? model.members.count : changed.map(model.size).reduce(0, +)

@@ -3,10 +3,10 @@ import SystemModel
 
 /// Finds requirements that are incompatible in every design that the topology allows.
 ///
-/// The lower bounds count only distance, so an infeasible result holds for any implementation. The
-/// candidate designs cover all cases: a read returns the latest value only if its quorum intersects
-/// every write quorum (Gilbert & Lynch 2002), and a quorum within one region fails with that
-/// region.
+/// The lower bounds depend only on distance, so requirements that are infeasible here are
+/// infeasible for any implementation. The candidate designs cover all cases: a read returns the
+/// latest value only if its quorum intersects every write quorum (Gilbert & Lynch 2002), and a
+/// quorum within one region fails when that region fails.
 struct FeasibilityModel: Sendable {
   let regions: [(name: String, zones: Int)]
   /// The lower bound on the round trip between two regions, in milliseconds; `nil` if it is
@@ -50,7 +50,7 @@ struct FeasibilityModel: Sendable {
     clash(demands, ceiling: ceiling) == nil
   }
 
-  /// The minimal subsets that satisfy the condition.
+  /// Returns the minimal subsets of the bit set `all` that satisfy the condition.
   private static func smallest(of all: UInt8, where condition: (UInt8) -> Bool) -> [UInt8] {
     var found: [UInt8] = []
     for size in 1...max(1, all.nonzeroBitCount) {
@@ -71,7 +71,7 @@ struct FeasibilityModel: Sendable {
 
   private func roundTripFloor(_ a: String, _ b: String) -> Double { a == b ? 0 : floor(a, b) ?? 0 }
 
-  /// All candidate designs for clients in these regions.
+  /// Returns all candidate designs for clients in the given regions.
   func options(for clients: [String], isRead: Bool) -> [DesignOption] {
     var options: [DesignOption] = []
     let names = regions.map(\.name)
@@ -166,8 +166,8 @@ struct FeasibilityModel: Sendable {
     .map { set in names.indices.filter { set & (1 << $0) != 0 }.map { names[$0] } }
   }
 
-  /// The time until a majority of the voters has responded to `region` or, if there are no voters,
-  /// until any other region has.
+  /// Returns the time until a majority of the voters has responded to `region`. If there are no
+  /// voters, returns the time until any other region has responded.
   private func agreement(from region: String, among voters: [String]) -> Double {
     guard !voters.isEmpty else {
       return regions.map(\.name).filter { $0 != region }.map { roundTripFloor(region, $0) }.min()
@@ -273,8 +273,8 @@ struct FeasibilityModel: Sendable {
     }
   }
 
-  /// Limits the latency target to the clients for which all requirements are feasible, if there are
-  /// any.
+  /// Returns a relaxation that applies the latency target only to the clients for which all
+  /// requirements are feasible, or `nil` if there are no such clients.
   private func fewerClients(
     _ demands: FeasibilityRequirements, _ options: [DesignOption],
     _ clash: [FeasibilityRequirements.Kind]

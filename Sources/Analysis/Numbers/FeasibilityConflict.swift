@@ -6,7 +6,7 @@ public struct FeasibilityConflict: Sendable {
   public let operation: Int
   /// The operation's name.
   public let subject: String
-  /// The fields of the conflicting requirements. Removing any one requirement makes the others
+  /// The field names of the conflicting requirements. Removing any one requirement makes the others
   /// feasible.
   public let requirements: [String]
   /// An explanation of why the requirements conflict, with the relevant numbers.
@@ -14,16 +14,17 @@ public struct FeasibilityConflict: Sendable {
   /// All minimal ways to resolve the conflict.
   public let relaxations: [Relaxation]
   /// The index of the relaxation that sacrifices the lowest priority, or `nil` if the spec's
-  /// priorities do not decide.
+  /// priorities do not determine one.
   public let settled: Int?
   /// The highest priority that the relaxation preserves, or the decision topic that selects it.
   public let settledBy: String?
-  /// Whether a decision selects the relaxation, so that both sections of the report agree.
+  /// Whether a design decision selected the relaxation, which keeps the report's conflicts
+  /// consistent with its decisions.
   public var isDecided = false
 }
 
 extension FeasibilityConflict {
-  /// Sets the operation's facts that let rules report the conflict.
+  /// Records the conflict in the operation's facts so that rules can report it.
   func fill(_ record: Record) { Self.fill(record, requirements: requirements, reason: because) }
 
   static func fill(_ record: Record, requirements: [String], reason: String) {
@@ -34,7 +35,7 @@ extension FeasibilityConflict {
 
 /// A minimal change that makes a set of requirements feasible.
 public struct Relaxation: Sendable {
-  /// A clause that describes the change, with numbers.
+  /// A clause that describes the change, including the relevant numbers.
   public let text: String
   /// The requirements that are relaxed.
   public let gives: [String]

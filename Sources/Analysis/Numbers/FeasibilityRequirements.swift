@@ -16,7 +16,7 @@ struct FeasibilityRequirements: Sendable {
 
     var priority: String {
       switch self {
-      // Limiting the target to some clients sacrifices latency for the others.
+      // Applying the latency target to only some clients sacrifices latency for the other clients.
       case .latency, .clients: "latency"
       case .consistency, .staleness: "correctness"
       case .partition, .survive, .availability: "availability"
@@ -65,9 +65,9 @@ struct FeasibilityRequirements: Sendable {
 
   var mask: UInt8 { kinds.reduce(0) { $0 | $1.bit } }
 
-  /// Returns a copy that has only the given kinds of requirement. Some requirements interact: the
-  /// RPO applies only if a region outage must be tolerated, and staleness depends on availability
-  /// during partitions.
+  /// Returns a copy that has only the given kinds of requirement. Some requirements interact. The
+  /// RPO applies only if a region outage must be tolerated, and the staleness bound depends on
+  /// whether the operation must stay available during a partition.
   func only(_ kinds: [Kind]) -> FeasibilityRequirements {
     var copy = FeasibilityRequirements(clients: clients, isRead: isRead)
     for kind in kinds {

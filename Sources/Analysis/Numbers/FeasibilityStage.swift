@@ -9,7 +9,8 @@ struct FeasibilityStage {
   let graph: Graph
   let assumed: AssumedValues
 
-  /// - Parameter decisions: Used to resolve conflicts over availability during a network partition.
+  /// - Parameter decisions: The design decisions, which resolve conflicts about availability during
+  ///   a network partition.
   func clashes(_ operations: [OperationAnalysis], _ decisions: [Decision]) -> [FeasibilityConflict]
   {
     let stances = Dictionary(
@@ -17,8 +18,9 @@ struct FeasibilityStage {
       uniquingKeysWith: { first, _ in first })
     let shared = graph.description.requirements?.value.onPartition
     return clashes(operations).map { clash in
-      // If the spec requires `refuse` during a partition, no decision resolves the conflict.
-      // Relaxing `refuse` would mean staying available, and no decision asks for that.
+      // If the spec requires the operation to reject requests during a partition, no decision
+      // resolves the conflict. Relaxing that requirement would mean staying available, which no
+      // decision calls for.
       let own = graph.operations[clash.operation].value.requirements?.value.onPartition
       guard (own ?? shared)?.value != .refuse else { return clash }
       return stances[clash.subject].flatMap { decided(clash, $0) } ?? clash
@@ -102,7 +104,7 @@ struct FeasibilityStage {
     var demands = FeasibilityRequirements(
       clients: node.clientRegions,
       isRead: node.writes.isEmpty && node.calls.isEmpty && node.publishes.isEmpty)
-    // No client waits for work that events trigger.
+    // No client waits for an event-driven operation.
     if node.consumes.isEmpty || !node.value.from.values.isEmpty {
       demands.latencyMilliseconds = stated(\.latency)?[atLeast: 99]?.value.inMilliseconds
     }
@@ -119,11 +121,11 @@ struct FeasibilityStage {
     if touches { demands.staysAvailable = stated(\.onPartition).map { $0 == .continue } }
     // An item that only one region writes cannot diverge.
     if isHomed, demands.staysAvailable == false { demands.staysAvailable = nil }
-    // A single region cannot be partitioned from another.
+    // A topology with a single region cannot have a partition between regions.
     let hasParts = (graph.description.topology?.regions.entries.count ?? 0) > 1
     let isBySite = touches && items.allSatisfy(\.isStoredPerSite)
-    // An operation whose clients, service and stores are all in one region is not affected by a
-    // partition between regions either.
+    // A partition between regions also does not affect an operation whose clients, service and
+    // stores are all in one region.
     let isTogether =
       demands.clients.count == 1 && node.stores.allSatisfy { $0.nodes.regions == demands.clients }
       && (node.service?.places ?? []).allSatisfy { [$0.region] == demands.clients }
@@ -155,7 +157,7 @@ struct FeasibilityStage {
     return demands
   }
 
-  /// A note to append if the strong models are inferred rather than specified.
+  /// Returns a note to append if the strong consistency models are inferred rather than specified.
   private func origin(_ needs: Needs) -> String {
     let isStated = needs.because.contains { requirement in
       if case .consistency(let model, _) = requirement.need {
@@ -166,7 +168,8 @@ struct FeasibilityStage {
     return isStated ? "" : " (not specified, but required by its data)"
   }
 
-  /// Whether the model guarantees that a read sees every write acknowledged before it in real time.
+  /// Returns whether the model guarantees that a read sees every write that was acknowledged before
+  /// the read started.
   private static func isLatest(_ model: ConsistencyModel) -> Bool {
     switch model {
     case .strictSerializable, .strongSnapshotIsolation, .linearizable, .regular, .safe,

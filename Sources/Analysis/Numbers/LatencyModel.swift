@@ -49,7 +49,7 @@ final class LatencyModel: Sendable {
       return route.isPlaced(shapes) ? work(route, at: here, forced) : nil
     }
     let near = service.places.map { parts.distances.expected(here, $0).milliseconds }.min() ?? 0
-    // Requests go to any instance in the nearest region, so use the worst-placed one.
+    // A request can go to any instance in the nearest region, so use the slowest instance.
     var worst: (part: LatencyTerm, place: Place, median: Double)?
     var seen: Set<Place> = []
     for place in service.places
@@ -160,7 +160,7 @@ final class LatencyModel: Sendable {
   ) -> [LatencyTerm]? {
     var asked = stage.reads.compactMap { placed($0, route) }
     if route.target == .cache {
-      // Assume a cache hit. Misses are reported with staleness.
+      // Assume a cache hit. Cache misses are reported together with the staleness estimate.
       let caches = asked.filter { $0.shape.role == .cache }
       if !caches.isEmpty { asked = caches }
     }
@@ -178,7 +178,8 @@ final class LatencyModel: Sendable {
   ) -> [LatencyTerm]? {
     var found: [LatencyTerm] = []
     for (index, shape) in stores.compactMap({ placed($0, route) }) {
-      // Caches and indexes are updated asynchronously, unless the operation writes each in turn.
+      // Caches and indexes are updated asynchronously, unless the operation writes to each store in
+      // turn.
       let isCopy = [.cache, .searchIndex, .derived].contains(shape.role)
       if stores.count > 1, isCopy, route.coordination != .uncoordinated { continue }
       let way = forced ?? shape.access.write.way

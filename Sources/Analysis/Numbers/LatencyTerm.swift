@@ -89,7 +89,8 @@ final class LatencyTermCache: Sendable {
     }
   }
 
-  /// One of the terms, chosen uniformly at random; `nil` if the list is empty.
+  /// Returns the latency of a term that is chosen uniformly at random from `parts`, or `nil` if the
+  /// list is empty.
   func mixture(_ parts: [LatencyTerm]) -> LatencyTerm? {
     guard !parts.isEmpty else { return nil }
     return combine(.mixture, parts) {

@@ -146,7 +146,8 @@ struct NumbersBuilder {
     }.compactMap { $0.outage?.value.inSeconds }.max()
   }
 
-  /// The maximum offset between two clocks, from the spec or else from the synchronization method.
+  /// The maximum offset between two clocks. If the spec does not set it, it is derived from the
+  /// synchronization method.
   private var clockMilliseconds: Double? {
     let clocks = graph.description.topology?.clocks
     if let offset = clocks?.maxOffset?.value { return offset.inMilliseconds }

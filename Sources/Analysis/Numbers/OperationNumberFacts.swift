@@ -3,8 +3,8 @@ import Quantities
 import SystemModel
 import FactDefinitions
 
-/// Exposes an operation's estimates as facts. They depend on assumed values, so no serious finding
-/// may rely on them alone.
+/// Exposes an operation's estimates as facts. The estimates depend on assumed values, so a serious
+/// finding must not rely on them alone.
 enum OperationNumberFacts {
   struct Context {
     let numbers: OperationNumbers
@@ -126,7 +126,8 @@ enum OperationNumberFacts {
     .time(numbers.latency.map { duration($0.milliseconds(atQuantile: quantile)) })
   }
 
-  /// Rounds to a microsecond, which is more precise than the models are.
+  /// Converts milliseconds to a duration, rounded to a microsecond. The models are less precise
+  /// than that.
   private static func duration(_ milliseconds: Double) -> Duration {
     .microseconds(Int64((min(milliseconds, 1e12) * 1000).rounded()))
   }

@@ -12,7 +12,7 @@ public struct PlacementNumbers: Sendable {
     public let voters: [String]
     /// The mean round-trip time from the service to the store, over all reads and writes.
     public let meanMilliseconds: Double
-    /// The mean round-trip time for the worst-placed callers.
+    /// The mean round-trip time for the callers with the highest latency.
     public let worstMilliseconds: Double
   }
 
@@ -32,7 +32,7 @@ public struct PlacementNumbers: Sendable {
 
 struct PlacementModel {
   let graph: Graph
-  /// With more stores than this, only leader placement is compared.
+  /// The number of stores above which only leader placements are compared.
   static let searchLimit = 64
 
   func numbers() -> [PlacementNumbers] {
@@ -42,7 +42,7 @@ struct PlacementModel {
         : entry.value.zoneNames.map { Place(region: entry.name, zone: $0) }
     }
     guard places.count > 1, places.count <= 200, let matrix = matrix(places) else { return [] }
-    // If several organizations run the nodes, each node stays with its owner.
+    // If several organizations run the nodes, a node cannot be moved away from its owner.
     let isOne =
       (graph.description.topology?.trust?.value ?? .singleOrganization) == .singleOrganization
     let stores = graph.stores.filter {
@@ -95,7 +95,7 @@ struct PlacementModel {
     var clients: [PlacementProblem.Clients] = []
     for operation in asking {
       let origins = self.origins(operation)
-      // Writers include publishers.
+      // The store's writers include the operations that publish to it.
       let isWrite = store.writers.contains { $0 === operation }
       let writeFraction: Double = isWrite ? 1 : 0
       for origin in origins {
@@ -117,8 +117,8 @@ struct PlacementModel {
       confirms == .confirmedRead
       ? .leaderConfirmed : confirms == .followerRead ? .nearest : .leaderLease
     let quorum = min(max(store.scheme.writeQuorum ?? voters.count / 2 + 1, 1), voters.count)
-    // Two voters in one location would need separate entries, with the intra-zone distance between
-    // them.
+    // Skip stores with two voters in one location. The matrix would need a separate entry for each
+    // voter, with the intra-zone distance between them.
     guard !clients.isEmpty, Set(voters).count == voters.count,
       let problem = try? PlacementProblem(
         roundTrips: matrix, clients: clients, reads: reads, quorum: quorum),
@@ -160,7 +160,8 @@ struct PlacementModel {
     }
   }
 
-  /// The origins of requests to the store: the service location nearest to each client region.
+  /// Returns the origins of the operation's requests to the store, which are the service locations
+  /// nearest to each client region.
   private func origins(_ operation: OperationNode) -> [Place] {
     let served = operation.service?.places ?? []
     let clients = operation.clientRegions.map { Place(region: $0) }

@@ -6,19 +6,19 @@ public struct ProtocolOption: Sendable {
   /// The name of an access protocol or step coordination pattern.
   public let id: String
   public let isInUse: Bool
-  /// Whether nodes may be Byzantine, so that a quorum is more than two thirds.
+  /// Whether nodes may be Byzantine, in which case a quorum is more than two thirds of the nodes.
   public let isByzantine: Bool
   /// Whether the stores use majority consensus. Otherwise, a leader waits for a configured number
   /// of replicas.
   public let isConsensus: Bool
-  /// The median for the client region that is slowest under this protocol.
+  /// The median latency for the client region that is slowest under this protocol.
   public let p50Milliseconds: Double
   public let p99Milliseconds: Double
   public let p999Milliseconds: Double
 }
 
 extension LatencyModel {
-  /// Every protocol that the stores' nodes support for all client regions.
+  /// Returns the latency of each protocol that the stores' nodes support for all client regions.
   func options(_ route: Route) -> [ProtocolOption] {
     var used: Set<String> = []
     var isByzantine = false

@@ -3,11 +3,12 @@ import Quantities
 import SystemModel
 import SystemGraph
 
-/// A comparison of quorum systems over a store's voters, for its read/write ratio.
+/// A comparison of the quorum systems that a store's voters could use, given the store's read/write
+/// ratio.
 public struct QuorumNumbers: Sendable {
-  /// One quorum system with its best strategy.
+  /// A quorum system, evaluated with its optimal quorum selection strategy.
   public struct Candidate: Sendable {
-    /// For example, `majority` or `reads 2, writes 4 of 5`.
+    /// The name of the quorum system, such as `majority` or `reads 2, writes 4 of 5`.
     public let name: String
     /// The fraction of all requests that the busiest node handles.
     public let load: Double
@@ -22,12 +23,13 @@ public struct QuorumNumbers: Sendable {
   public let nodes: Int
   /// The fraction of requests that are reads, based on the specified rates.
   public let readFraction: Double
-  /// The baseline, which the store uses or would use by default.
+  /// The majority quorum system, which is the baseline. The store uses it or would use it by
+  /// default.
   public let majority: Candidate
   /// The alternatives that were compared.
   public let others: [Candidate]
 
-  /// How configurable the store's quorums are.
+  /// The extent to which the store's quorums can be configured.
   public enum Freedom: Sendable {
     /// The product always uses majorities.
     case none
@@ -38,7 +40,7 @@ public struct QuorumNumbers: Sendable {
   }
 
   public let freedom: Freedom
-  /// The number of node failures that its operations must tolerate, at least one.
+  /// The number of node failures that the store's operations must tolerate. It is at least one.
   public let neededResilience: Int
 
   private func canChoose(_ other: Candidate) -> Bool {
@@ -49,8 +51,9 @@ public struct QuorumNumbers: Sendable {
     }
   }
 
-  /// The best alternative that tolerates enough failures and improves load or latency by 10%
-  /// without worsening the other. `nil` if none beats the majority.
+  /// The best alternative that tolerates enough failures and improves either load or latency by 10%
+  /// without worsening the other. The value is `nil` if no alternative is better than a majority
+  /// quorum.
   public var better: Candidate? {
     others.filter { other in
       canChoose(other)
@@ -69,8 +72,9 @@ public struct QuorumNumbers: Sendable {
 struct QuorumModel {
   let graph: Graph
 
-  /// Compares quorum systems for stores with 4 to 9 voters, computing equivalent stores once. With
-  /// three voters, only a majority tolerates a failure.
+  /// Compares quorum systems for stores with 4 to 9 voters. Equivalent stores are evaluated once.
+  /// Stores with three voters are skipped, because a majority is their only quorum system that
+  /// tolerates a failure.
   func numbers() -> [QuorumNumbers] {
     struct Key: Hashable {
       let latencies: [Double]
@@ -78,7 +82,7 @@ struct QuorumModel {
     }
     var known: [Key: QuorumNumbers?] = [:]
     return graph.stores.compactMap { store in
-      // Skip stores that have already chosen per-region or flexible quorums.
+      // Skip stores that already use per-region or flexible quorums.
       guard [.majority, .quorum].contains(store.scheme.tolerance), store.value.per == nil,
         store.scheme.copiesInRegion == nil, store.scheme.home == nil,
         store.value.guarantees?.quorum == nil
@@ -116,8 +120,9 @@ struct QuorumModel {
     return store.scheme.tolerance == .quorum && takesNumbers ? .counts : .none
   }
 
-  /// Returns the number of node failures that the store must tolerate: one, the number of nodes in
-  /// a failure domain whose loss must be survived, or the number in the spec.
+  /// Returns the number of node failures that the store must tolerate. This is the largest of three
+  /// values: one, the number of nodes in a failure domain whose loss must be survived, and the
+  /// number in the spec.
   private func needed(_ store: StoreNode) -> Int {
     let shared = graph.description.requirements
     let demands = unique(store.readers + store.writers).map { operation -> Int in

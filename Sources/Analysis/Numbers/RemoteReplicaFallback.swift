@@ -6,7 +6,7 @@ public struct RemoteReplicaFallback: Sendable {
   public let store: String
   /// The locations of the nearby replicas. Losing any one of them causes the slowdown.
   public let near: [String]
-  /// The location of the replica that writes then wait for.
+  /// The location of the replica that writes wait for after a nearby replica fails.
   public let next: String
   /// The replication latency of a write in normal operation.
   public let nowMilliseconds: Double

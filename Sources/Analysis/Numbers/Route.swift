@@ -14,15 +14,15 @@ struct Route: Hashable, Sendable {
     var milliseconds: Double?
   }
 
-  /// Indices into the shape table.
+  /// The index in the shape table of each component on the route.
   var components: [Int] = []
   var clients: [String]
   var service: Int?
   var stages: [Stage] = []
   /// The brokers that the operation waits for when it publishes.
   var publishes: [Int] = []
-  /// Whether the spec omits how the operation publishes. If so, the lower bound on latency excludes
-  /// publishing.
+  /// Whether the spec omits the operation's publishing pattern. If so, the lower bound on latency
+  /// excludes publishing.
   var isPublishingAssumed = false
   /// The stores in which the operation acquires a lock.
   var locks: [Int] = []
@@ -38,9 +38,10 @@ struct Route: Hashable, Sendable {
   var handlers: [Int: [Route]] = [:]
   /// The stores that the called operations must write to before they can respond.
   var delegatedWrites: [Int] = []
-  /// The specified time for one request or message.
+  /// The specified processing time for one request or message.
   var duration: DelayModel?
-  /// Whether the operation waits for work of unknown duration, or depends on unknown components.
+  /// Whether the operation waits for work of unknown duration. `omitsComponents` records whether it
+  /// depends on unknown components.
   var omitsTime = false
   var omitsComponents = false
   /// The stores from which the operation reads a derived copy of data that originates elsewhere.
@@ -54,8 +55,8 @@ struct Route: Hashable, Sendable {
   var writtenAt: [Place] = []
   var target: ReadTarget?
   var coordination: StepCoordination?
-  /// Whether the operation can work without the services that it calls, by using a fallback or by
-  /// waiting.
+  /// Whether the operation can work without the services that it calls, either by using a fallback
+  /// or by waiting for them.
   var hasFallback: Bool
   /// The time that the operation waits for a call before it uses the fallback.
   var fallbackAfterMilliseconds: Double?
@@ -67,11 +68,11 @@ struct Route: Hashable, Sendable {
   var neededWrites: [Int] { writtenStores.filter { !optional.contains($0) } }
   var calls: [Int] { unique(stages.flatMap(\.calls)) }
 
-  /// Adds the components that a called operation cannot respond without.
+  /// Adds the components that a called operation needs in order to respond.
   ///
   /// - Parameters:
-  ///   - others: The components of `handler`, in its order.
-  ///   - nodes: The components of this route, in its order.
+  ///   - others: The components of `handler`, in the order of that route.
+  ///   - nodes: The components of this route, in route order.
   mutating func depend(
     on handler: Route, of others: [ComponentNode], adding nodes: inout [ComponentNode]
   ) {

@@ -5,7 +5,8 @@ import Quantities
 import SystemGraph
 import SystemModel
 
-/// The distinct shapes in a spec.
+/// A table of the distinct component shapes in a spec. A shape consists of the properties that
+/// affect estimates.
 struct ShapeTable: Sendable {
   private(set) var shapes: [ComponentShape] = []
   private var indices: [ComponentShape: Int] = [:]
@@ -14,13 +15,15 @@ struct ShapeTable: Sendable {
   /// The shapes of stores that an operation accesses in a non-default way, keyed by operation and
   /// store.
   private var overridden: [ObjectIdentifier: [ObjectIdentifier: Int]] = [:]
-  /// The write locations of each data item in a store where any replica accepts writes.
+  /// The locations at which each data item is written, for items in a store where any replica
+  /// accepts writes.
   private var writtenAt: [ObjectIdentifier: [Place]] = [:]
   /// The stores that hold the locks that each operation acquires.
   private var locks: [ObjectIdentifier: [StoreNode]] = [:]
   private let callRoutes: CallRoutes
 
-  /// The inputs that determine a store's shape for an operation without settings of its own.
+  /// The inputs that determine a store's shape for an operation that does not override the store's
+  /// settings.
   private struct Use: Hashable {
     let store: ObjectIdentifier
     let access: Access
@@ -46,8 +49,8 @@ struct ShapeTable: Sendable {
     }
     for lock in graph.coordination where lock.value.purpose?.value == .mutualExclusion {
       guard let store = lock.store else { continue }
-      // If several operations write the protected store, the spec does not show which ones take the
-      // lock.
+      // If several operations write to the protected store, the spec does not show which of them
+      // acquire the lock.
       for protected in lock.protectedStores where protected.writers.count == 1 {
         locks[ObjectIdentifier(protected.writers[0]), default: []].append(store)
       }
@@ -96,7 +99,7 @@ struct ShapeTable: Sendable {
     for index in route.calls {
       guard let service = nodes[index] as? ServiceNode else { continue }
       let (handlers, isComplete) = chain.follow(operation, to: service) { self.route($0, &$1) }
-      // A specified latency is the service's whole response time.
+      // A specified latency already covers the service's entire response time.
       if service.value.latency == nil {
         if !handlers.isEmpty { route.handlers[index] = handlers.map { $0.0 } }
         if !isComplete || handlers.contains(where: { $0.0.omitsTime }) { route.omitsTime = true }
@@ -175,8 +178,8 @@ struct ShapeTable: Sendable {
     route.locks = (locks[ObjectIdentifier(operation)] ?? []).map(local)
     route.consumes = unique(operation.consumes.compactMap(\.store)).map(local)
     let asked = nodes
-    // A read from any replica does not need the coordination service that only elects the store's
-    // leader.
+    // A read that any replica can serve does not depend on a coordination service that only elects
+    // the store's leader.
     let changed = operation.writtenStores
     let managers = read.filter { store in
       !store.dependsOn.isEmpty && !changed.contains { $0 === store }
@@ -196,7 +199,7 @@ struct ShapeTable: Sendable {
         time.percentiles.delayModel
         ?? time.longest.map { .constant(milliseconds: $0.inMilliseconds) }
     }
-    // A scheduled job usually does far more than one access to each store.
+    // A scheduled job usually accesses each store many times, not just once.
     route.omitsTime =
       operation.value.every != nil && !operation.stores.isEmpty || hasUnplacedStore(route)
     return (route, nodes)

@@ -4,13 +4,14 @@ import SystemModel
 import SystemGraph
 import FactDefinitions
 
-/// The properties of a store that affect estimates. Stores with equal shapes have equal estimates.
+/// The properties of a store that affect estimates. Stores with equal properties have equal
+/// estimates.
 struct StoreShape: Hashable, Sendable {
   struct Node: Hashable, Sendable {
     var place: Place
     var votes: Bool
     var holdsData: Bool
-    /// Whether the estimates send writes to this node.
+    /// Whether the estimates assume that writes go to this node.
     var leads: Bool
     /// Whether this node is the leader for all or part of the data.
     var leadsShard: Bool
@@ -25,14 +26,15 @@ struct StoreShape: Hashable, Sendable {
     /// No data is exclusive to an instance. The instance can be refilled, or the same items are
     /// written to every instance.
     case nothing
-    /// Each instance alone holds the records that were appended to it. New records can go to
-    /// another instance.
+    /// Each instance has the only copy of the records that were appended to it. New records can go
+    /// to another instance.
     case records
     /// Each instance holds its own items, which no other instance can serve.
     case items
   }
 
-  /// The nodes of all instances, if the store is deployed per region or zone.
+  /// The store's nodes. If the store is deployed per region or zone, they include the nodes of all
+  /// instances.
   var nodes: [Node]
   var per: StoreScope?
   var ownership: DataOwnership
@@ -58,7 +60,8 @@ struct StoreShape: Hashable, Sendable {
   var isManagedService: Bool
   /// Whether a node that is given without a zone runs in a single zone of its region.
   var isInOneZone: Bool
-  /// Whether acknowledged writes are stored in several zones of the region, wherever its nodes are.
+  /// Whether acknowledged writes are stored in several zones of the region, regardless of the
+  /// locations of the store's nodes.
   var keepsRemoteCopy: Bool
   var isFlushedEachWrite: Bool
   var flush: String?
@@ -79,7 +82,7 @@ struct StoreShape: Hashable, Sendable {
   /// The assumed processing time, if none is specified.
   var typicalTime: AssumedValues.Key
   var flushTime: DelayModel?
-  /// The minimum block interval. A write waits for the next block.
+  /// The minimum interval between blocks. A write waits for the next block.
   var blockMilliseconds: Double?
   var role: StoreRole
   /// Whether the store is a cache whose nodes are empty after a restart.
@@ -109,7 +112,7 @@ struct StoreShape: Hashable, Sendable {
     let isRotating =
       store.scheme.tolerance == .byzantine && provided[.blockInterval] != nil
     let isLedInParts = isRotating || Self.hasShardLeaders(store, provided)
-    // A declared leader is the leader for all the data.
+    // A leader that the spec declares is the leader for all the data.
     let isHomed = isHomed && per == nil && hasLeader && !all.contains { $0.role == .leader }
     self.isHomed = isHomed
     // Each instance has one leader.
@@ -170,7 +173,7 @@ struct StoreShape: Hashable, Sendable {
     hasBackup = value.backups?.areTaken?.value ?? false
   }
 
-  /// A key for the instance that a location belongs to.
+  /// Returns a key that identifies the store instance that a location belongs to.
   private static func site(_ place: Place, _ per: StoreScope?) -> Place {
     switch per {
     case .region?: Place(region: place.region)
@@ -198,8 +201,9 @@ struct StoreShape: Hashable, Sendable {
     }
   }
 
-  /// Whether different nodes lead different shards, either by the product's design or because not
-  /// every node replicates every item. A declared leader is the leader for all the data.
+  /// Returns whether shards have different leaders, either by the product's design or because not
+  /// every node replicates every item. A leader that the spec declares is the leader for all the
+  /// data.
   private static func hasShardLeaders(_ store: StoreNode, _ provided: ProvidedFacts) -> Bool {
     let nodes = store.nodes
     guard !nodes.nodes.contains(where: { $0.role == .leader }) else { return false }
@@ -225,12 +229,13 @@ struct StoreShape: Hashable, Sendable {
     guard let write = scheme.writeQuorum, write > 1, write <= copies else {
       return (majority, majority)
     }
-    // Catalog products elect by majority, whatever the write quorum is.
+    // Catalog products elect a leader by majority, regardless of the write quorum.
     if isProduct { return (max(majority, write), max(majority, write)) }
     return (write, max(majority, copies - write + 1, write))
   }
 
-  /// The equally likely replica sets for one item among `nodes`.
+  /// Returns the sets of `nodes` that can hold the replicas of one item. Each set is equally
+  /// likely.
   func replicaSets<Member>(
     on nodes: [Member], at place: (Member) -> Place,
     where isWanted: ([Member]) -> Bool = { _ in true }
@@ -238,7 +243,7 @@ struct StoreShape: Hashable, Sendable {
     ReplicaPlacement.sets(of: scheme.copies, on: nodes, shares: shares, at: place, where: isWanted)
   }
 
-  /// Whether only the replicas in an item's home region vote on it.
+  /// Whether only the replicas in an item's home region vote on writes to that item.
   var hasHomeRegionQuorum: Bool { isHomed && scheme.home != nil }
 
   /// Whether each block has a different proposer.
@@ -265,9 +270,10 @@ struct ServiceShape: Hashable, Sendable {
   var places: [Place]
   /// The location of each instance. If no count is specified, there is one instance per location.
   var instances: [Place]
-  /// The largest specified failure after which the remaining instances can handle the peak load.
+  /// The largest failure, according to the spec, after which the remaining instances can still
+  /// handle the peak load.
   var survivesLossOf: CapacityLoss?
-  /// The fraction of its capacity that is unused at peak, if specified.
+  /// The fraction of the service's capacity that is unused at peak load, if specified.
   var headroom: Double?
   /// The time until another instance takes over from a failed one, if specified.
   var failoverSeconds: Double?

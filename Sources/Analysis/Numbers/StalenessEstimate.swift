@@ -2,7 +2,7 @@ import Quantities
 import SystemModel
 import SystemGraph
 
-/// How stale an operation's reads can be.
+/// An estimate of the staleness of an operation's reads.
 public struct StalenessEstimate: Sendable {
   public enum Cause: String, Sendable {
     /// Every read sees the latest write.
@@ -21,7 +21,7 @@ public struct StalenessEstimate: Sendable {
     public var isLag: Bool { self == .partialQuorum || self == .replicationLag }
   }
 
-  /// A choice of R and W and its results.
+  /// A pair of read and write quorum sizes (R and W), with the resulting staleness and latency.
   public struct Choice: Sendable {
     /// The number of responses that a read waits for.
     public let read: Int
@@ -55,14 +55,16 @@ public struct StalenessEstimate: Sendable {
   public let freshAtOnce: Double
   /// The time from the acknowledgment until 99.9% of reads see the write.
   public let freshAfterMilliseconds: Double
-  /// The current R, W and N; `nil` unless the cause is `partialQuorum`.
+  /// The current quorum configuration (R, W and N), or `nil` unless the cause is `partialQuorum`.
   public let quorum: Quorum?
-  /// Every choice of R and W; empty unless the cause is `partialQuorum`.
+  /// The results for every combination of R and W. The array is empty unless the cause is
+  /// `partialQuorum`.
   public let choices: [Choice]
   let keys: AssumedKeySet
   private let fresh: @Sendable (Double) -> Double
 
-  /// The probability that a read sees a write this long after it is acknowledged.
+  /// Returns the probability that a read sees a write at the given time after the write is
+  /// acknowledged.
   public func probabilityFresh(afterMilliseconds milliseconds: Double) -> Double {
     fresh(milliseconds)
   }
@@ -87,7 +89,7 @@ public struct StalenessEstimate: Sendable {
 
   /// Adds the wait for the store's next refresh, which is uniformly distributed over the period.
   fileprivate func shown(everyMilliseconds period: Double) -> StalenessEstimate {
-    // Treat a period of a year or more as never.
+    // Treat a refresh period of a year or more as infinite.
     guard period < 365 * 86_400_000 else {
       return StalenessEstimate(
         cause: .cache, freshAtOnce: 0, freshAfterMilliseconds: .infinity, keys: keys
@@ -104,8 +106,8 @@ public struct StalenessEstimate: Sendable {
   }
 }
 
-/// Estimates the staleness of a route's reads as that of its stalest store. There is no estimate if
-/// any store's read behavior is unknown.
+/// Estimates the staleness of a route's reads, which is determined by the store with the stalest
+/// reads. There is no estimate if any store's read behavior is unknown.
 struct StalenessModelBuilder {
   let route: Route
   let shapes: [ComponentShape]
@@ -139,8 +141,8 @@ struct StalenessModelBuilder {
       if shape.access.read.lag == nil, route.current.contains(index) {
         return StalenessEstimate.none
       }
-      // If a derived store is written directly, its role determines its staleness unless its
-      // product says otherwise.
+      // If a derived store is written directly, its role determines its staleness, unless its
+      // product defines a visibility delay.
       let isFilled =
         route.filled.contains(index)
         || shape.showsAfterMilliseconds == nil
@@ -157,8 +159,8 @@ struct StalenessModelBuilder {
     return worst?.cause == StalenessEstimate.Cause.none && !isEveryStoreCovered ? nil : worst
   }
 
-  /// For a store deployed per region or zone, estimates the smallest instance as read from its own
-  /// region.
+  /// Returns the staleness of the store. If the store is deployed per region or zone, the estimate
+  /// is for the smallest instance, read from that instance's region.
   private func perSite(_ shape: StoreShape) -> StalenessEstimate {
     guard shape.per != nil, let nodes = shape.instances.min(by: { $0.count < $1.count }) else {
       return estimate(shape)
@@ -195,7 +197,8 @@ struct StalenessModelBuilder {
       case .followerRead: follower(shape)
       default: .none
       }
-    // A managed service has unlisted replicas, and its read guarantee shows whether they can lag.
+    // A managed service has replicas that the spec does not list. The service's read guarantee
+    // shows whether those replicas can lag.
     let hasOthers =
       shape.isManagedService && shape.showsAfterMilliseconds == nil
       && ["eventual", "consistent-prefix"].contains(shape.reads)
@@ -206,7 +209,7 @@ struct StalenessModelBuilder {
   /// The locations that requests come from.
   private var origins: [Place] { here(route.origins) }
 
-  /// Keeps the locations that are local to the instance being estimated.
+  /// Returns the locations in `places` that are local to the instance being estimated.
   private func here(_ places: [Place]) -> [Place] {
     guard let site else { return places }
     let near = places.filter { $0.region == site }
@@ -221,7 +224,8 @@ struct StalenessModelBuilder {
 
   // MARK: Caches
 
-  /// An entry stays cached until its TTL expires, however often the source is written.
+  /// Returns the staleness of a cache. An entry stays cached until its TTL expires, regardless of
+  /// how often the source is written.
   private func cache(_ shape: StoreShape) -> StalenessEstimate {
     switch shape.invalidation {
     case .beforeAck?: return .none
@@ -250,7 +254,7 @@ struct StalenessModelBuilder {
       let isAhead = shape.isConsensus && Access.Read.localModels.contains(shape.reads ?? "")
       return !shape.readsAtOwner && (isAhead || shape.replication == "async") ? peer(shape) : .none
     }
-    // Every replica has the write and exposes it at the next refresh.
+    // Every replica has the write and makes it visible at the next refresh.
     if shape.access.write.waitsForAll, shape.showsAfterMilliseconds != nil { return .none }
     var worst: Double?
     for origin in readers(of: shape) {
@@ -288,8 +292,9 @@ struct StalenessModelBuilder {
     return lag(behind: worst, isAsynchronous: true, cause: .replicationLag)
   }
 
-  /// The one-way latency from the leader plus the assumed apply delay. A consensus follower learns
-  /// of a commit from the next message, or at the latest from the next heartbeat.
+  /// Returns the staleness of a follower, which is the one-way latency from the leader plus the
+  /// assumed apply delay. A consensus follower learns of a commit from the next message, or at the
+  /// latest from the next heartbeat.
   private func lag(
     behind way: Double, isAsynchronous: Bool, cause: StalenessEstimate.Cause
   ) -> StalenessEstimate {

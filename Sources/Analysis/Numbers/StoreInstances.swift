@@ -14,7 +14,7 @@ final class StoreInstances: Sendable {
     let voters: Nodes
     /// The leaders for all or part of the data.
     let leaders: [Int]
-    /// The data nodes and voters in each region.
+    /// The data-bearing nodes and the voters in each region.
     let regions: [(name: String, holders: Nodes, voters: Nodes)]
 
     init(_ nodes: [Int], of shape: StoreShape) {
@@ -42,7 +42,7 @@ final class StoreInstances: Sendable {
   private let own: [(region: String, instances: [(site: String, instance: Instance)])]
   private let distances: Distances
 
-  /// - Parameter shape: Must have at least one node.
+  /// - Parameter shape: The store's shape, which must have at least one node.
   init(_ shape: StoreShape, _ distances: Distances) {
     self.shape = shape
     self.distances = distances
@@ -69,8 +69,8 @@ final class StoreInstances: Sendable {
   /// All instances: the whole store, or one per region or zone.
   var all: [Instance] { own.isEmpty ? [whole] : own.flatMap { $0.instances.map(\.instance) } }
 
-  /// The instances that serve a region: its own or those in the nearest region. Returns all
-  /// instances if `region` is `nil`.
+  /// Returns the instances that serve a region, which are those in the region itself or otherwise
+  /// those in the nearest region. Returns all instances if `region` is `nil`.
   func serving(_ region: String?) -> [(site: String, instance: Instance)] {
     guard !own.isEmpty else { return [("", whole)] }
     guard let region else { return own.flatMap(\.instances) }

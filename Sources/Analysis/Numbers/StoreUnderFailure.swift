@@ -8,8 +8,8 @@ struct StoreUnderFailure {
   /// Returns whether the node at a given index is up.
   let isUp: (Int) -> Bool
   let reaches: (Place, Place) -> Bool
-  /// Returns whether a failed link ends at a given location. All other locations can reach every
-  /// location.
+  /// Returns whether the given location is an endpoint of a failed link. A location that is not an
+  /// endpoint can reach every location.
   let isPartitionEndpoint: (Place) -> Bool
 
   private var shape: StoreShape { instances.shape }
@@ -22,8 +22,8 @@ struct StoreUnderFailure {
     isUp(node) && (place.map { passes($0, shape.nodes[node].place) } ?? true)
   }
 
-  /// Byzantine protocols relay messages, so a failed link does not partition two nodes that can
-  /// both reach others.
+  /// Returns whether messages can pass between two locations. Byzantine protocols relay messages,
+  /// so a failed link does not separate two nodes that are connected through other nodes.
   private func passes(_ from: Place, _ to: Place) -> Bool {
     if reaches(from, to) { return true }
     guard shape.scheme.tolerance == .byzantine else { return false }
@@ -59,8 +59,9 @@ struct StoreUnderFailure {
       ? FailureOutcome(state: .ageing) : answer
   }
 
-  /// For a store deployed per region or zone, combines the outcomes of the instances that own the
-  /// items. If items have no owner, any instance can serve.
+  /// Returns the outcome of a request. For a store that is deployed per region or zone, the result
+  /// combines the outcomes of the instances that own the items. If items have no owner, any
+  /// instance can serve the request.
   private func asking(
     _ region: String?, for client: String?, isOwn: Bool,
     _ outcome: (StoreInstances.Instance) -> FailureOutcome
@@ -131,8 +132,8 @@ struct StoreUnderFailure {
     ofLeaders { reachableReplicas(nodes, at: $0) >= needed }
   }
 
-  /// Returns a test for whether a node is up and can reach enough nodes. Results are cached for
-  /// nodes with the same connectivity.
+  /// Returns a predicate that tests whether a node is up and can reach enough nodes. The predicate
+  /// caches its results for nodes with the same connectivity.
   private func ofLeaders(_ hasEnough: @escaping (Place?) -> Bool) -> (_ leader: Int) -> Bool {
     var known: [Place?: Bool] = [:]
     return { leader in
@@ -146,8 +147,8 @@ struct StoreUnderFailure {
     }
   }
 
-  /// Returns a test for whether a leader can reach as many nodes as a write is striped over,
-  /// counting itself.
+  /// Returns a predicate that tests whether a leader can reach as many nodes as a write is striped
+  /// across, including the leader itself.
   private func isSpread(_ nodes: StoreInstances.Nodes, over needed: Int)
     -> (_ leader: Int) -> Bool
   {
@@ -190,8 +191,8 @@ struct StoreUnderFailure {
     return instance.regions.first { $0.name == home }?.voters ?? instance.voters
   }
 
-  /// Checks for a reachable leader with a quorum. If shards have different leaders, the worst shard
-  /// counts.
+  /// Checks whether a leader is reachable and has a quorum. If shards have different leaders, the
+  /// worst-affected shard determines the outcome.
   private func consensus(
     _ instance: StoreInstances.Instance, _ region: String?, _ client: String?
   ) -> FailureOutcome {
@@ -223,7 +224,7 @@ struct StoreUnderFailure {
     _ instance: StoreInstances.Instance, _ region: String?, _ client: String?, isWrite: Bool
   ) -> FailureOutcome {
     let holders = instance.holders.nodes
-    // A managed store may list one location without listing the replicas inside it.
+    // For a managed store, the spec may list one location without listing the replicas there.
     let copies = min(shape.scheme.copies ?? holders.count, holders.count)
     let quorum = isWrite ? shape.access.write.quorum.least(of: copies) : 1
     let isBacked =
@@ -234,8 +235,8 @@ struct StoreUnderFailure {
       }
     let leaders = leaders(instance, client)
     guard shape.scheme.hasLeader, !leaders.isEmpty else {
-      // Any replica accepts writes. If the replication is unknown, so is the outcome of a node
-      // failure.
+      // Any replica accepts writes. If the replication mode is unknown, the outcome of a node
+      // failure is also unknown.
       let left = holders.filter { sees(region, $0) }
       guard left.contains(where: isBacked) else { return FailureOutcome(state: .refuses) }
       let isKnown = shape.replication != nil || left.count == holders.count
@@ -254,8 +255,8 @@ struct StoreUnderFailure {
     guard haveSuccessors else { return FailureOutcome(state: .refuses) }
     guard let isAutomatic = shape.scheme.isAutomatic else { return FailureOutcome(state: .unknown) }
     guard isAutomatic else { return FailureOutcome(state: .refuses) }
-    // A store with two voters is assumed to have a third vote elsewhere. Fewer than half of the
-    // nodes cannot promote a replica, unless external observers make the decision.
+    // A store with two voters is assumed to have a third vote elsewhere. Promoting a replica
+    // requires at least half of the nodes, unless external observers make the decision.
     let voters = instance.voters.nodes
     if shape.hasUnplacedObservers, voters.count(where: isUp) * 2 < voters.count {
       return FailureOutcome(state: .unknown, lacksMajority: true)
@@ -275,7 +276,7 @@ struct StoreUnderFailure {
     guard let seconds = shape.standbySeconds, seconds > 0, let leader = leaders.first,
       instance.holders.nodes.contains(where: { !sees(shape.nodes[leader].place, $0) })
     else { return .unaffected }
-    // A year or more means that an operator has to name another standby.
+    // A wait of a year or more means that an operator has to designate another standby.
     return seconds < 365 * 86_400
       ? FailureOutcome(state: .pauses, pauseSeconds: seconds) : FailureOutcome(state: .unknown)
   }
@@ -310,7 +311,7 @@ struct StoreUnderFailure {
     let lost = holders.filter { !isUp($0) }
     guard !lost.isEmpty else { return nil }
     if lost.count == holders.count || reachableReplicas(instance.holders, from: nil) == 0 {
-      // The other instances have the writes that were replicated to them.
+      // The other instances have only the writes that were already replicated to them.
       return isOneOfMany && shape.ownership != .items ? .unreplicated : .everyCopy
     }
     // If each region acknowledges its own writes, replicas in other regions are only followers.
@@ -328,13 +329,13 @@ struct StoreUnderFailure {
     if isRegional, instance.regions.contains(where: { !$0.holders.nodes.contains(where: isUp) }) {
       return .unreplicated
     }
-    // Replicas outside the voting region follow asynchronously.
+    // Replicas outside the voting region are updated asynchronously.
     if let home = shape.scheme.home, !shape.isHomed,
       !holders.contains(where: { isUp($0) && shape.nodes[$0].place.region == home })
     {
       return .unreplicated
     }
-    // If there are leaders, only they can have writes that no other replica has.
+    // If the store has leaders, only a leader can have writes that no other replica has.
     let isLeaderLost = lost.contains { shape.nodes[$0].leadsShard }
     let hasLeader = holders.contains { shape.nodes[$0].leadsShard }
     switch shape.loses {
@@ -345,12 +346,12 @@ struct StoreUnderFailure {
       guard shape.replication != "sync" else { return nil }
       return !hasLeader || isLeaderLost ? .unreplicated : nil
     case "failover":
-      // While one in-sync replica is left, it takes over with every acknowledged write.
+      // As long as one in-sync replica remains, it takes over and has every acknowledged write.
       if shape.access.write.waitsForAll, let quorum = shape.scheme.writeQuorum, quorum > 1 {
         return isLeaderLost && lostReplicas(instance.holders) >= quorum ? .unreplicated : nil
       }
-      // If any node can acknowledge without replication, each node failure loses its unreplicated
-      // writes.
+      // If any node can acknowledge writes before replicating them, a node failure loses that
+      // node's unreplicated writes.
       let isAlone = !hasLeader && shape.replication == "async" && !shape.isManagedService
       return isLeaderLost || isAlone ? .unreplicated : nil
     default:

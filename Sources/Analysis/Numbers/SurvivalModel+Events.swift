@@ -5,11 +5,11 @@ import SystemGraph
 extension SurvivalModel {
   struct Event {
     var loss: FailureCase
-    /// The indices of the members that fail in this event.
+    /// The indices in `members` of the nodes that fail in this event.
     var down: [Int] = []
     var cut: (Place, Place)?
-    /// The index of the event in which an equivalent node in the same location fails. If it is set,
-    /// this event is evaluated only together with that event.
+    /// The index of the event in which an equivalent node in the same location fails. If the index
+    /// is set, the two events are evaluated only as a pair.
     var twin: Int?
     /// The node's component, if a single node fails.
     var component: Int?
@@ -21,7 +21,8 @@ extension SurvivalModel {
     var kind = 0
   }
 
-  /// Returns node failures first, by component, and total power loss last.
+  /// Returns all failure events. Node failures come first, ordered by component, and total power
+  /// loss comes last.
   func events(_ alike: FailureDomainClasses) -> [Event] {
     struct Kind: Hashable {
       let kind: FailureCase.Kind
@@ -52,8 +53,8 @@ extension SurvivalModel {
     return events
   }
 
-  /// One event for each group of equivalent nodes, plus a second if the group has more than one
-  /// node.
+  /// Returns one failure event for each group of equivalent nodes, plus a second event if the group
+  /// has more than one node.
   private func nodeEvents() -> [Event] {
     struct Group: Hashable {
       let component: Int

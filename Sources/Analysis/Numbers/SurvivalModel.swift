@@ -1,8 +1,9 @@
 import SystemModel
 import SystemGraph
 
-/// Computes the exact effect on one route of every node, zone, region, link and shared-fate
-/// failure, and of total power loss. Nodes of one component in the same location are reported once.
+/// Computes exactly how one route is affected by each node, zone, region, link and shared-fate
+/// failure, and by total power loss. The nodes of a component that share a location are reported
+/// once.
 struct SurvivalModel {
   let route: Route
   let shapes: [ComponentShape]
@@ -14,15 +15,15 @@ struct SurvivalModel {
   /// The links for which the spec declares outages or partial failures.
   let faulty: [(Place, Place)]
 
-  /// A node of a component that can fail.
+  /// A single node of a component. Each node can fail.
   struct Member {
     let component: Int
     let node: Int
     let place: Place
   }
 
-  /// The cached outcomes of all components during one site or link failure, or with no failure.
-  /// When a node also fails, only its own component has to be evaluated again.
+  /// The cached outcomes of all components during one site or link failure, or when nothing has
+  /// failed. If a node also fails, only that node's component has to be evaluated again.
   final class OutcomeBaseline {
     fileprivate let world: FailureState
     /// The least severe state that is cached. Better outcomes are not stored.
@@ -38,14 +39,15 @@ struct SurvivalModel {
   }
 
   fileprivate struct FailureState {
-    /// Whether each member is down, indexed by member.
+    /// Whether each node is down, indexed like `members`.
     var down: [Bool]
     let cuts: [(Place, Place)]
     /// A region that is partitioned from all others.
     let island: String?
     /// The regions that the events affect.
     let regions: [String]
-    /// The components that lose individual nodes. All others take their outcome from the baseline.
+    /// The components in which individual nodes fail. The outcomes of all other components are read
+    /// from the cached baseline.
     let changed: [Int]
     let backdrop: OutcomeBaseline?
 
@@ -80,16 +82,17 @@ struct SurvivalModel {
   }
 
   let members: [Member]
-  /// The members' distinct locations, sorted.
+  /// The distinct locations of the nodes in `members`, sorted.
   let places: [Place]
-  /// The regions of members, clients and external services, sorted.
+  /// The regions of all nodes, clients and external services, sorted.
   let regions: [String]
-  /// The index of each component's first member.
+  /// The index in `members` of each component's first node.
   private let starts: [Int]
   /// The instances of each store, indexed by component. The entry is `nil` for a service and for a
   /// store with no specified location.
   let stores: [StoreInstances?]
-  /// How the route uses its components, computed once because every failure needs it.
+  /// The route's use of its components. It is computed once because the evaluation of every failure
+  /// needs it.
   private let uses: ComponentUsage
   /// The client regions, or a single `nil` if none is specified.
   private let clients: [String?]
@@ -97,12 +100,13 @@ struct SurvivalModel {
   /// service has no location.
   let entrances: [ServiceRegion]?
 
-  /// A region of the service, with its instances there. An external service has no members.
+  /// A region in which the service runs, with the service's instances in that region. For an
+  /// external service, `members` is empty.
   struct ServiceRegion {
     let region: String
     var members: [Int] = []
 
-    /// - Parameter start: The index of the service's first member.
+    /// - Parameter start: The index of the service's first instance in `SurvivalModel.members`.
     static func all(of shape: ServiceShape, from start: Int) -> [ServiceRegion] {
       var entrances: [ServiceRegion] = []
       for (index, place) in shape.instances.enumerated() {
@@ -121,8 +125,8 @@ struct SurvivalModel {
     let asked: Set<Int>
     /// The union of `written`, `read` and `asked`.
     let needed: [Int]
-    /// The stores that hold the operation's acknowledged writes. Each store's component index maps
-    /// to its position in the order in which data loss is reported.
+    /// The stores that hold the operation's acknowledged writes. The dictionary maps each store's
+    /// component index to the store's position in the list of reported data losses.
     let kept: [Int: Int]
     /// The caches that the operation reads and that are empty after a restart.
     let caches: [Int]
@@ -142,7 +146,8 @@ struct SurvivalModel {
         if case .store(let shape) = shapes[route.components[index]] { shape } else { nil }
       }
       let written = route.writtenStores + route.publishes
-      // Messages that a log loses are never processed, so the loss also affects its consumers.
+      // If a log loses messages, they are never processed, so the loss also affects the log's
+      // consumers.
       let keeping = unique(written + route.consumes).filter { index in
         shape(index).map { ![.cache, .searchIndex, .derived].contains($0.role) } ?? false
       }
@@ -214,11 +219,11 @@ struct SurvivalModel {
     FailureDomainClasses(self, isFolding: max(places.count, regions.count) >= groupingThreshold)
   }
 
-  /// Whether failures in different components can compound, each disabling a different region of
-  /// the service.
+  /// Whether failures in different components can combine to cause an outage by disabling the
+  /// service in different regions.
   var isRegional: Bool { uses.isRegional && entrances?.count ?? 0 > 1 }
 
-  /// The number of members in a component.
+  /// Returns the number of nodes in a component.
   func size(of component: Int) -> Int {
     (component + 1 < starts.count ? starts[component + 1] : members.count) - starts[component]
   }
@@ -238,7 +243,7 @@ struct SurvivalModel {
       single: events.map { event in
         let found =
           known[event.kind] ?? outcome(event, alike, against: event.component == nil ? nil : intact)
-        // An outcome that names locations cannot be reused for equivalent events.
+        // An outcome that refers to specific locations cannot be reused for equivalent events.
         if found.refusedIn.isEmpty { known[event.kind] = found }
         return (event.loss, found)
       }, cutOff: cutOff(alike), areLinksLeftOut: areLinksLeftOut)
@@ -253,8 +258,8 @@ struct SurvivalModel {
       && clients.allSatisfy { outcome(from: $0, world, &known).state == .goesOn }
   }
 
-  /// The pairs of failures that cause an outage although neither does alone; `nil` if a limit is
-  /// exceeded.
+  /// Returns the pairs of failures that cause an outage although neither failure does so alone, or
+  /// `nil` if the search exceeds a limit.
   func pairs() -> [(first: FailureCase, second: FailureCase)]? {
     guard isIntact else { return [] }
     var search = FailurePairSearch(self)
@@ -329,14 +334,14 @@ struct SurvivalModel {
         return (region, found)
       }
       let found = outcome(cutOff: region, alike)
-      // An outcome that names other locations cannot be reused for equivalent regions.
+      // An outcome that refers to other locations cannot be reused for equivalent regions.
       if found.refusedIn.allSatisfy({ $0 == region }) { known[kind] = found }
       return (region, found)
     }
   }
 
   /// Returns the outcome when `region` is partitioned from all other regions. The other regions
-  /// treat it as down and take over what they can. Clients in the isolated region can use only the
+  /// treat it as down and fail over where possible. Clients in the isolated region can use only the
   /// nodes in that region.
   private func outcome(cutOff region: String, _ alike: FailureDomainClasses) -> FailureOutcome {
     let inside = FailureState([], members: members.count, island: region)
@@ -353,7 +358,8 @@ struct SurvivalModel {
       canElect && stores[index]?.shape.hasOneLeader == true
         && store(index, outside)?.write(from: nil, for: nil).state == .pauses
     }
-    // A deposed leader serves only stale data, and any writes that it accepts do not count.
+    // A deposed leader serves only stale data, and any writes that it accepts are treated as
+    // failed.
     var deposed = FailureOutcome.unaffected
     for index in replaced where stores[index]?.shape.access.hasClientReplicas == false {
       if uses.written.contains(index) { deposed.worsen(by: FailureOutcome(state: .refuses)) }
@@ -367,7 +373,8 @@ struct SurvivalModel {
       if found.state == .refuses { found.pauseSeconds = 0 }
       return found
     }
-    // If only the isolated region's clients are rejected, the pause applies to the other regions.
+    // If only the isolated region's clients are rejected, the failover pause applies to the clients
+    // in the other regions.
     if whole.state == .refuses, whole.refusedIn != [region] { whole.pauseSeconds = 0 }
     let isAnyBehind = replaced.contains {
       uses.kept[$0] != nil && store($0, outside)?.loses(by: .region) == .unreplicated
@@ -389,7 +396,7 @@ struct SurvivalModel {
     }
   }
 
-  /// The client's equivalence class, or `nil` if the failures affect its region.
+  /// Returns the client's equivalence class, or `nil` if the failures affect the client's region.
   private func kind(of client: String?, _ world: FailureState, _ alike: FailureDomainClasses)
     -> Int?
   {
@@ -425,15 +432,16 @@ struct SurvivalModel {
     members.indices.contains { members[$0].place.region == region && !world.down[$0] }
   }
 
-  /// The time until another service instance takes over from a failed one; `nil` if any instance
-  /// can do so immediately.
+  /// The time until another service instance takes over from a failed instance, or `nil` if any
+  /// instance can take over immediately.
   private var takeover: Double? {
     guard let service = route.service, case .service(let shape) = shapes[route.components[service]]
     else { return nil }
     return shape.failoverSeconds.map { $0 + assumed[.takeover] }
   }
 
-  /// The combined outcome of all dependencies, accessed from `region` for the items of `client`.
+  /// Returns the combined outcome of all dependencies when `region` accesses the data items that
+  /// belong to `client`.
   private func dependencyOutcome(_ region: String?, _ client: String?, _ world: FailureState)
     -> FailureOutcome
   {
@@ -445,7 +453,7 @@ struct SurvivalModel {
     let key = [region, uses.isHomed ? client : nil]
     if backdrop.degraded[key] == nil {
       let all = uses.needed.map { ($0, outcome(of: $0, region, client, backdrop.world)) }
-      // If only outages matter, three unavailable components are enough to cache. At most two
+      // If only outages matter, it is enough to cache three unavailable components. At most two
       // components are evaluated again, so at least one cached outage still applies.
       backdrop.degraded[key] = Array(
         all.filter { $0.1.state >= backdrop.least }.prefix(backdrop.least == .refuses ? 3 : .max))

@@ -9,7 +9,7 @@ public struct LatencyFigures: Sendable {
   public let region: String
   /// The lower bound from round trips alone, or `nil` if a distance is unknown.
   public let floorMilliseconds: Double?
-  /// The estimated distribution and the assumed values behind it.
+  /// The estimated latency distribution and the assumed values that it depends on.
   let part: LatencyTerm
 
   public func milliseconds(atQuantile quantile: Double) -> Double {
@@ -86,8 +86,8 @@ public struct OperationNumbers: Sendable {
   let names: [String]
   /// The callers' timeout, if specified.
   public let timeoutMilliseconds: Double?
-  /// Whether the operation may take minutes, in which case it does far more work than the few
-  /// accesses that are modeled.
+  /// Whether the operation may take minutes. Such an operation does far more work than the few
+  /// store accesses that the model includes.
   let isLong: Bool
 
   init(numbers: RouteNumbers, names: [String], of operation: OperationNode, in graph: Graph) {
@@ -108,7 +108,8 @@ public struct OperationNumbers: Sendable {
   public var availability: AvailabilityEstimate? { numbers.availability }
   /// Whether `latency` is only a lower bound, because some of the work has no known duration.
   package var isLatencyBound: Bool { numbers.route.omitsTime }
-  /// Whether `availability` is only an upper bound, because a call has no known handler.
+  /// Whether `availability` is only an upper bound, because the operation that handles one of the
+  /// calls is unknown.
   package var isAvailabilityBound: Bool { numbers.route.omitsComponents }
   /// Whether `availability` is `nil` because the dependencies are too interconnected to evaluate.
   public var isAvailabilityLeftOut: Bool { numbers.isAvailabilityLeftOut }
@@ -116,7 +117,7 @@ public struct OperationNumbers: Sendable {
   /// location.
   public var staleness: StalenessEstimate? { numbers.staleness }
 
-  /// Every single failure with its outcome.
+  /// Each individual failure with its outcome.
   public var losses: [(loss: FailureCase, outcome: FailureOutcome)] {
     numbers.survival.single.map { (named($0.loss), named($0.outcome)) }
   }
@@ -131,8 +132,7 @@ public struct OperationNumbers: Sendable {
   public var survives: [FailureCase.Kind] { numbers.survival.survivedKinds }
   /// The smallest set of failure domains whose combined failure causes an outage.
   public var smallestCut: [String] { availability?.smallestCut.map(named) ?? [] }
-  /// The dependencies that the operation cannot work without, starting with the one that causes the
-  /// most downtime.
+  /// The operation's required dependencies, in descending order of the downtime that they cause.
   public var factors: [AvailabilityEstimate.Factor] {
     (availability?.factors ?? []).map {
       .init(
@@ -166,7 +166,7 @@ public struct OperationNumbers: Sendable {
   }
 }
 
-/// The round-trip time between two regions and where it comes from.
+/// The round-trip time between two regions and the source of that value.
 public struct DistanceNumbers: Sendable {
   public let between: (String, String)
   /// The round-trip time that the estimates use.
@@ -245,8 +245,8 @@ public struct NumberDetails: Sendable {
   public let quorums: [QuorumNumbers]
   /// The stores whose writes slow down if a nearby replica fails.
   public let fartherCopies: [RemoteReplicaFallback]
-  /// The stores whose writes wait for one named standby, with the time to replace it. The time is
-  /// `nil` if an operator has to name the replacement.
+  /// The stores whose writes wait for one named standby, each with the time needed to replace the
+  /// standby. The time is `nil` if an operator has to designate the replacement.
   public let namedStandbys: [(store: String, seconds: Double?)]
 
   /// The results for operations that take the same route through stores and services of the same
@@ -254,8 +254,8 @@ public struct NumberDetails: Sendable {
   public struct RouteDetails: Sendable {
     /// The indices of the operations.
     public let operations: [Int]
-    /// The pairs of failures that cause an outage although neither does alone. They use the first
-    /// operation's component names.
+    /// The pairs of failures that cause an outage although neither failure does so alone. Component
+    /// names are taken from the first operation.
     public var pairs: [(first: FailureCase, second: FailureCase)] { lazyPairs.value ?? [] }
     /// Whether there are too many pairs to evaluate or report.
     public var arePairsLeftOut: Bool { lazyPairs.value == nil }
@@ -266,6 +266,6 @@ public struct NumberDetails: Sendable {
     let lazyOptions: Once<[ProtocolOption]>
   }
 
-  /// Protocol options are omitted if there are more routes than this.
+  /// The number of routes above which alternative protocols are not evaluated.
   public static let optionLimit = 64
 }

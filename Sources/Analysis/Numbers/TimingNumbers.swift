@@ -18,20 +18,20 @@ public struct LeaseNumbers: Sendable {
   public let pauseMilliseconds: Double
   /// The time without a renewal after which the holder must stop.
   public let holderStopsAfterMilliseconds: Double
-  /// The latest time in a lease at which work can safely start; `nil` if only fencing makes it
-  /// safe.
+  /// The latest time within a lease at which work can safely start, or `nil` if the work is safe
+  /// only with fencing.
   public let lastStartMilliseconds: Double?
   /// The number of consecutive renewals that can be lost before the lease expires. A negative value
   /// means that the lease expires even if no renewal is lost.
   public let renewalsThatMayBeLost: Int
   /// Whether the lease survives the longest specified link outage; `nil` if none is specified.
   public let outlivesOutage: Bool?
-  /// The mean time without a holder after a crash.
+  /// The mean time for which the lease has no holder after a crash.
   public let meanOutageMilliseconds: Double
-  /// The longest time without a holder after a crash.
+  /// The longest time for which the lease has no holder after a crash.
   public let worstOutageMilliseconds: Double
-  /// The part of the outage during which the store still withholds the lease after its TTL has
-  /// passed.
+  /// The part of the outage during which the TTL has expired but the store does not yet grant the
+  /// lease to a new holder.
   public let heldBackMilliseconds: Double
   let keys: AssumedKeySet
 }
@@ -43,8 +43,8 @@ public struct DetectorNumbers: Sendable {
   public let worstDetectionMilliseconds: Double
   /// The mean time from a crash to its detection, or `nil` if it is unknown.
   public let meanDetectionMilliseconds: Double?
-  /// The false positives per month for a healthy node, assuming independent packet loss; `nil` if
-  /// unknown.
+  /// The number of times per month that a healthy node is wrongly suspected, assuming independent
+  /// packet loss. The value is `nil` if it is unknown.
   public let falseSuspicionsPerMonth: Double?
   /// Whether the detector tolerates the longest specified link outage without suspecting the node,
   /// or `nil` if no outage is specified.
@@ -75,23 +75,23 @@ public struct ElectionNumbers: Sendable {
   let keys: AssumedKeySet
 }
 
-/// The writes that last-writer-wins discards.
+/// An estimate of the writes that last-writer-wins conflict resolution discards.
 public struct DroppedWrites: Sendable {
   /// The data item's name.
   public let data: String
-  /// If two writes are closer together than this, one of them can be lost.
+  /// The interval within which one of two writes to the same item can be lost.
   public let windowMilliseconds: Double
   /// The value of `windowMilliseconds` at the 99th percentile of replication lag, or `nil` if
   /// writes go to all replicas concurrently.
   public let slowWindowMilliseconds: Double?
-  /// Whether wall clocks with unbounded error order the writes, so that the window is only a lower
-  /// bound.
+  /// Whether the writes are ordered by wall clocks with unbounded error, in which case
+  /// `windowMilliseconds` is only a lower bound.
   public let isUnbounded: Bool
   /// The write rate per item, from the specified rates and item count; `nil` if they are not
   /// specified.
   public let writesPerSecondPerItem: Double?
-  /// The probability that a write is concurrent with one from another location, so that one of them
-  /// is lost.
+  /// The probability that a write is concurrent with a write from another location, so that one of
+  /// the two is lost.
   public let concurrentProbability: Double?
   /// An upper bound on the writes lost per day across all items.
   public let lostPerDay: Double?
@@ -118,7 +118,7 @@ public struct TimeoutNumbers: Sendable {
   public let operation: String
   public let timeoutMilliseconds: Double
   public let callee: String
-  /// The callee's 99th percentile.
+  /// The callee's 99th percentile latency.
   public let p99Milliseconds: Double
   /// Whether `p99Milliseconds` comes from the spec and is not an estimate.
   public let isStated: Bool
@@ -207,7 +207,7 @@ struct TimingModel {
       let loss = stated ?? assumed[.linkLoss]
       let recovery = recovery(node)
       let isHeartbeat = node.value.method?.value != .phiAccrual && node.value.timeout == nil
-      // A request over a connection retransmits lost packets.
+      // Health checks and lease renewals use a connection, which retransmits lost packets.
       let isLossy = ![.healthCheck, .lease].contains(node.value.method?.value)
       let detector = isHeartbeat ? heartbeat(node.value, delay) : nil
       let reaching = recovery.flatMap {
@@ -278,8 +278,8 @@ struct TimingModel {
         node.value.conflict.map { $0.value == .lastWriterWins }
         ?? node.stores.contains { $0.provided[.conflicts] == "last-writer-wins" }
       let stores = node.stores.filter { !$0.scheme.hasLeader && $0.places.count > 1 }
-      // If the sender's sequence numbers order the writes, the last one wins however close they
-      // are.
+      // If writes are ordered by the sender's sequence numbers, the last write wins regardless of
+      // how close together the writes are.
       let isNumbered =
         node.value.timestamps?.value == .logical
         && node.writers.allSatisfy { $0.value.orderingBy?.value == .sequence }

@@ -2,9 +2,10 @@ import Diagnostics
 import Expressions
 import Knowledge
 
-/// A template from the knowledge base, bound to one subject and rendered on demand.
+/// A text template from the knowledge base that is bound to one subject and rendered on demand.
 ///
-/// A large system has hundreds of thousands of these, and a report shows only a few hundred.
+/// Rendering is deferred because a large system has hundreds of thousands of texts, and a report
+/// shows only a few hundred.
 public struct BoundText: Sendable {
   let template: TextTemplate
   private let subject: Subject
@@ -12,7 +13,8 @@ public struct BoundText: Sendable {
   /// The facts to treat as missing when rendering.
   private let supposition: Supposition?
   private let preface: String
-  /// Text from the model checker that replaces the template, with `ValueText.nameMarks`.
+  /// Text from the model checker that replaces the template. Names in it are delimited by
+  /// `ValueText.nameMarks`.
   private let literal: String?
 
   init(
@@ -37,7 +39,8 @@ public struct BoundText: Sendable {
       + template.render(facts.bindings(subject), supposing: supposition, format: format)
   }
 
-  /// The text without its preface, for callers that mark findings to verify in their own way.
+  /// The text without its preface, for callers that have their own way of marking findings that
+  /// need verification.
   public var withoutPreface: BoundText {
     BoundText(template, of: subject, in: facts, supposing: supposition, literal: literal)
   }
@@ -51,7 +54,8 @@ public struct BoundText: Sendable {
     template.source == other.template.source && literal == other.literal && wording == other.wording
   }
 
-  /// The `remedy` label of the chosen variant, which names the fix that a counterexample applies.
+  /// The `remedy` label of the chosen text variant. The label identifies the fix that is applied in
+  /// a counterexample.
   public var remedy: String? { wording.lazy.compactMap { template.cases[$0].label }.first }
 
   /// The indices of the chosen variants (`TextTemplate.chosen`).
@@ -64,7 +68,7 @@ public struct BoundText: Sendable {
 ///
 /// The facts are found on demand by evaluating the condition again.
 public struct Derivation: Sendable {
-  /// The rule's ID, or `stated`.
+  /// The rule's ID, or `stated` if the conclusion is declared in the spec.
   public let rule: String
   private let source: Source
 
@@ -86,7 +90,7 @@ public struct Derivation: Sendable {
     source = .condition(condition, subject, facts, supposition)
   }
 
-  /// The deciding facts, in the order in which they were read.
+  /// The facts that determined the result of the condition, in the order in which they were read.
   public var premises: [FactPremise] {
     switch source {
     case .known(let premises): premises
@@ -98,7 +102,7 @@ public struct Derivation: Sendable {
 
 /// A fact that a conclusion depends on.
 public struct FactPremise: Sendable {
-  /// For example, `operations.place-order.guard`.
+  /// The path of the fact, such as `operations.place-order.guard`.
   public let path: String
   public let value: Value
   public let origin: FactOrigin

@@ -27,7 +27,7 @@ extension Finding {
     }
     if !additions.isEmpty {
       let declaration = SourceLocation(file: file, span: store.span).file
-      // The key can have another spelling, such as `config`.
+      // The spec may use another name for the `settings` key, such as `config`.
       let key = store.value.settings.map { file.text(of: $0.keySpan).filter(\.isLetter) }
       guard let edit = Self.edit(adding: additions, under: key ?? "settings", in: declaration)
       else { return nil }

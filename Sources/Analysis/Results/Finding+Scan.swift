@@ -1,11 +1,11 @@
 import Diagnostics
 
 extension Finding {
-  /// A copy of the finding for a scan of deployment files, where there is no spec to refer to.
+  /// Returns a copy of the finding for a scan of deployment files, which has no spec to refer to.
   ///
   /// - Parameters:
-  ///   - fix: Replaces the rule's fix. Text between backticks is code.
-  ///   - span: Replaces the location.
+  ///   - fix: The text that replaces the rule's fix. Text between backticks is code.
+  ///   - span: The source range that replaces the finding's location.
   package func inDeploymentFiles(fix: String?, at span: SourceSpan?) -> Finding {
     let facts = message.facts
     let literal = fix.map { fix in

@@ -5,10 +5,10 @@ import SystemGraph
 extension Finding {
   /// Marks the finding as needing verification if an unrecognized setting could invalidate it.
   ///
-  /// That is the case if the finding can be fixed by changing only settings that are assumed to be
-  /// at their defaults, on a store that has settings of unknown effect.
+  /// This applies if the store has settings of unknown effect and the finding can be fixed by
+  /// changing only settings that are assumed to be at their defaults.
   ///
-  /// - Parameter ignored: The unrecognized settings by store name.
+  /// - Parameter ignored: The unrecognized settings, keyed by store name.
   func doubted(ignoring ignored: [String: [String]]) -> Finding {
     guard let remedy, presumption == nil else { return self }
     let fix = ([remedy.changes] + remedy.alternatives).first { changes in
@@ -35,8 +35,9 @@ extension Analysis {
     return unique(deciding + settings + keys.map(\.path))
   }
 
-  /// Whether a defaulted fact is worth reporting as an assumption. A flag that defaults to false is
-  /// not, and neither is the role of a store that flushes every write.
+  /// Returns whether a fact that has its default value should be reported as an assumption. Flags
+  /// that default to false are not reported, and neither is the role of a store that flushes every
+  /// write.
   private func isGuess(_ premise: FactPremise) -> Bool {
     if case .bool(false) = premise.value { return false }
     guard let store = facts.all(.store).first(where: { premise.path == "\($0.record.path).role" }),

@@ -1,14 +1,15 @@
 import Knowledge
 
-/// The indices of an option's arguments that apply, in ascending order.
+/// The indices of the arguments that apply to a decision option, in ascending order.
 ///
-/// This is a bit set rather than an array because thousands of decisions store several per option.
+/// The type is a bit set rather than an array because there can be thousands of decisions, each of
+/// which stores several sets per option.
 public struct MatchedArguments: Sendable, Sequence, IteratorProtocol {
   private var bits: UInt64 = 0
 
   public var isEmpty: Bool { bits == 0 }
 
-  /// - Parameter index: Must be less than `Considerations.most`.
+  /// - Parameter index: The index to insert, which must be less than `Considerations.most`.
   mutating func insert(_ index: Int) { bits |= 1 << UInt64(index) }
 
   public mutating func next() -> Int? {

@@ -2,14 +2,15 @@ import Diagnostics
 import Knowledge
 import Parallel
 
-/// A violation that the model checker found, as part of the finding that reports it.
+/// A violation that the model checker found, attached to the finding that reports it.
 ///
-/// Its texts put the spec's names in backticks (see `ValueText.markingNames`).
+/// In the violation's texts, names from the spec are enclosed in backticks (see
+/// `ValueText.markingNames`).
 package final class ModelViolation: Sendable {
-  /// Edits to the spec under which the check passes and no other check gets worse.
+  /// A set of edits to the spec that makes the check pass without making any other check worse.
   package struct VerifiedFix: Sendable {
     package let fix: Fix
-    /// Each edit as a line, such as `operations.pay.guard: row-lock`.
+    /// One line of text for each edit, such as `operations.pay.guard: row-lock`.
     package let lines: [String]
     /// The number of states explored to confirm that the check passes.
     package let states: Int
@@ -24,7 +25,7 @@ package final class ModelViolation: Sendable {
   package let property: String
   package let subject: String
   package let faults: Int
-  /// Identifies the root cause. Violations with the same cause have the same number.
+  /// A number that identifies the root cause. Violations with the same cause have the same number.
   package let cause: Int
   /// The assumptions that the violation depends on, as sentences.
   package let assumptions: [String]
@@ -50,7 +51,8 @@ package final class ModelViolation: Sendable {
 /// A model checker violation and how to report it among the findings.
 package struct SearchFinding: Sendable {
   package enum Report: Sendable {
-    /// Indices of the rules' findings that describe the violation; each gets its trace.
+    /// The violation is described by the rule findings at the given indices. Its trace is attached
+    /// to each of them.
     case describedBy([Int])
     /// The violation is reported as a separate finding, under the rule for the violated property.
     case separate(FindingRule, message: String, presumption: Presumption?)

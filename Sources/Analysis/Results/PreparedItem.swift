@@ -1,17 +1,17 @@
 import Diagnostics
 import Knowledge
 
-/// What the spec and its analysis already show about one checklist item.
+/// The answer to one checklist item, prefilled from the spec and its analysis.
 public struct PreparedItem: Sendable {
   public let item: ChecklistItem
-  /// `nil` if the spec does not contain enough information.
+  /// The answer, or `nil` if the spec does not contain enough information.
   public let answer: ChecklistAnswer?
   /// The evidence for the answer, worst first, with similar subjects grouped.
   public let evidence: [PreparedEvidence]
   /// Unspecified facts that would decide the answer.
   public let unsaid: [UnspecifiedFact]
-  /// The expected answer and an exercise for each kind of subject involved. Each refers to the
-  /// subject of that kind with the worst result.
+  /// The expected answer and a way to verify it, for each kind of subject involved. Each entry
+  /// refers to the subject of that kind with the worst result.
   public let exercises: [PreparedExercise]
   /// Every fact that the answer depends on, sorted by path. Source locations are not included.
   public let basis: [FactValue]
@@ -26,7 +26,7 @@ public struct PreparedEvidence: Sendable {
   public let answer: ChecklistAnswer
   /// The explanation, rendered for the first subject.
   public let text: BoundText
-  /// The subjects that it applies to, in spec order.
+  /// The subjects that the evidence applies to, in spec order.
   public let subjects: [String]
   /// The source location for the first subject, or `nil` if there is none.
   public let location: SourceLocation?
@@ -38,16 +38,18 @@ public struct PreparedEvidence: Sendable {
 
 /// A fact that the spec omits or has no field for.
 public struct UnspecifiedFact: Sendable {
-  /// The paths of the fields that would specify it; empty if there is no such field.
+  /// The paths of the fields that would specify the fact. The array is empty if there is no such
+  /// field.
   public let paths: [String]
-  /// The question, or a note on what cannot be determined, rendered for the first subject. `nil` if
-  /// the knowledge base has no text for it.
+  /// The question, or a note about the missing information, rendered for the first subject. The
+  /// value is `nil` if the knowledge base has no text for the fact.
   public let words: BoundText?
   /// A description of the fact, used when `words` is `nil`.
   public let meaning: String
   public let subjects: [String]
 
-  /// `words` or `meaning` as plain text.
+  /// The question as plain text. It is taken from `words` if that is set, and otherwise from
+  /// `meaning`.
   public var asks: String { words?.text ?? meaning }
 }
 
@@ -63,9 +65,9 @@ public struct PreparedExercise: Sendable {
 
 /// A fact and its value, in a form that does not depend on line numbers.
 public struct FactValue: Hashable, Sendable {
-  /// For example, `stores.orders-db.failover.fencing`.
+  /// The path of the fact, such as `stores.orders-db.failover.fencing`.
   public let path: String
-  /// Formatted by `ValueText.plain`.
+  /// The value, formatted by `ValueText.plain`.
   public let value: String
 
   public init(path: String, value: String) {

@@ -2,13 +2,15 @@ import Knowledge
 
 /// A fix for a finding, found by changing settings and evaluating the rule again.
 public struct Remedy: Sendable {
-  /// The smallest set of changes, all of which are required. Empty if no setting helps.
+  /// The smallest set of setting changes that resolves the finding. All of the changes are
+  /// required. The array is empty if no setting helps.
   public let changes: [SettingChange]
   /// Other sets of the same size, each of which also resolves the finding.
   public let alternatives: [[SettingChange]]
-  /// If no configuration of the product helps, the products that would, best fit first.
+  /// The products that would resolve the finding if no configuration of the current product does,
+  /// ordered with the best fit first.
   public let products: [ProductRecommendation]
-  /// Less severe rules that trigger once the changes are made.
+  /// The less severe rules that trigger after the changes are made.
   public let uncovers: [FindingRule]
 
   init(
@@ -31,7 +33,8 @@ public struct SettingChange: Sendable, Equatable {
   /// Whether the current value is the product's default.
   public let isDefault: Bool
   public let to: String
-  /// Instructions in Markdown, if the product has no literal setting with this name.
+  /// Markdown instructions for making the change, if the product has no literal setting with this
+  /// name.
   public let how: String?
   /// The trade-off, or `nil` if the catalog lists none.
   public let cost: String?
@@ -39,7 +42,7 @@ public struct SettingChange: Sendable, Equatable {
   public let sources: [Source]
 }
 
-/// A product that would resolve a finding that the current product cannot.
+/// A product that would resolve a finding that cannot be resolved with the current product.
 public struct ProductRecommendation: Sendable {
   /// The name used in specs.
   public let id: String
@@ -47,6 +50,6 @@ public struct ProductRecommendation: Sendable {
   public let name: String
   /// The settings required to resolve the finding; empty if the defaults are enough.
   public let settings: [(name: String, value: String)]
-  /// The reasons for its rank.
+  /// The reasons for the product's rank.
   public let reasons: [String]
 }

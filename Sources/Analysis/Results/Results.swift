@@ -7,7 +7,7 @@ import Parallel
 /// One requirement of an operation or data item, with its reason.
 public struct Requirement: Sendable {
   public let need: Need
-  /// The rule that inferred it, or `nil` if the spec declares it.
+  /// The rule that inferred the requirement, or `nil` if the spec declares the requirement.
   public let rule: RequirementRule?
   public let why: BoundText?
   public let derivation: Derivation
@@ -54,7 +54,8 @@ public final class Decision: Sendable {
 
   /// How strongly the facts support the choice.
   public enum Confidence: String, Sendable {
-    /// No unknown fact could change the choice, and the runner-up is clearly behind.
+    /// No unknown fact could change the choice, and the second-best option has a clearly lower
+    /// score.
     case high
     /// No unknown fact could change the choice.
     case medium
@@ -67,17 +68,19 @@ public final class Decision: Sendable {
 public struct OptionVerdict: Sendable {
   /// The index of the option in its topic.
   public let option: Int
-  /// The arguments that rule it out.
+  /// The arguments that rule out the option.
   public internal(set) var excluded = MatchedArguments()
-  /// The arguments in favor.
+  /// The arguments in favor of the option.
   public internal(set) var supported = MatchedArguments()
-  /// The arguments against.
+  /// The arguments against the option.
   public internal(set) var opposed = MatchedArguments()
   /// The total strength of the arguments in favor minus that of the arguments against.
   public var score: Int = 0
-  /// The score if every open question went against the option; `nil` if it could be excluded.
+  /// The lowest score that answers to open questions could give the option, or `nil` if the option
+  /// could be excluded.
   public var worst: Int? = 0
-  /// The highest score that answers to open questions could give it; `nil` if it is excluded.
+  /// The highest score that answers to open questions could give the option, or `nil` if the option
+  /// is excluded.
   public var best: Int? = 0
   /// Whether the verdict is independent of all open questions.
   var isSettled: Bool { best == nil || best == score && worst == score }
@@ -106,10 +109,10 @@ public final class Finding: Sendable {
   public let presumption: Presumption?
   /// Whether the spec shows that the failure can occur without a rare event.
   public let isPressing: Bool
-  /// The smallest settings change, or another product, that would resolve it; `nil` if none is
-  /// known.
+  /// The smallest settings change or the replacement product that would resolve the finding, or
+  /// `nil` if none is known.
   public let remedy: Remedy?
-  /// The model checker's trace and verified fix, if it found the same problem.
+  /// The model checker's trace and verified fix, if the model checker found the same problem.
   package let violation: ModelViolation?
 
   init(
@@ -144,7 +147,8 @@ public final class Finding: Sendable {
 extension Finding {
   /// Whether the finding needs verification because it depends on something unspecified.
   public var isPresumed: Bool { presumption != nil }
-  /// Whether it is an accepted risk that has not expired. Such a finding never fails a run.
+  /// Whether the finding is an accepted risk that has not expired. Such a finding never causes a
+  /// run to fail.
   public var isAccepted: Bool { accepted.map { !$0.isExpired } ?? false }
 }
 
@@ -154,7 +158,7 @@ public struct AcceptedRisk: Sendable {
   public let because: String?
   /// The last day on which the risk is accepted.
   public let until: String?
-  /// Whether `until` has passed, so that the finding counts again.
+  /// Whether the `until` date has passed, so that the finding is no longer treated as accepted.
   public let isExpired: Bool
 }
 
@@ -177,15 +181,15 @@ public struct Question: Sendable {
   public struct Answer: Sendable {
     /// The values, in the order in which the format declares them.
     public let values: [String]
-    /// The finding rules that it triggers, most severe first.
+    /// The finding rules that these answers trigger, most severe first.
     public let reveals: [FindingRule]
     /// The finding rules that stay undecided because another fact is also unknown.
     public let leavesOpen: [FindingRule]
-    /// The topics whose choice it changes, each with the new choice.
+    /// The decision topics whose chosen option these answers change, each with the new option.
     public let changes: [(topic: DecisionTopic, option: DecisionOption)]
   }
 
-  /// The number of subjects that the question covers in addition to the one that it names.
+  /// The number of subjects that the question covers in addition to the subject named in its text.
   public var others: Int { facts.count - 1 }
 
   /// The question as plain text.
@@ -193,8 +197,8 @@ public struct Question: Sendable {
     (words?.text ?? "What is \(facts[0])? \(meaning)") + othersText
   }
 
-  /// The sentence to append if the question covers other subjects (` Also answer for 2 more.`);
-  /// otherwise empty.
+  /// A sentence to append if the question covers other subjects, such as ` Also answer for 2 more.`
+  /// The string is empty if there are no other subjects.
   public var othersText: String {
     others == 0 ? "" : " Also answer for \(ValueText.grouped(Int64(others))) more."
   }
@@ -207,7 +211,7 @@ public struct Assumption: Sendable {
   public let value: String
   /// A description of the fact.
   public let meaning: String
-  /// The rules and topics whose results depend on it.
+  /// The rules and decision topics whose results depend on the assumption.
   public let usedBy: [String]
   /// Whether the value is the worst of several possibilities.
   public var isCautious = false
@@ -224,7 +228,7 @@ public struct Conflict: Sendable {
   public let relaxations: [(text: BoundText, favours: String)]
   /// The index of the relaxation that the spec's priorities select.
   public let settled: Int?
-  /// The priority that selected it.
+  /// The priority that selected the relaxation.
   public let settledBy: String?
   /// Whether a relaxation was excluded because it contradicts the decision on network partitions.
   public let isNarrowed: Bool
@@ -238,11 +242,12 @@ public struct PlannedStep: Sendable {
   /// The IDs of the findings or decisions that call for this step.
   public let because: [String]
   public let subjects: [String]
-  /// The severity of the finding behind the step, or `nil` if it comes from a decision.
+  /// The severity of the finding that calls for the step, or `nil` if a decision calls for it.
   public let severity: Severity?
   /// The settings that implement the step. If there are any, `words` explains their purpose.
   public let changes: [SettingChange]
-  /// For a prerequisite, the milestone whose changes to the same subjects must wait for it.
+  /// The milestone that this step is a prerequisite for, if any. That milestone's changes to the
+  /// same subjects must wait for this step.
   package let precedes: String?
 
   /// The instruction as plain text.
@@ -259,10 +264,10 @@ public struct PlannedStep: Sendable {
   }
 }
 
-/// How to move from the current option to the recommended one.
+/// A plan for migrating from the current option to the recommended option.
 public struct Migration: Sendable {
-  /// Ordered so that the system is safe after every step.
+  /// The migration steps, ordered so that the system is safe after every step.
   public let steps: [(milestone: Milestone, words: BoundText)]
-  /// How to roll back, and until when that is possible.
+  /// Instructions for rolling back, including the point until which a rollback is possible.
   public let back: BoundText
 }

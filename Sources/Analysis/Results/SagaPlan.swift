@@ -5,11 +5,11 @@ import Knowledge
 /// Compensatable steps come first, then the pivot (the point of no return), then steps that are
 /// retried until they succeed (Garcia-Molina & Salem 1987; Richardson 2018, §4.3).
 public struct SagaPlan: Sendable {
-  /// In execution order.
+  /// The steps in execution order.
   public let steps: [Step]
   /// The index of the pivot in `steps`, or `nil` if every step can be compensated.
   public let pivot: Int?
-  /// The problems that keep the saga from being complete.
+  /// The problems that make the saga incomplete.
   public let gaps: [Gap]
   /// Measures that keep other operations from acting on partial results.
   public let countermeasures: [(measure: Countermeasure, words: BoundText)]
@@ -25,11 +25,11 @@ public struct SagaPlan: Sendable {
     /// The step's zero-based position in the spec.
     public let place: Int
     public let role: Role
-    /// The stores that it writes and the services that it calls.
+    /// The stores that the step writes to and the services that it calls.
     public let participants: [String]
-    /// Whether it calls an external service.
+    /// Whether the step calls an external service.
     public let isExternal: Bool
-    /// The services it calls that do not support idempotency keys.
+    /// The services that the step calls and that do not support idempotency keys.
     public let keyless: [String]
     /// The names of the compensations to run, in order, if this step is rejected.
     public let undos: [String]
@@ -38,22 +38,22 @@ public struct SagaPlan: Sendable {
     public let staying: [String]
     /// The step's own compensation, or `nil` if none is specified.
     public let undo: String?
-    /// Whether its writes are harmless if the operation is aborted.
+    /// Whether the step's writes are harmless if the operation is aborted.
     public let mayStay: Bool
   }
 
   public enum Role: String, Sendable {
-    /// Changes no state.
+    /// The step changes no state.
     case check
-    /// Is compensated if a later step is rejected.
+    /// The step is compensated if a later step is rejected.
     case compensatable
-    /// Cannot be rolled back once it completes.
+    /// The step cannot be rolled back once it completes.
     case pivot
-    /// Is retried until it succeeds.
+    /// The step is retried until it succeeds.
     case retriable
   }
 
-  /// A problem that keeps a saga from being complete.
+  /// A problem that makes a saga incomplete.
   public enum Gap: Sendable, Hashable {
     /// The step precedes the pivot and has no compensation.
     case noUndo(step: String, pivot: String)

@@ -1,7 +1,7 @@
-/// A counterexample as a sequence diagram: participants, and events in order.
+/// A counterexample in the form of a sequence diagram, with participants and ordered events.
 ///
-/// Sentences and labels put the spec's names in backticks. Those names are user text, so a renderer
-/// must escape them.
+/// In sentences and labels, names from the spec are enclosed in backticks. Those names are user
+/// text, so a renderer must escape them.
 package struct Trace: Equatable, Sendable {
   package struct Participant: Equatable, Sendable {
     package enum Kind: String, Sendable { case client, operation, store, service }
@@ -20,19 +20,19 @@ package struct Trace: Equatable, Sendable {
       case request, response
       /// A response or acknowledgment that never arrives.
       case lost
-      /// Something that happens at one participant; `to` equals `from`.
+      /// An event that is local to one participant, so `to` equals `from`.
       case note
     }
 
     package let kind: Kind
-    /// Indices into `participants`.
+    /// The index of the sender in `participants`. `to` is the index of the receiver.
     package let from: Int
     package let to: Int
     /// A short label for the arrow in the diagram.
     package let label: String
     /// The event as a sentence.
     package let text: String
-    /// A crash, timeout, pause or other event that the violation depends on.
+    /// Whether this is a crash, timeout, pause or other event that the violation depends on.
     package let isHighlighted: Bool
 
     package init(kind: Kind, from: Int, to: Int, label: String, text: String, isHighlighted: Bool) {
@@ -56,7 +56,7 @@ package struct Trace: Equatable, Sendable {
     self.outcome = outcome
   }
 
-  /// The highlighted events and the outcome: what a reader needs in addition to the diagram.
+  /// A text that accompanies the diagram, made up of the highlighted events and the outcome.
   package var summary: String {
     (events.filter(\.isHighlighted).map(\.text) + [outcome]).joined(separator: " ")
   }

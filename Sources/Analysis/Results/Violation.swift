@@ -2,13 +2,14 @@
 public struct Violation: Sendable {
   /// The anomaly's stable ID, such as `lost-update`.
   public let anomaly: String
-  /// Its name in the literature, such as `P4`.
+  /// The anomaly's name in the literature, such as `P4`.
   public let code: String
   /// An example history with two or three clients. Names are delimited by `ValueText.nameMarks`.
   public let history: [String]
 }
 
-/// A consistency model that is provided to an operation but is stronger than it requires.
+/// A consistency model that is provided to an operation but is stronger than the operation
+/// requires.
 public struct ExcessGuarantee: Sendable {
   /// The model's ID.
   public let model: String

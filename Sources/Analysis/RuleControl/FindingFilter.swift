@@ -1,15 +1,15 @@
 import Diagnostics
 import Knowledge
 
-/// Applies rule control and ignore comments to the findings.
+/// Filters the findings according to the `RuleControl` options and the ignore comments.
 struct FindingFilter {
   typealias Found = [(rule: Int, finding: Finding)]
 
   private let facts: FactBase
   private let comments: [IgnoreComment]
   private let malformed: [Diagnostic]
-  /// The rule selection, or `nil` if there is nothing to apply. An empty selection is not created,
-  /// because resolving names loads the text of every rule.
+  /// The rule selection, or `nil` if there are no rule options and no ignore comments. An empty
+  /// selection is not created, because resolving rule names loads the text of every rule.
   private let selection: RuleSelection?
 
   init(_ control: RuleControl, facts: FactBase, knowledge: KnowledgeBase) {
@@ -26,8 +26,9 @@ struct FindingFilter {
   /// Removes the findings that other findings make redundant. A finding of an unselected rule never
   /// hides a finding of a selected rule.
   ///
-  /// - Returns: The remaining findings, with the selected ones first. `describing` is the number of
-  /// selected findings; only these can represent a model checker violation.
+  /// - Returns: The remaining findings, starting with those of selected rules. `describing` is the
+  ///   number of selected findings, which are the only findings that can represent a model checker
+  ///   violation.
   func withoutRedundant(_ all: Found, rules: [FindingRule]) -> (found: Found, describing: Int) {
     let filter = RedundantFindingFilter(facts)
     let found = filter.removed(from: all)
@@ -60,7 +61,8 @@ struct FindingFilter {
   }
 }
 
-/// Finds the comments that cover a finding, and remembers which of their names were used.
+/// Finds the ignore comments that cover a finding, and tracks which rule and category names in the
+/// comments were used.
 private struct CommentIndex {
   private struct Key: Hashable {
     let name: String

@@ -7,16 +7,17 @@ import Diagnostics
 /// comment covers the whole file.
 struct IgnoreComment {
   let location: SourceLocation
-  /// The rules and categories that it names.
+  /// The rules and categories that the comment names.
   let names: [(text: String, location: SourceLocation)]
-  /// The byte offsets that it covers.
+  /// The range of byte offsets that the comment covers.
   let scope: Range<Int>
 
   func covers(_ other: SourceLocation) -> Bool {
     other.file === location.file && scope.contains(Int(other.span.start))
   }
 
-  /// Reads the comments of a file, and reports those that are malformed.
+  /// Returns the ignore comments in a file, and adds a diagnostic to `problems` for each malformed
+  /// comment.
   ///
   /// - Complexity: O(bytes × nesting depth).
   static func all(in file: SourceFile, problems: inout [Diagnostic]) -> [IgnoreComment] {
@@ -157,7 +158,7 @@ private struct Reader {
     var last = line
     while let next = nextContent(after: last) {
       let own = content(of: next) - next.lowerBound
-      // The items of a YAML list can have the same indentation as its key.
+      // The items of a YAML list can have the same indentation as the key that introduces the list.
       guard own > indent || own == indent && isListItem(next) && !isListItem(line) else { break }
       last = next
     }

@@ -1,7 +1,7 @@
 import Diagnostics
 import Knowledge
 
-/// Which findings are reported, and at which severity.
+/// The options that determine which findings are reported and at which severity.
 ///
 /// Each name is the ID of a finding rule or of a category. A rule takes precedence over its
 /// category, and `ignore` takes precedence over `select`.
@@ -25,8 +25,8 @@ public struct RuleControl: Sendable {
 
   var isEmpty: Bool { select.isEmpty && ignore.isEmpty && severities.isEmpty }
 
-  /// Rejects unknown names, and a selection that is entirely ignored. Either would let a gate pass
-  /// without checking what its author intended.
+  /// Throws an error if a name is unknown or if every selected rule is also ignored. In either
+  /// case, a CI check could pass without checking what its author intended.
   package func validate(against knowledge: KnowledgeBase) throws(DiagnosticError) {
     guard !isEmpty else { return }
     let names = RuleNames(knowledge)
@@ -43,7 +43,7 @@ public struct RuleControl: Sendable {
   }
 }
 
-/// The names that rule control accepts.
+/// The rule and category names that are valid in a `RuleControl`.
 struct RuleNames {
   /// The current ID of each rule, keyed by the rule's current ID and by each of its former IDs.
   private var rules: [String: String] = [:]
@@ -93,7 +93,7 @@ struct RuleSelection {
     control.select.isEmpty || control.select.contains(rule.category) || isNamed(rule)
   }
 
-  /// Whether `select` has the ID of the rule.
+  /// Returns whether `select` contains the rule's ID.
   func isNamed(_ rule: FindingRule) -> Bool {
     control.select.contains { names.name($0, isIDOf: rule) }
   }

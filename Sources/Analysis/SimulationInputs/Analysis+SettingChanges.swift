@@ -5,10 +5,10 @@ extension Analysis {
   /// Runs `body` on a copy of the design in which one store has different settings.
   ///
   /// The facts are rebuilt, so the original analysis is unaffected. The copy keeps at most one
-  /// operation, which makes this cheap even in a large system.
+  /// operation, so it is cheap to build even for a large system.
   ///
-  /// - Parameter body: Receives the changed design and the consistency models that the operation
-  ///   gets in it.
+  /// - Parameter body: A closure that receives the changed design and the consistency models that
+  ///   the changed design provides to the operation.
   /// - Returns: `nil` if there is nothing to change.
   public func changed<Result>(
     by changes: [SettingChange], keeping operation: String,

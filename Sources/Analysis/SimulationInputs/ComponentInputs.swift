@@ -8,19 +8,21 @@ public struct OperationInputs: Sendable {
   let inputs: SimulationInputs
 
   public var name: String { node.name }
-  /// The regions that clients call it from.
+  /// The regions from which clients call the operation.
   public var clientRegions: [String] { node.clientRegions }
-  /// How the steps are coordinated, or `nil` if that is not specified.
+  /// The pattern that coordinates the operation's steps, or `nil` if it is not specified.
   public var coordination: StepCoordination? { node.value.coordinatedBy?.value }
   /// Where the progress of a partially completed operation is stored.
   public var progress: ProgressStorage? { node.value.progress?.value }
-  /// The stores that it writes or, if it writes none, the stores that it reads.
+  /// The stores that the operation writes to. For an operation that writes to no store, these are
+  /// the stores that it reads from.
   public var stores: [String] {
     (node.writtenStores.isEmpty ? node.readStores : node.writtenStores).map(\.name)
   }
   public var writes: Bool { !node.writtenStores.isEmpty }
   public var reads: Bool { !node.readStores.isEmpty }
-  /// The destination and publishing pattern of the first event that it publishes to a store.
+  /// The destination and publishing pattern of the first event that the operation publishes to a
+  /// store.
   public var publication: (store: String, pattern: PublishingPattern?)? {
     let stored = node.publishes.first { $0.store != nil }
     return stored.flatMap { event in
@@ -28,13 +30,16 @@ public struct OperationInputs: Sendable {
     }
   }
 
-  /// The service location for clients in `region`, or `nil` if they access the stores directly.
+  /// Returns the service location for clients in `region`, or `nil` if the clients access the
+  /// stores directly.
   ///
-  /// This is the location with the lowest median latency. The first one wins a tie.
+  /// The result is the location with the lowest median latency. In a tie, the first location is
+  /// chosen.
   public func entry(from region: String) -> Place? { nearest(to: region) }
 
-  /// The service locations that clients in `region` are balanced across, which are all those in the
-  /// nearest region. Empty if clients access the stores directly.
+  /// Returns the service locations across which requests from `region` are load balanced, which are
+  /// all the locations in the nearest region. The array is empty if clients access the stores
+  /// directly.
   public func entries(from region: String) -> [Place] {
     guard let nearest = nearest(to: region) else { return [] }
     var found: [Place] = []
@@ -55,15 +60,16 @@ public struct OperationInputs: Sendable {
 
   /// The peak request rate, or `nil` if it is not specified.
   public var ratePerSecond: Double? { node.value.rate?.value.perSecond }
-  /// Whether it reads from the nearest replica, which may be stale.
+  /// Whether the operation reads from the nearest replica, which may be stale.
   public var readsAtCopies: Bool {
     read.map { $0.way == .followerRead && !$0.avoidsLeader } ?? false
   }
-  /// Whether it reads only from followers.
+  /// Whether the operation reads only from followers.
   public var readsAtFollowers: Bool {
     read.map { $0.way == .followerRead && $0.avoidsLeader } ?? false
   }
-  /// How it reads from its source of truth, or `nil` if that is not specified.
+  /// The way in which the operation reads from its source of truth, or `nil` if that is not
+  /// specified.
   private var read: Access.Read? {
     let stores = node.readStores
     guard let store = stores.first(where: \.isSourceOfTruth) ?? stores.first else { return nil }
@@ -82,8 +88,8 @@ public struct OperationInputs: Sendable {
   /// The locations of the service's instances.
   public var servicePlaces: [Place] { node.service?.places ?? [] }
 
-  /// The stores that it writes and the services that it calls, in step order and without
-  /// duplicates.
+  /// The stores that the operation writes to and the services that it calls, in step order and
+  /// without duplicates.
   public var participants: [Participant] {
     var found: [Participant] = []
     func add(_ participant: Participant) {
@@ -108,8 +114,8 @@ public struct OperationInputs: Sendable {
     return found
   }
 
-  /// The commands sent to participants, in step order. A step that returns to a store is a separate
-  /// command.
+  /// The commands that are sent to participants, in step order. If a later step uses a store again,
+  /// it sends a separate command.
   public var commands: [(participant: String, canBeUndone: Bool)] {
     guard !node.steps.isEmpty else { return participants.map { ($0.name, $0.canBeUndone) } }
     return node.steps.flatMap { step in
@@ -121,11 +127,12 @@ public struct OperationInputs: Sendable {
   /// A store or service that performs part of an operation.
   public struct Participant: Sendable {
     public var name: String
-    /// The location of its leader or first instance; `nil` if it is external or has no location.
+    /// The location of the participant's leader or first instance, or `nil` if the participant is
+    /// external or has no location.
     public var place: Place?
-    /// Its response time including the network, if it has no location.
+    /// The response time, including network latency, of a participant that has no location.
     public var latency: DelayModel?
-    /// Whether its work can be compensated.
+    /// Whether the participant's work can be compensated.
     public var canBeUndone: Bool
 
     init(_ store: StoreNode, canBeUndone: Bool) {
@@ -166,7 +173,7 @@ public struct CoordinationInputs: Sendable {
     node.protectedStores.first.map { ($0.name, $0.nodes.leader) }
       ?? node.protectedServices.first.map { ($0.name, $0.places.first) }
   }
-  /// Whether a fencing token blocks a stale holder.
+  /// Whether a fencing token blocks a stale lock holder.
   public var isFenced: Bool { node.value.fencing?.value == .token }
   /// The lease TTL.
   public var term: InputDuration {
@@ -187,7 +194,7 @@ public struct CoordinationInputs: Sendable {
       ?? InputDuration(
         milliseconds: term.milliseconds / 3, origin: .assumed("lease-renewal-share", field))
   }
-  /// The number of contenders; 2 if it is not specified.
+  /// The number of processes that contend for the lock. The default is 2.
   public var holders: Int { min(8, max(2, node.value.holders?.value ?? 2)) }
 }
 
@@ -219,11 +226,12 @@ public struct DetectionInputs: Sendable {
   public var timeoutMilliseconds: Double? {
     node.value.missed == nil ? node.value.timeout?.value.inMilliseconds : nil
   }
-  /// The φ threshold for suspecting a node, and where it comes from.
+  /// The φ threshold for suspecting a node, along with the source of that value.
   public var phi: (value: Double, field: String, isStated: Bool) {
     let field = "failure_detection.\(name).phi"
     return (node.value.phi?.value ?? 8, field, node.value.phi != nil)
   }
-  /// Whether it monitors a leaderless store, whose nodes share liveness information by gossip.
+  /// Whether the detector monitors a leaderless store, whose nodes share liveness information by
+  /// gossip.
   public var isGossiped: Bool { node.stores.first?.provided[.replication] == "quorum" }
 }

@@ -2,8 +2,8 @@ import Knowledge
 import SystemModel
 import SystemGraph
 
-// The additional inputs that counterexamples need: what each component does, and which safeguards
-// the spec declares.
+// Additional inputs that counterexamples need, which describe the behavior of each component and
+// the safeguards that the spec declares.
 
 extension SimulationInputs {
   /// The spec.
@@ -36,7 +36,7 @@ extension StoreInputs {
   public var votingCopies: Int? { node.scheme.copiesInRegion ?? copies }
   /// Whether a new leader needs a majority of votes.
   public var electsByMajority: Bool { isElected || node.provided[.failsOver] == "majority" }
-  /// Whether any replica can be promoted, however far it lags.
+  /// Whether any replica can be promoted, regardless of its replication lag.
   public var promotesAnyCopy: Bool { node.provided[.failsOver] == "any-replica" }
   /// Whether nodes on the minority side of a network partition keep accepting writes.
   public var acceptsWhenCutOff: Bool { node.provided[.minorityWrites] == "accept" }
@@ -44,11 +44,11 @@ extension StoreInputs {
   public var refusesWhenCutOff: Bool { node.provided[.minorityWrites] == "refuse" }
   /// Whether transactions are serializable unless a client requests a weaker level.
   public var isSerializable: Bool { node.provided[.isolation]?.hasSuffix("serializable") == true }
-  /// Whether its data is derived from another store.
+  /// Whether the store's data is derived from another store.
   public var isCopy: Bool { [.cache, .searchIndex, .derived].contains(role) }
   /// The locations of all nodes that hold data, whether or not they vote.
   public var holders: [Place] { node.nodes.nodes.filter(\.holdsData).map(\.place) }
-  /// The largest number of faults that any of its writers must tolerate.
+  /// The largest number of faults that any of the store's writers must tolerate.
   public var faultsToSurvive: Int? {
     let shared = inputs.stated.requirements?.value.tolerateFaults?.value
     return (node.writers + node.messaging).compactMap {
@@ -65,9 +65,9 @@ extension StoreInputs {
   }
   /// Whether an election can roll back an acknowledged write.
   public var losesAtFailover: Bool { node.provided[.losesAcknowledged] == "failover" }
-  /// Whether its locks lack a monotonically increasing fencing token.
+  /// Whether the store's locks lack a monotonically increasing fencing token.
   public var grantsNoTokens: Bool { node.provided[.tokens] == "false" }
-  /// Whether its data is append-only, so that writers never conflict.
+  /// Whether the store's data is append-only, so that writers never conflict.
   public var isOnlyAppended: Bool {
     node.data.allSatisfy { item in
       item.value.type?.value == .log
@@ -75,7 +75,7 @@ extension StoreInputs {
     }
   }
 
-  /// How long the leader waits for a replica before it gives up, if a setting defines that.
+  /// The time that the leader waits for a replica before timing out, if a setting defines it.
   public var patienceMilliseconds: Double? {
     let names = [
       "replica.lag.time.max.ms", "rpl_semi_sync_source_timeout", "rpl_semi_sync_master_timeout",
@@ -83,7 +83,7 @@ extension StoreInputs {
     return node.settings.first { names.contains($0.name) }.flatMap { Double($0.value) }
   }
 
-  /// The assumed failover time of a majority-based store that names no product.
+  /// The assumed failover time of a majority-based store for which no product is specified.
   public var consensusFailover: InputDuration {
     inputs.value(nil, at: "--set election-timeout", else: .consensusFailover)
   }
@@ -98,24 +98,24 @@ extension OperationInputs {
     public var participant: Participant
     /// Whether the participant is a service.
     public var isCall = false
-    /// `nil` if the operation declares no step for this change.
+    /// The step that makes the change, or `nil` if the operation declares no step for it.
     public var step: Step?
   }
 
   /// The operation's entry in the spec.
   public var stated: SystemModel.Operation { node.value }
   public var readStores: [String] { node.readStores.map(\.name) }
-  /// The stores that it writes, including caches.
+  /// The stores that the operation writes to, including caches.
   public var writtenStores: [String] { node.writtenStores.map(\.name) }
-  /// The data items that it writes.
+  /// The data items that the operation writes.
   public var written: [String] { node.writes.map(\.name) }
-  /// The first data item that it both reads and writes.
+  /// The first data item that the operation both reads and writes.
   public var rewritten: String? {
     node.writes.first { written in node.reads.contains { $0 === written } }?.name
   }
 
-  /// The operation's changes in order: one per step, or one per write if the steps make only one
-  /// change.
+  /// The changes that the operation makes, in order. There is one change per step, or one per write
+  /// if the steps make only one change.
   public var effects: [Effect] {
     func call(_ service: ServiceNode, _ step: Step?) -> Effect {
       Effect(

@@ -24,7 +24,7 @@ public struct SimulationInputs: Sendable {
     }
   }
 
-  /// The longest process pause to allow for.
+  /// The longest process pause that a simulation must allow for.
   public var pause: InputDuration {
     let stated = graph.description.topology?.value.pauses?.value.max?.value.inMilliseconds
     return value(stated, at: "topology.pauses.max", else: .pause)
@@ -115,10 +115,10 @@ public struct LinkLatency: Sendable, Hashable {
 /// A duration that a simulation takes from the spec or assumes.
 public struct InputDuration: Sendable, Hashable {
   public enum Origin: Sendable, Hashable {
-    /// Specified at this path.
+    /// The duration is specified at the given path.
     case stated(String)
-    /// Assumed. The values are the `defaults.yaml` key or product default that was used, and the
-    /// path that would override it.
+    /// The duration is assumed. The first associated value is the `defaults.yaml` key or product
+    /// default that was used, and the second is the path that would override it.
     case assumed(String, String)
   }
 
@@ -130,7 +130,7 @@ public struct InputDuration: Sendable, Hashable {
     self.origin = origin
   }
 
-  /// The path at which the value is or would be specified.
+  /// The path of the spec field that sets the value, whether or not the field is present.
   public var field: String {
     switch origin {
     case .stated(let field), .assumed(_, let field): field

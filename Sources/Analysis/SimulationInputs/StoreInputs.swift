@@ -17,8 +17,8 @@ public struct StoreInputs: Sendable {
   }
 
   public var name: String { node.name }
-  /// The locations of the nodes that vote and hold data, leader first. If the store is deployed per
-  /// region or zone, this covers one instance.
+  /// The locations of the nodes that vote and hold data, starting with the leader. If the store is
+  /// deployed per region or zone, only the nodes of one instance are included.
   public var nodes: [Place] {
     var all = node.nodes.nodes.filter { $0.votes && $0.holdsData }.map(\.place)
     if let leader = node.nodes.leader, let index = all.firstIndex(of: leader) {
@@ -33,7 +33,7 @@ public struct StoreInputs: Sendable {
   }
   /// Whether each region or zone has an independent instance of the store.
   public var isOneOfMany: Bool { node.value.per != nil }
-  /// The configured replication: none, async, semi-sync, sync, quorum, raft, paxos or bft.
+  /// The configured replication method: none, async, semi-sync, sync, quorum, raft, paxos or bft.
   public var replication: String? { node.provided[.replication] ?? node.scheme.replication }
   /// The number of acknowledgments that a write waits for, including the leader's.
   public var writeQuorum: Int? { node.scheme.writeQuorum.map { _ in access.write.quorum.answers } }
@@ -47,7 +47,7 @@ public struct StoreInputs: Sendable {
   public var waitsForCopies: Bool { node.provided[.minorityWrites] == "block" }
   /// Whether a write waits for all in-sync replicas. A replica that lags is removed from the set.
   public var waitsForInSyncSet: Bool { node.provided[.waitsFor] == "in-sync-set" }
-  /// Whether its members elect a leader.
+  /// Whether the store's nodes elect a leader.
   public var isElected: Bool { ["raft", "zab", "paxos"].contains(replication ?? "") }
   /// The number of responses that a read waits for.
   public var readQuorum: Int? {
@@ -55,8 +55,8 @@ public struct StoreInputs: Sendable {
   }
   /// The replication factor.
   public var copies: Int? { node.copies }
-  /// The peak rate of writes and published events over all operations; `nil` if none specifies a
-  /// rate.
+  /// The total peak rate of writes and published events across all operations, or `nil` if no
+  /// operation specifies a rate.
   public var writesPerSecond: Double? {
     let publishers = node.messaging.filter { operation in
       operation.publishes.contains { $0.store === node }
@@ -76,8 +76,9 @@ public struct StoreInputs: Sendable {
     ["siblings", "merge"].contains(node.provided[.conflicts] ?? "")
   }
 
-  /// The time without a leader before a failover may start. It comes from the spec, then from the
-  /// product, and otherwise from the default for manual or automatic failover.
+  /// The time that the store is without a leader before a failover may start. The value is taken
+  /// from the spec if present, then from the product, and otherwise from the default for manual or
+  /// automatic failover.
   public var failover: InputDuration {
     if let statedFailover { return statedFailover }
     let field = "stores.\(name).failover.timeout"
@@ -131,12 +132,13 @@ public struct StoreInputs: Sendable {
     return value
   }
 
-  /// Whether its members count time in heartbeat ticks, as etcd does. The randomized timeout,
-  /// between one and two times the setting, then starts at the previous tick.
+  /// Whether the store's nodes measure time in heartbeat ticks, as etcd does. If so, the randomized
+  /// election timeout, which is between one and two times the configured value, is counted from the
+  /// previous tick.
   public var countsTicks: Bool { milliseconds("heartbeat-interval") != nil }
 
-  /// Whether a follower runs a pre-vote before it starts a new term. This is assumed unless it is
-  /// disabled.
+  /// Whether a follower runs a pre-vote before it starts a new term. Pre-vote is assumed to be
+  /// enabled unless a setting disables it.
   public var preVote: (isOn: Bool, origin: InputDuration.Origin) {
     let value = node.settings.first { $0.name == "pre-vote" }?.value
     return (value != "false", origin("stores.\(name).settings.pre-vote", of: "pre-vote"))
@@ -155,7 +157,7 @@ public struct StoreInputs: Sendable {
       medianMilliseconds: median, deviationMilliseconds: deviation, isAssumed: stated == nil)
   }
 
-  /// The median of `work`, and where it comes from.
+  /// Returns the median processing time for one request, along with the source of that value.
   public func workMedian(writing: Bool) -> InputDuration {
     let work = work(writing: writing)
     let field = "stores.\(name).latency.\(writing ? "write" : "read")"
@@ -170,13 +172,14 @@ public struct StoreInputs: Sendable {
     flushesEach ? diskFlush : .constant(milliseconds: 0)
   }
 
-  /// The disk's fsync time, even if this store does not wait for it, because another product might.
+  /// The disk's fsync time. It is available even if this store does not wait for fsync, because
+  /// another product might.
   public var diskFlush: DelayModel { statedFlush ?? inputs.typical(.flush) }
 
   /// Whether every write waits for fsync.
   public var flushesEach: Bool { node.provided[.flush].map { $0 == "each-write" } ?? true }
 
-  /// The median of `flush`, and where it comes from.
+  /// The median of `flush`, along with the source of that value.
   public var flushMedian: InputDuration {
     guard flushesEach else {
       return InputDuration(
@@ -185,7 +188,7 @@ public struct StoreInputs: Sendable {
     return diskFlushMedian
   }
 
-  /// The median of `diskFlush`, and where it comes from.
+  /// The median of `diskFlush`, along with the source of that value.
   public var diskFlushMedian: InputDuration {
     let median = node.value.latency?.value.flush?.value[50]?.value.inMilliseconds
     return inputs.value(median, at: "stores.\(name).latency.flush", else: .flush)
@@ -200,7 +203,8 @@ public struct StoreInputs: Sendable {
     inputs.value(nil, at: "--set lag", else: .lag)
   }
 
-  /// A setting in milliseconds, and whether it comes from the spec or is the product's default.
+  /// Returns a setting's value in milliseconds, along with whether the value comes from the spec or
+  /// is the product's default.
   private func setting(_ name: String) -> InputDuration? {
     milliseconds(name).map {
       InputDuration(
@@ -218,15 +222,15 @@ public struct StoreInputs: Sendable {
     return .assumed("default of \(product.id)", field)
   }
 
-  /// The origin of a fact from the product's profile. It counts as specified if any setting that it
-  /// depends on is specified.
+  /// Returns the origin of a fact from the product's profile. The fact counts as specified if any
+  /// setting that it depends on is specified.
   private func origin(of fact: ProvidedFact, _ field: String) -> InputDuration.Origin {
     guard let product = node.product else { return .stated(field) }
     return isStated(fact, of: product)
       ? .stated(field) : .assumed("default of \(product.id)", field)
   }
 
-  /// Whether a replica count or quorum size follows from something in the spec.
+  /// Returns whether a replica count or quorum size is derived from a value in the spec.
   public func isStated(_ fact: ProvidedFact) -> Bool {
     node.product.map { isStated(fact, of: $0) } ?? (node.provided[fact] != nil)
   }
@@ -259,8 +263,8 @@ public struct StoreInputs: Sendable {
     }.flatMap { $0 > 0 && $0 < 1e8 ? $0 : nil }
   }
 
-  /// The operations that write to the store or, if there are none, those that read it, by
-  /// descending rate.
+  /// The operations that write to the store, in descending order of request rate. If the store has
+  /// no writers, the operations that read from it are used instead.
   public var users: [String] {
     let users = node.writers.isEmpty ? node.readers : node.writers
     let all = users.isEmpty ? node.messaging : users

@@ -2,8 +2,8 @@ import Diagnostics
 import Knowledge
 import SystemModel
 
-/// Reports accepted risks that match nothing, because a name is wrong or the finding no longer
-/// occurs.
+/// Reports accepted risks that match no finding, because a name is incorrect or the finding no
+/// longer occurs.
 public enum AcceptedRiskCheck {
   /// Returns a warning for each wrong name and a note for each finding that no longer occurs.
   public static func diagnostics(_ analysis: Analysis) -> [Diagnostic] {

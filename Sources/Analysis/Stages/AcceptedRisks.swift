@@ -4,15 +4,16 @@ import Knowledge
 struct AcceptedRisks {
   struct Entry {
     let rule: String
-    /// `nil` matches every subject.
+    /// The name of the subject, or `nil` to match every subject.
     let subject: String?
     let because: String?
-    /// `YYYY-MM-DD`
+    /// The last day on which the risk is accepted, as `YYYY-MM-DD`.
     let until: String?
   }
 
   let entries: [Entry]
-  /// `YYYY-MM-DD`, compared as a string. If `nil`, no entry expires.
+  /// The current date as `YYYY-MM-DD`. Dates are compared as strings. If the value is `nil`, no
+  /// entry expires.
   let today: String?
 
   func acceptance(_ rule: FindingRule, subject: String) -> AcceptedRisk? {

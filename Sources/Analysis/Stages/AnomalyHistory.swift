@@ -3,15 +3,15 @@ import SystemGraph
 
 /// A short example history of an anomaly, using the names from one operation.
 ///
-/// It has three lines and, if possible, only two clients, so that it can be read at a glance.
+/// For readability, the history has three lines and, if possible, only two clients.
 struct AnomalyHistory {
   let operation: OperationNode
   /// The items that the operation reads and writes in the stores that allow the anomaly.
   private let reads: [DataNode]
   private let writes: [DataNode]
 
-  /// - Parameter isWeak: Whether a store allows the anomaly on its own. If none does, all stores
-  ///   are used.
+  /// - Parameter isWeak: Returns whether a store allows the anomaly on its own. If no store does,
+  ///   all stores are used.
   init(operation: OperationNode, at isWeak: (StoreNode) -> Bool) {
     self.operation = operation
     func isInWeakStore(_ item: DataNode) -> Bool { item.stores.contains(where: isWeak) }
@@ -22,8 +22,9 @@ struct AnomalyHistory {
 
   private func mark(_ name: String) -> String { ValueText.marked(name) }
 
-  /// The main data item: one that the operation reads and writes, otherwise one that it writes,
-  /// otherwise one that it reads (preferably one that has a writer).
+  /// The main data item of the history. The first choice is an item that the operation both reads
+  /// and writes, followed by an item that it writes. The last choice is an item that it reads,
+  /// preferably one that has a writer.
   private var item: DataNode? {
     writes.first { written in reads.contains { $0 === written } }
       ?? writes.first ?? reads.first { !$0.writers.isEmpty } ?? reads.first
@@ -36,12 +37,14 @@ struct AnomalyHistory {
     item.map { !$0.stores.isEmpty && !$0.stores.contains(where: \.isSourceOfTruth) } ?? false
   }
 
-  /// A second item that the reader reads. It must have a writer, or no anomaly could involve it.
+  /// The name of a second item that is read in the history. The item must have a writer, because
+  /// otherwise no anomaly could involve it.
   private var other: String {
     second(of: operation.reads.contains { $0 === item } ? reads : reads + writes)
   }
 
-  /// Like `other`, but if the reader is another operation, limited to the items that it reads.
+  /// The name of a second item, as in `other`. If the reader is another operation, only the items
+  /// that it reads are considered.
   private var otherRead: String {
     guard !operation.reads.contains(where: { $0 === item }),
       let otherReader = item?.readers.first(where: { $0 !== operation })
@@ -71,10 +74,12 @@ struct AnomalyHistory {
     } ?? false
   }
 
-  /// The operation that writes the item. This operation is used only if there is no other writer.
+  /// The name of an operation that writes the item. The analyzed operation is used only if there is
+  /// no other writer.
   private var writer: String { item.flatMap(otherWriter) ?? unnamedWriter }
 
-  /// Another operation that writes the item at a higher rate than this one.
+  /// The name of another operation that writes the item at a higher rate than the analyzed
+  /// operation.
   private var busierWriter: String? {
     let own = operation.value.rate?.value.perSecond ?? 0
     return item?.writers.first { writer in
@@ -96,8 +101,8 @@ struct AnomalyHistory {
     return readers.first.map { "\(mark($0.name)) (client B)" } ?? "A reader"
   }
 
-  /// The history for stores that each have transactions but no transaction across them. `nil` if
-  /// neither the reads nor the writes span stores.
+  /// The history for stores that each support transactions but have no cross-store transaction. The
+  /// value is `nil` if neither the reads nor the writes span several stores.
   var betweenStores: [String]? {
     if let (first, second) = inSeparateStores(operation.reads) {
       return [
@@ -117,7 +122,7 @@ struct AnomalyHistory {
 
   private typealias ItemLocation = (item: String, store: String, writer: String)
 
-  /// The first item, and the first other item that shares no store with it.
+  /// Returns the first item together with the next item that has no store in common with it.
   private func inSeparateStores(_ items: [DataNode]) -> (ItemLocation, ItemLocation)? {
     guard let first = items.first,
       let second = items.first(where: { item in

@@ -32,7 +32,7 @@ struct AssumptionStage {
     }
   }
 
-  /// In order of first use.
+  /// The recorded assumptions, in order of first use.
   var assumptions: [Assumption] {
     order.map { key in
       let entry = entries[key]!

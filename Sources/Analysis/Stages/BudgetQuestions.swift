@@ -3,7 +3,8 @@ import Expressions
 import Knowledge
 import SystemGraph
 
-/// Asks about budgets that are exceeded only with the worst plausible value of an input.
+/// Generates questions about capacity budgets that are exceeded only if an input has its worst
+/// plausible value.
 struct BudgetQuestions {
   let facts: FactBase
   let knowledge: KnowledgeBase

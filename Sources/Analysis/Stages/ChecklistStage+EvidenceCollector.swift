@@ -3,7 +3,7 @@ import Expressions
 import Knowledge
 
 extension ChecklistStage {
-  /// The evidence gathered for the subjects of one checklist item.
+  /// The evidence collected for the subjects of one checklist item.
   struct EvidenceCollector {
     /// The source of a piece of evidence. Evidence from the same source is reported once.
     enum Origin: Hashable {
@@ -24,8 +24,8 @@ extension ChecklistStage {
       var names: [String] = []
       var paths: [String] = []
 
-      /// - Parameter subject: The subject whose condition read the fact. The fact may belong to
-      ///   another subject.
+      /// - Parameter subject: The subject for which the condition that read the fact was evaluated.
+      ///   The fact may belong to another subject.
       mutating func add(_ path: String, readFor subject: Subject) {
         let isOwn = path.hasPrefix(subject.record.path + ".")
         let parts = path.split(separator: ".", maxSplits: 2)
@@ -52,7 +52,8 @@ extension ChecklistStage {
     /// The subjects involved, each with the index of the `looksAt` entry that selected it.
     private(set) var order: [(subject: Subject, look: Int)] = []
     private(set) var open: [UnspecifiedField] = []
-    /// Subjects for which a `looksAt` entry has no answer and no spec field could provide one.
+    /// The subjects for which a `looksAt` entry has no answer and no spec field could provide an
+    /// answer.
     private(set) var unanswerable: [(look: Int, subject: Subject)] = []
     private var openIndices: [Field: Int] = [:]
     private var openSeen: Set<FactReference> = []
@@ -88,8 +89,8 @@ extension ChecklistStage {
       groups[position].of.append((subject, text, location))
     }
 
-    /// Adds a finding to the answer's basis, because a finding can appear or disappear even if none
-    /// of the facts read here change.
+    /// Records a finding as one of the inputs that the answer depends on, because a finding can
+    /// appear or disappear even if none of the facts read here change.
     mutating func noteFinding(_ finding: Finding) {
       findings.append(
         FactValue(
@@ -118,7 +119,8 @@ extension ChecklistStage {
       ranked.firstIndex(of: answer) ?? 2
     }
 
-    /// A subject's rank, worst first. An unknown answer ranks between `partly` and `yes`.
+    /// Returns a subject's rank, where a lower rank means a worse answer. An unknown answer ranks
+    /// between `partly` and `yes`.
     func rank(_ subject: Subject) -> Int {
       guard let answer = answers[Key(subject)] else { return 2 }
       return answer == .yes ? 3 : Self.rank(answer)

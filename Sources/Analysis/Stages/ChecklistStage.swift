@@ -4,10 +4,10 @@ import Knowledge
 
 /// Prefills each checklist item with the answer that follows from the spec.
 ///
-/// For each subject of an item, the first matching evidence counts. Findings in the item's rules
-/// and categories also count: a high-severity finding means `no`, and a medium-severity or accepted
-/// one means `partly`. The item's answer is `yes` or `no` if all subjects agree, and `partly`
-/// otherwise.
+/// For each subject of an item, the first matching piece of evidence is used. Findings in the
+/// item's rules and categories also count as evidence: a high-severity finding means `no`, and a
+/// medium-severity or accepted finding means `partly`. The item's answer is `yes` or `no` if all
+/// subjects agree, and `partly` otherwise.
 struct ChecklistStage {
   let analysis: Analysis
 
@@ -69,7 +69,8 @@ struct ChecklistStage {
     for finding in analysis.findings
     where item.isContradicted(by: finding.rule) && !finding.isPresumed {
       let isAccepted = finding.isAccepted
-      // Saved answers record only the listed rules, so a category must not make them stale.
+      // Saved answers record only findings of the rules that the item lists, so a finding that
+      // matches only by category must not mark a saved answer as outdated.
       if item.rules.contains(finding.rule.id) { collected.noteFinding(finding) }
       guard finding.rule.severity >= .medium else { continue }
       collected.add(
@@ -122,7 +123,7 @@ struct ChecklistStage {
 }
 
 extension Analysis {
-  /// What the spec already shows about each checklist item, in checklist order.
+  /// Returns the checklist items in order, each prefilled from the spec.
   ///
   /// - Complexity: O(items × subjects).
   public func preparedChecklist() -> [PreparedItem] {

@@ -3,8 +3,8 @@ import Knowledge
 
 /// Collects conflicting requirements from the findings whose rules declare a conflict.
 ///
-/// Each conflict is resolved by the first of the spec's priorities that a relaxation favors.
-/// Priorities never override the decision on network partitions.
+/// Each conflict is resolved by the first priority in the spec's list that one of the relaxations
+/// favors. Priorities never override the decision about behavior during a network partition.
 struct ConflictStage {
   let facts: FactBase
   let priorities: [String]
@@ -22,7 +22,8 @@ struct ConflictStage {
         option.stance == nil || stance == nil || option.stance == stance ? option.favours : nil
       }
       let left = favored.indices.filter { favored[$0] != nil }
-      // No priority is needed if only one relaxation is compatible with the partition decision.
+      // No priority is needed if only one relaxation is compatible with the chosen behavior during
+      // a network partition.
       let settled: (index: Int, by: String?)? =
         left.count == 1 && favored.count > 1 ? (left[0], stanceTopic) : settle(favored)
       return Conflict(

@@ -1,12 +1,12 @@
 import Expressions
 import Knowledge
 
-/// Stage 3: decides every topic for every subject that it applies to.
+/// Stage 3: chooses an option for every decision topic and every subject that the topic applies to.
 ///
-/// An option with a matching `excluded` argument is never chosen. Among the others, the highest
-/// score (arguments in favor minus arguments against) wins. Ties go to the option listed first,
-/// which is the simpler one. The current option is kept if no argument opposes it and no other
-/// option leads by at least one strong argument.
+/// An option with a matching `excluded` argument is never chosen. Among the other options, the one
+/// with the highest score (arguments in favor minus arguments against) is chosen. A tie goes to the
+/// option listed first, which is the simpler one. The current option is kept if no argument opposes
+/// it and no other option exceeds its score by at least the weight of one strong argument.
 struct DecisionStage {
   let facts: FactBase
   let topics: [DecisionTopic]
@@ -14,10 +14,10 @@ struct DecisionStage {
   var supposition: Supposition?
   var questions = OpenQuestions()
 
-  /// Decides the topic at `index` for one subject.
+  /// Chooses an option for the topic at `index` and one subject.
   ///
-  /// - Parameter settled: Verdicts that do not depend on the hypothetical fact
-  ///   (`OptionVerdict.isSettled`).
+  /// - Parameter settled: The verdicts that do not depend on the hypothetical fact (see
+  ///   `OptionVerdict.isSettled`).
   mutating func run(
     _ index: Int, on subject: Subject, _ bindings: [Value], settled: [OptionVerdict?]? = nil
   ) -> Decision? {
@@ -124,8 +124,9 @@ struct DecisionStage {
     return best?.option
   }
 
-  /// Whether to keep the current option. Migrating has a cost, so an option with no arguments
-  /// against it is replaced only by one that leads by at least one strong argument.
+  /// Returns whether to keep the current option. Migrating has a cost, so an option with no
+  /// arguments against it is replaced only if another option exceeds its score by at least the
+  /// weight of one strong argument.
   private static func stays(_ current: Int, _ best: Int, _ verdicts: [OptionVerdict]) -> Bool {
     let verdict = verdicts[current]
     return verdict.excluded.isEmpty && verdict.opposed.isEmpty
@@ -134,7 +135,8 @@ struct DecisionStage {
 
   private static let migrationMargin = Consideration.Strength.strong.rawValue
 
-  /// - Parameter margin: The lead that another option needs in order to be chosen instead.
+  /// - Parameter margin: The number of points by which another option must exceed the chosen
+  ///   option's score in order to replace it.
   private static func confidence(
     _ choice: Int, _ verdicts: [OptionVerdict], margin: Int
   ) -> Decision.Confidence {

@@ -3,19 +3,19 @@ import Knowledge
 import SystemGraph
 import FactDefinitions
 
-/// The design with other settings or another product for one store.
+/// A variant of the design in which one store has different settings or a different product.
 ///
-/// A variant copies only the nodes and facts that the change affects, and shares the rest with the
-/// analyzed design, which it never modifies.
+/// A variant copies only the nodes and facts that the change affects. It shares the rest with the
+/// analyzed design and never modifies that design.
 struct DesignVariant {
   let store: StoreNode
   let operations: [OperationNode]
-  /// Redirects a rule's reads from the original records to the variant's copies.
+  /// The overrides that redirect a rule's reads from the original records to the variant's copies.
   let supposition: Supposition
 }
 
-/// Builds variants of a design. It caches the changed stores, because many findings try the same
-/// change.
+/// Builds variants of a design. The changed stores are cached, because the same change is tried for
+/// many findings.
 final class DesignVariants {
   private let facts: FactBase
   private let stage: ProductStage
@@ -27,7 +27,7 @@ final class DesignVariants {
   private var configurations: [Deployment: ProductConfiguration] = [:]
   private var choices: [String: SettingChoices] = [:]
 
-  /// A store with its own product (`nil`) or another one.
+  /// A store and the product that it runs. A `nil` product stands for the store's own product.
   private struct Deployment: Hashable {
     let store: String
     let product: String?
@@ -61,7 +61,7 @@ final class DesignVariants {
     needs = Dictionary(operations.map { ($0.subject.name, $0.needs) }) { first, _ in first }
   }
 
-  /// Builds variants of the same design with separate caches, for use on another thread.
+  /// Creates a builder for the same design that has separate caches, for use on another thread.
   init(like other: DesignVariants) {
     (facts, stage, needs) = (other.facts, other.stage, other.needs)
   }
@@ -95,7 +95,8 @@ final class DesignVariants {
     return found
   }
 
-  /// The guarantees of another product in place of the store; cheaper than a whole variant.
+  /// Returns the guarantees that another product would provide in place of the store's product.
+  /// This is cheaper than building a complete variant.
   func provided(
     by product: Product, under settings: [String: String], at store: StoreNode
   ) -> ProvidedFacts {
@@ -133,7 +134,8 @@ final class DesignVariants {
     return changed
   }
 
-  /// Many settings lead to the same guarantees, so the derived facts are computed once for each.
+  /// Computes the derived facts of a changed store. Many settings lead to the same guarantees, so
+  /// the facts are computed once for each distinct set of guarantees.
   private func derivingFacts(of store: StoreNode, _ guarantees: Guarantees) -> ChangedStore {
     if let known = byGuarantees[guarantees] {
       for fact in Self.storeFacts {
@@ -152,7 +154,8 @@ final class DesignVariants {
     return changed
   }
 
-  /// The facts about the store and its data that the settings change, such as `store.flush`.
+  /// Returns the names of the facts about the store and its data that the given settings change,
+  /// such as `store.flush`.
   func changedFacts(of store: StoreNode, changing settings: [String: String]) -> Set<String> {
     let change = Change(deployment: Deployment(store: store.name, product: nil), settings: settings)
     if let known = changedFacts[change] { return known }
@@ -172,8 +175,8 @@ final class DesignVariants {
     for fact in computations { record.values[fact.place] = fact.compute(context) }
   }
 
-  /// `default_writers` is not recomputed: operations outside the variant keep their old settings
-  /// and would appear to override the new ones.
+  /// The store facts to recompute for a variant. `default_writers` is excluded, because operations
+  /// outside the variant keep their old settings and would appear to override the new settings.
   private static let storeFacts = FactTypes.store.computed.filter {
     $0.stratum != .products && FactTypes.store.fields[$0.place].name != "default_writers"
   }

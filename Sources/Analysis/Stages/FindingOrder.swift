@@ -8,8 +8,8 @@ final class FindingOrder {
 
   init(weights: FindingWeights) { self.weights = weights }
 
-  /// The number of findings whose premises are traced. Tracing is slow and matters only for those
-  /// that can appear at the top of a report.
+  /// The number of findings whose premises are traced. Tracing is slow and matters only for the
+  /// findings that can appear at the top of a report.
   private static let tracedFindings = 50
 
   private struct Entry {
@@ -20,9 +20,11 @@ final class FindingOrder {
     var weight: Int
   }
 
-  /// Sorts by descending weight, then by position in the spec. Gaps in the analysis come last.
+  /// Sorts findings by descending weight, then by position in the spec. Findings that report a gap
+  /// in the analysis come last.
   ///
-  /// A finding that resembles an earlier one loses weight, so that the top findings are varied.
+  /// The weight of a finding is reduced if it resembles an earlier finding, so that the top
+  /// findings are varied.
   func sorted(_ found: [(rule: Int, finding: Finding)]) -> [Finding] {
     var entries = found.map {
       Entry(
@@ -68,9 +70,9 @@ final class FindingOrder {
       + stake(of: finding.subject)
   }
 
-  /// The weight of the data at risk, based on the class of the data that an operation writes or a
-  /// store holds. A broker, or a consumer that writes nothing, takes the weight of its publishers'
-  /// data.
+  /// Returns the weight of the data at risk, based on the class of the data that an operation
+  /// writes or a store holds. For a broker, or for a consumer that writes nothing, the weight is
+  /// that of the data written by the publishers.
   private func stake(of subject: Subject) -> Int {
     switch subject.kind {
     case .data: stake(of: [subject.record])
@@ -110,7 +112,7 @@ final class FindingOrder {
 }
 
 extension FactPremise {
-  /// Whether the spec says that a safeguard is absent or that something has no bound.
+  /// Whether the spec declares that a safeguard is absent or that a quantity is unbounded.
   fileprivate var isConcession: Bool {
     guard case .stated = origin else { return false }
     switch value {

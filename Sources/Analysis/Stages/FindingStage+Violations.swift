@@ -51,8 +51,8 @@ extension FindingStage {
 }
 
 extension Finding {
-  /// The finding with the model checker's trace attached. It no longer needs verification if the
-  /// violation occurs regardless of unspecified safeguards.
+  /// Returns the finding with the model checker's trace attached. The finding no longer needs
+  /// verification if the violation occurs regardless of unspecified safeguards.
   fileprivate func confirmed(by result: SearchFinding) -> Finding {
     Finding(
       rule: rule, subject: subject, harm: harm,

@@ -18,8 +18,9 @@ struct FindingStage {
   struct Selection {
     let ruleIndices: ArraySlice<Int>
     let conditions: ConditionList
-    /// The fields that each presumption supplies, in order. Precomputed because searching the
-    /// presumptions directly copies each one, which costs 2% of a large analysis.
+    /// The fields for which each presumption supplies a value, in order. The list is precomputed
+    /// because searching the presumptions directly copies each of them, which costs 2% of the time
+    /// of a large analysis.
     let presumable: [(field: OpenQuestions.Key, presumption: Int)]
   }
 
@@ -92,8 +93,9 @@ struct FindingStage {
     presumption.map { "The spec mentions nothing that \($0.does). Without that safeguard: " } ?? ""
   }
 
-  /// The finding's location: the first specified fact in the rule's `points`, otherwise the first
-  /// specified premise about the subject, otherwise the subject's name.
+  /// Returns the finding's location, which is that of the first specified fact in the rule's
+  /// `points`. If there is no such fact, the first specified premise about the subject is used, and
+  /// failing that, the subject's name.
   private func findingSpan(_ rule: FindingRule, _ subject: Subject, _ derivation: Derivation)
     -> SourceSpan
   {

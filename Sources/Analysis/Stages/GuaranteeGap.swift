@@ -2,19 +2,20 @@ import Consistency
 import Expressions
 import SystemGraph
 
-/// Compares the guarantees that an operation gets with those that it requires.
+/// Compares the guarantees that are provided to an operation with the guarantees that it requires.
 struct GuaranteeGap {
   let needs: Needs
   /// The required models. Read guarantees are dropped for an operation that reads nothing.
   private let needed: ModelSet
-  /// `nil` if a store's guarantees are unknown.
+  /// The provided consistency models, or `nil` if a store's guarantees are unknown.
   let provided: ModelSet?
   let providedIDs: [String]?
   /// The IDs of the required models that are not provided.
   let missingIDs: [String]
-  /// The IDs of strong models that are provided but not required. Each one costs coordination.
+  /// The IDs of strong models that are provided but not required. Each of these models requires
+  /// coordination.
   private let excess: [String]
-  /// The anomaly that best explains the gap.
+  /// The anomaly that best illustrates the missing guarantees.
   private let anomaly: Anomaly?
   private let needsNone: Bool
   /// Whether the staleness bound is enforced, or `nil` if that is unknown.
@@ -44,7 +45,8 @@ struct GuaranteeGap {
       ? nil : provided.flatMap { Self.visible(to: operation, under: $0, needing: needed) }
   }
 
-  /// The anomaly that best explains the gap, with an example history for this operation.
+  /// Returns the anomaly that best illustrates the missing guarantees, with an example history for
+  /// this operation.
   func violation(of operation: OperationNode) -> Violation? {
     guard let anomaly else { return nil }
     let counting = PathGuarantee.stores(of: operation, forWritesOnly: needs.appliesOnlyToWrites)
@@ -91,14 +93,15 @@ struct GuaranteeGap {
     }
   }
 
-  /// Whether readers can see uncommitted data. Catalog products rarely allow that, even those that
-  /// have no multi-item guarantees.
+  /// Returns whether readers can see uncommitted data. Products in the catalog rarely allow this,
+  /// even if they have no multi-item guarantees.
   private static func exposesUncommitted(_ store: StoreNode) -> Bool {
     store.product == nil || store.provided[.showsAborted] == "true"
       || store.models(.isolation) == ModelSet([.readUncommitted])
   }
 
-  /// The anomaly that best explains the gap, among those that the operation can produce.
+  /// Returns the anomaly that best illustrates the missing guarantees, among the anomalies that the
+  /// operation can produce.
   private static func visible(
     to operation: OperationNode, under provided: ModelSet, needing needed: ModelSet
   ) -> Anomaly? {
@@ -113,14 +116,14 @@ struct GuaranteeGap {
     guard !excess.isEmpty else { return [] }
     let waits = operation.stores.filter { Self.contactsOtherNodes($0, operation) }
       .compactMap { floor.order($0, operation) }.max()
-    // A replica that responds without coordination costs nothing extra, and waiting is justified if
-    // durability requires it.
+    // A replica that responds without coordination adds no latency, and waiting for other nodes is
+    // justified if durability requires it.
     guard let waits, waits > .zero, !needs.durability else { return [] }
     return excess.map { ExcessGuarantee(model: $0, waits: waits) }
   }
 
-  /// Whether the access needs other nodes. A local read from a leader, leaseholder or replica does
-  /// not.
+  /// Returns whether the access contacts other nodes. A local read from a leader, leaseholder or
+  /// replica contacts no other node.
   private static func contactsOtherNodes(_ store: StoreNode, _ operation: OperationNode) -> Bool {
     operation.writtenStores.contains { $0 === store }
       || [.quorumRead, .confirmedRead].contains(operation.access(to: store).read.way)

@@ -11,7 +11,7 @@ struct GuaranteeStrength {
   private let keepsFor: Duration?
   private let copies: Int
   private let hasTransactions: Bool
-  /// 0 for each-write, 1 for interval and 2 for none.
+  /// The risk of the flush policy: 0 for `each-write`, 1 for `interval` and 2 for `none`.
   private let flushRank: Int
   private let zoneLossStops: Bool
   private let regionLossStops: Bool
@@ -41,7 +41,8 @@ struct GuaranteeStrength {
     isolation = store.models(.isolation) ?? .none
   }
 
-  /// How late writes reach stable storage, from 0 (before the acknowledgment) to 2 (never).
+  /// Ranks a flush policy by when writes reach stable storage, from 0 (before the acknowledgment)
+  /// to 2 (never).
   static func riskRank(ofFlush value: String?) -> Int {
     ["interval": 1, "none": 2][value ?? ""] ?? 0
   }
@@ -65,11 +66,11 @@ struct GuaranteeStrength {
     zoneLossStops && !other.zoneLossStops || regionLossStops && !other.regionLossStops
   }
 
-  /// Whether this configuration is more durable than `other`.
+  /// Returns whether this configuration is more durable than `other`.
   ///
   /// With a single replica, flushing every write removes the risk from power loss but not from disk
-  /// failure. A store that loses nothing with a node may still lose data with a region. Safer
-  /// replication does not help a writer that gets no acknowledgment.
+  /// failure. A store that loses no data in a node failure may still lose data in a region outage.
+  /// Safer replication does not help a writer that receives no acknowledgment.
   func losesLess(than other: GuaranteeStrength) -> Bool {
     let isSafer =
       loss < other.loss || flushRank < other.flushRank

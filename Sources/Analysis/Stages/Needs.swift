@@ -20,7 +20,7 @@ public struct Needs: Sendable {
   public internal(set) var atomicity = false
   /// Whether acknowledged writes must never be lost (RPO 0).
   public internal(set) var durability = false
-  /// none, per-key, causal or total.
+  /// The required order of effects: none, per-key, causal or total.
   public internal(set) var ordering = "none"
   /// Whether each request must be applied exactly once.
   public internal(set) var exactlyOnce = false
@@ -28,10 +28,10 @@ public struct Needs: Sendable {
   public internal(set) var convergence = false
   /// The staleness bound for reads.
   public internal(set) var age: Duration?
-  /// Every requirement with its reason, specified ones first.
+  /// All requirements with their reasons. Specified requirements come before inferred requirements.
   public internal(set) var because: [Requirement] = []
 
-  /// CP, AP or either.
+  /// The behavior during a network partition: reject requests (CP), stay available (AP), or either.
   public enum Stance: String, Sendable {
     case refuse
     case `continue`
@@ -41,10 +41,10 @@ public struct Needs: Sendable {
   /// Whether any required model needs coordination between nodes.
   public var needsCoordination: Bool { consistency.contains { $0.availability == .unavailable } }
 
-  /// Whether the models are inferred from the data that the operation writes, and none is specified
-  /// for the operation as a whole.
+  /// Whether the consistency models are inferred from the data that the operation writes, and no
+  /// model is specified for the operation as a whole.
   ///
-  /// Every rule that infers a model for an operation bases it on the operation's writes.
+  /// Every rule that infers a model for an operation bases that model on the operation's writes.
   package var appliesOnlyToWrites: Bool {
     !consistency.isEmpty && session.isEmpty
       && !because.contains { requirement in
@@ -52,7 +52,7 @@ public struct Needs: Sendable {
       }
   }
 
-  /// The session guarantees that no required model implies.
+  /// The session guarantees that are not implied by any required consistency model.
   public var sessionBesideModels: [ConsistencyModel] {
     session.filter { guarantee in !consistency.contains { $0.implies(guarantee) } }
   }
@@ -82,7 +82,8 @@ public struct Needs: Sendable {
     }
   }
 
-  /// A specified stance overrides inferred ones. Between inferred stances, CP wins.
+  /// Merges a required partition behavior. A specified behavior overrides inferred behaviors. If
+  /// inferred behaviors conflict, consistency (CP) takes precedence.
   private mutating func add(_ stance: Need.PartitionStance, isStated: Bool) {
     let stance: Stance = stance == .refuse ? .refuse : .continue
     if isStated {
@@ -93,8 +94,8 @@ public struct Needs: Sendable {
     }
   }
 
-  /// Call this after adding all requirements. If no stance is specified, a model that needs
-  /// coordination implies CP.
+  /// Finalizes the requirements after all of them have been added. If no partition behavior is
+  /// specified, a model that needs coordination implies rejecting requests (CP).
   mutating func settle() {
     if !isPartitionStated && needsCoordination { partition = .refuse }
   }

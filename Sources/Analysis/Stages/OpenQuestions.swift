@@ -1,8 +1,8 @@
 import Expressions
 import Knowledge
 
-/// The unspecified facts that left conditions undecided, and the rules and topics that depend on
-/// them.
+/// The unspecified facts that prevented conditions from being evaluated, and the rules and decision
+/// topics that depend on those facts.
 struct OpenQuestions {
   /// A finding rule or decision topic that depends on an unknown fact.
   enum Dependent: Hashable {
@@ -15,12 +15,14 @@ struct OpenQuestions {
     private(set) var facts: [FactReference] = []
     private(set) var stakes: [Dependent] = []
     private(set) var cases: [Case] = []
-    /// For each fact, one bit per dependent. The last bit represents all remaining dependents.
+    /// A bit set for each fact, with one bit per dependent rule or topic. The last bit represents
+    /// all remaining dependents.
     private var dependentBits: [UInt64] = []
     private var seen: [ObjectIdentifier: Int] = [:]
     private var caseCounts: [Dependent: Int] = [:]
 
-    /// The number of subjects sampled per dependent. A large system has thousands.
+    /// The number of subjects that are sampled for each dependent rule or topic. A large system has
+    /// thousands of subjects.
     private static let sampleLimit = 3
 
     mutating func add(_ new: Case) {
@@ -29,7 +31,8 @@ struct OpenQuestions {
       cases.append(new)
     }
 
-    /// Records that `stake`, which must already be added, depends on `fact`.
+    /// Records that a rule or topic depends on `fact`. The rule or topic must already have been
+    /// added.
     mutating func add(_ fact: FactReference, for stake: Dependent) {
       let bit = stakes.firstIndex(of: stake).map(Self.bit) ?? 0
       // Subjects arrive in order, so this is usually the previous fact or a new one.
@@ -61,13 +64,13 @@ struct OpenQuestions {
       for item in other.cases { add(item) }
     }
 
-    /// The facts that any of `wanted` depends on.
+    /// Returns the facts that any of the given rules and topics depends on.
     func facts(for wanted: Set<Dependent>) -> [FactReference] {
       let bits = self.bits(of: wanted)
       return zip(facts, dependentBits).filter { $0.1 & bits != 0 }.map(\.0)
     }
 
-    /// The cases for the facts that any of `wanted` depends on.
+    /// Returns the sampled cases for the facts that any of the given rules and topics depends on.
     func cases(for wanted: Set<Dependent>) -> [Case] {
       let bits = self.bits(of: wanted)
       return cases.filter { item in
@@ -85,7 +88,7 @@ struct OpenQuestions {
     private static func bit(_ fieldIndex: Int) -> UInt64 { 1 << UInt64(min(fieldIndex, 63)) }
   }
 
-  /// One rule or topic that depends on one fact for one subject.
+  /// A dependency of one rule or topic on one fact, for one subject.
   struct Case {
     let stake: Dependent
     let subject: Subject
@@ -111,12 +114,12 @@ struct OpenQuestions {
   private(set) var order: [Key] = []
   private(set) var open: [UnknownField] = []
   private var fieldIndices: [Key: Int] = [:]
-  /// The index of the field that each dependent last needed. The next subject usually needs the
-  /// same one.
+  /// The index of the field that each rule or topic most recently depended on. The next subject
+  /// usually needs the same field.
   private var last: [Dependent: Int] = [:]
 
-  /// Records that `stake` depends on the first unknown fact, since questions are asked one at a
-  /// time.
+  /// Records that a rule or topic depends on the first unknown fact. Only the first fact is
+  /// recorded because questions are asked one at a time.
   mutating func note(_ unknown: UnknownFacts, stake: Dependent, of subject: Subject) {
     guard let fact = unknown.first else { return }
     let key = Key(fact)

@@ -11,7 +11,7 @@ struct PlanStage {
     let rule: String
     var option = 0
     var step = 0
-    /// The chosen text variants. Different wording makes a different step.
+    /// The indices of the chosen text variants. Steps with different wording are separate steps.
     var wording: [Int] = []
   }
 
@@ -50,9 +50,10 @@ struct PlanStage {
     if case .int(let count) = value { Int(count) } else { nil }
   }
 
-  /// The settings change that prevents a finding's data loss, if it is safe to make right away.
+  /// Returns the settings change that prevents a finding's data loss, if the change is safe to make
+  /// immediately.
   ///
-  /// - Parameter unprepared: The stores that still have a prerequisite step pending.
+  /// - Parameter unprepared: The stores that still have a pending prerequisite step.
   private func immediateRemedy(_ finding: Finding, unprepared: Set<String>) -> Remedy? {
     guard knowledge.category(of: finding.rule)?.harm == .lostWrites,
       let remedy = finding.remedy, !remedy.changes.isEmpty,
@@ -90,8 +91,9 @@ struct PlanStage {
     return merged
   }
 
-  /// The records whose findings a decision's steps can fix: the subject, its service, the data that
-  /// it writes and the operations that write it.
+  /// Returns the records whose findings a decision's steps can fix. These are the subject, the
+  /// subject's service, and either the data that the subject writes or the operations that write to
+  /// the subject.
   private static func settled(by subject: Subject) -> [ObjectIdentifier] {
     var records = [ObjectIdentifier(subject.record)]
     if case .record(let service)? = subject.record["service"] {

@@ -4,21 +4,23 @@ import Knowledge
 import SystemModel
 import SystemGraph
 
-/// A product as deployed for one store. It evaluates which profiles apply under given settings.
+/// A product as deployed for one store. This type evaluates which of the product's profiles apply
+/// under given settings.
 ///
-/// Each profile's result is cached by the settings that the profile reads, because most of the
-/// configurations tried on a store differ only in settings that few profiles read.
+/// Each profile's result is cached, keyed by the settings that the profile reads, because most of
+/// the configurations tried on a store differ only in settings that few profiles read.
 final class ProductConfiguration {
   let product: Product
-  /// The store's record, with the facts known before profiles are applied. Apart from the settings,
-  /// nothing that profiles read may change.
+  /// The store's record, containing the facts that are known before profiles are applied. The facts
+  /// that profiles read must not change, apart from the settings.
   private let record: Expressions.Record
   private let globals: [Value]
-  /// The store's effective settings before any trial change, using the defaults of the specified
-  /// version or else the newest.
+  /// The store's effective settings before any trial change. They use the defaults of the specified
+  /// version, or of the newest version if none is specified.
   private let usual: [Setting]
-  /// The effective settings under older defaults: one entry for the release just before each
-  /// version that changed a default. Empty if a version is specified.
+  /// The effective settings under the defaults of older versions. For each version that changed a
+  /// default, there is one entry for the preceding release. The array is empty if a version is
+  /// specified.
   private let older: [(before: Version, settings: [Setting])]
   /// The isolation levels that operations request, expressed as setting changes.
   private let levels: [[String: String]]
@@ -37,7 +39,7 @@ final class ProductConfiguration {
   private struct ProfileResult {
     /// The values of the settings that the profile reads.
     let values: [String]
-    /// `nil` if the profile does not apply.
+    /// The facts that the profile sets, or `nil` if the profile does not apply.
     let facts: [(fact: ProvidedFact, text: String)]?
   }
 
@@ -85,13 +87,14 @@ final class ProductConfiguration {
     profileResults = Array(repeating: [], count: product.profiles.count)
   }
 
-  /// The facts that the applicable profiles provide, and which profile set each fact last.
+  /// The facts that the applicable profiles provide, along with the profile that last set each
+  /// fact.
   struct Outcome {
     var facts = ProvidedFacts()
     /// The index of the profile that set each fact.
     var decidedBy = FactTable<Int>()
-    /// The strength of the guarantees, most significant first: durability, read and write
-    /// consistency, and isolation.
+    /// The strength of the guarantees. In order of significance, the elements are durability, read
+    /// and write consistency, and isolation.
     fileprivate(set) var strength = (0, 0, 0)
   }
 
@@ -101,11 +104,12 @@ final class ProductConfiguration {
     let weakerDefaults: WeakerDefaults?
   }
 
-  /// Resolves the settings using the version's defaults. If no version is specified, it uses the
-  /// version with the weakest defaults, so that it never assumes a guarantee that the deployed
-  /// version may lack.
+  /// Resolves the settings using the version's defaults. If no version is specified, the version
+  /// with the weakest defaults is used, so that the analysis never assumes a guarantee that the
+  /// deployed version may lack.
   ///
-  /// - Parameter changes: Settings to try in place of the specified ones, keyed by documented name.
+  /// - Parameter changes: The settings to try in place of the specified settings, keyed by
+  ///   documented name.
   func settle(changing changes: [String: String] = [:]) -> ResolvedSettings {
     let newest = changed(usual, changes)
     var best = (settings: newest, outcome: outcome(newest))
@@ -145,7 +149,7 @@ final class ProductConfiguration {
     return settings
   }
 
-  /// - Parameter settings: In the order of `product.settings`.
+  /// - Parameter settings: The effective settings, in the order of `product.settings`.
   func outcome(_ settings: [Setting]) -> Outcome {
     let readers = product.readers.ofProfiles
     let positions = product.profiles.indices.map { index in

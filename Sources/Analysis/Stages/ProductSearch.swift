@@ -5,9 +5,11 @@ import SystemModel
 import SystemGraph
 
 extension SettingSearch {
-  /// The products that resolve a finding that no configuration of the current one resolves.
+  /// Returns replacement products for a finding that no configuration of the current product
+  /// resolves.
   ///
-  /// There are none if the spec declares guarantees, because those override the settings.
+  /// No products are returned if the spec declares the store's guarantees, because declared
+  /// guarantees override the settings.
   func replacement(of target: RemedyTarget, budget: inout Int) -> Remedy? {
     guard finding.rule.severity >= .high, budget > 0,
       target.store.product == nil || target.store.value.guarantees == nil,
@@ -20,14 +22,14 @@ extension SettingSearch {
   }
 }
 
-/// Searches the catalog for products that resolve a finding that the current product's settings
-/// cannot.
+/// Searches the catalog for products that resolve a finding when the current product's settings
+/// cannot resolve it.
 struct ProductSearch {
   let knowledge: KnowledgeBase
   let description: SystemDescription
   let search: SettingSearch
 
-  /// A product that could replace the current one.
+  /// A product that could replace the current product.
   private struct Candidate {
     let product: Product
     let distance: Int
@@ -35,8 +37,8 @@ struct ProductSearch {
     /// The product's index in the catalog, used to break ties.
     let catalogIndex: Int
 
-    /// Lower is better. It favors the same family, products that the team knows and fewer setting
-    /// changes.
+    /// Returns the candidate's rank, where a lower rank is better. The ranking favors products in
+    /// the same family, products that the team knows, and products that need fewer setting changes.
     func rank(changing settings: Int) -> Int {
       distance * 100 - skill * 30 + settings * 10 + (product.managed == .none ? 5 : 0)
     }
@@ -62,7 +64,8 @@ struct ProductSearch {
       guard
         let settings = settings(
           candidate.product, target, users, &budget,
-          // Only the lock moves to new nodes, so findings about the current store do not apply.
+          // When a lock is replaced, only the lock moves to new nodes, so findings about the
+          // current store do not apply.
           {
             search.regressionRules.triggered(
               of: subjectsToCheck(subjects), in: search.facts, supposing: $0
@@ -117,15 +120,16 @@ struct ProductSearch {
 
   /// A sample of the operations whose guarantees the replacement must preserve.
   private func users(of target: SettingSearch.RemedyTarget) -> [OperationNode] {
-    // Only the lock moves; the data stays in the current store.
+    // Only the lock moves to the new product. The data stays in the current store.
     if isForCoordination { return [] }
     return unique(
       target.operations
         + Array((target.store.readers + target.store.writers).prefix(16)))
   }
 
-  /// The settings with which the product resolves the finding and meets every operation's
-  /// requirements. `nil` if neither its defaults nor a change to one setting does.
+  /// Returns the settings with which the product resolves the finding and meets every operation's
+  /// requirements. Returns `nil` if neither the defaults nor a change to a single setting achieves
+  /// this.
   private func settings(
     _ product: Product, _ target: SettingSearch.RemedyTarget, _ users: [OperationNode],
     _ budget: inout Int,
@@ -134,7 +138,8 @@ struct ProductSearch {
     let cost = SettingSearch.cost(for: users)
     func serves(_ changes: [String: String]) -> Bool {
       budget -= cost
-      // Most candidates fail this cheap check, whatever the operations require.
+      // Check this first, because it is cheap and rejects most candidates regardless of the
+      // operations' requirements.
       guard isFit(search.variants.provided(by: product, under: changes, at: target.store))
       else {
         return false
@@ -204,7 +209,7 @@ struct ProductSearch {
     }
   }
 
-  /// The cloud providers that the spec's regions and products show to be in use.
+  /// The cloud providers that are in use, according to the spec's regions and products.
   private var platforms: Set<String> {
     let regions = (description.topology?.regions.entries ?? []).compactMap { region in
       region.value.provider?.value.split(separator: ":").first.map(String.init)
@@ -212,8 +217,9 @@ struct ProductSearch {
     return Set(regions + search.facts.graph.stores.compactMap { $0.product?.platform })
   }
 
-  /// 0 for a product of the same family, and 1 for a similar one from a provider that is already in
-  /// use. `nil` if one cannot replace the other.
+  /// Returns how different a replacement product is: 0 for a product of the same family, and 1 for
+  /// a similar product from a provider that is already in use. Returns `nil` if `other` cannot
+  /// replace the current product.
   private func distance(
     _ store: StoreNode, _ present: Product, _ other: Product, _ platforms: Set<String>
   ) -> Int? {

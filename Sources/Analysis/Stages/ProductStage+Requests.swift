@@ -42,13 +42,14 @@ extension ProductStage {
   /// Selects the profiles that apply to this operation's requests. Explicit `guarantees` still take
   /// precedence.
   ///
-  /// What a read can return also depends on how the data was written. Reads therefore use the
-  /// writers' settings instead of the store's default, choosing those that give the weakest read
-  /// guarantees.
+  /// The result of a read also depends on how the data was written. Reads therefore use the
+  /// writers' settings instead of the store's defaults. If the writers' settings differ, the
+  /// settings that give the weakest read guarantees are used.
   func applyRequestSettings(_ operation: OperationNode, only: StoreNode? = nil) {
     for store in operation.accessedStores where only == nil || store === only {
       guard let product = store.product else { continue }
-      // Lazy because most operations use the store's own settings and never need it.
+      // The configuration is lazy because most operations use the store's own settings and never
+      // need it.
       lazy var configuration = ProductConfiguration(product, at: store.record, base.globals)
       let settings = chosen(by: operation, over: store.settings, product)
       var provided = settings == store.settings ? nil : configuration.outcome(settings).facts
@@ -81,8 +82,8 @@ extension ProductStage {
     }
   }
 
-  /// Computes the store facts that an operation's own settings change. Call this after the stores
-  /// are filled.
+  /// Computes the store facts that are affected by an operation's own settings. Call this method
+  /// after the stores' facts have been filled in.
   func fillOwnStores(_ operation: OperationNode, only: StoreNode? = nil) {
     for (store, own) in operation.accessedStores.map({ ($0, operation.effectiveStore($0)) })
     where own !== store && (only == nil || store === only) {
@@ -97,10 +98,11 @@ extension ProductStage {
   private static let ownFacts =
     settingFacts + FactTypes.store.computed.filter { $0.stratum != .products }
 
-  /// The distinct settings used by the writers of the data that the operation reads.
+  /// Returns the distinct settings used by the writers of the data that the operation reads.
   ///
-  /// - Parameter ofAllData: Whether to include data whose writers all use the store's settings. A
-  ///   reader with its own settings needs them, because its write settings do not affect that data.
+  /// - Parameter ofAllData: Whether to include data whose writers all use the store's settings.
+  ///   This is needed for a reader that has its own settings, because the reader's write settings
+  ///   do not affect that data.
   private func writersChoices(
     of operation: OperationNode, at store: StoreNode, _ product: Product, ofAllData: Bool
   ) -> [[ProductConfiguration.Setting]] {
@@ -151,7 +153,7 @@ extension ProductStage {
 }
 
 extension OperationNode {
-  /// The stores that it reads, writes or publishes to.
+  /// The stores that the operation reads from, writes to or publishes to.
   fileprivate var accessedStores: [StoreNode] {
     unique(stores + publishes.compactMap(\.store))
   }
@@ -160,8 +162,8 @@ extension OperationNode {
     !writes.isEmpty && value.guard?.value == .compareAndSet
   }
 
-  /// Whether the spec shows that its writes are unconditional: by its guard, because they are
-  /// commutative, or because conflicts are resolved afterward.
+  /// Whether the spec shows that the operation's writes are unconditional. This can follow from the
+  /// operation's guard, from commutative writes, or from conflicts being resolved after the write.
   fileprivate var writesUnconditionally: Bool {
     guard !writes.isEmpty else { return false }
     if let how = value.guard?.value { return how != .compareAndSet }

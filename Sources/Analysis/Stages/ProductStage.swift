@@ -16,7 +16,7 @@ struct ProductStage: @unchecked Sendable {
   let base: FactBase
   let graph: Graph
 
-  /// - Parameter overrides: Settings that replace those of the spec, by store.
+  /// - Parameter overrides: The settings that replace those in the spec, keyed by store name.
   func run(overrides: [String: [String: String]]) {
     inChunks(graph.stores) { stage, store in
       store.product = (store.value.product?.value).flatMap { stage.knowledge.product(named: $0) }
@@ -29,8 +29,9 @@ struct ProductStage: @unchecked Sendable {
     inChunks(operationsWithSettings()) { $0.applyRequestSettings($1) }
   }
 
-  /// If a store persists its data in another store, its writers also count as writers of that
-  /// store. So do operations whose progress a workflow engine records.
+  /// Registers the writers of each store that persists its data in a backing store as writers of
+  /// that backing store. Operations whose progress a workflow engine records are registered in the
+  /// same way.
   private func registerBackingStoreWriters() {
     for store in graph.stores where store.provided[.keepsElsewhere] == "true" {
       let recording = graph.operations.filter { operation in
@@ -53,8 +54,8 @@ struct ProductStage: @unchecked Sendable {
     }
   }
 
-  /// Infers the role of a store that specifies none, so that these are not mistaken for a source of
-  /// truth:
+  /// Infers the role of a store that has no specified role, so that the following kinds of store
+  /// are not mistaken for a source of truth:
   ///
   /// - A queue, or a log with no data items, is a broker.
   /// - An object store holds blobs.
@@ -77,8 +78,8 @@ struct ProductStage: @unchecked Sendable {
     store.record.values[index] = .string(store.defaultRole.rawValue)
   }
 
-  /// The store's product configuration, after computing the facts that it depends on. `nil` if the
-  /// product is not in the catalog.
+  /// Computes the facts that the store's product configuration depends on, and returns that
+  /// configuration. Returns `nil` if the product is not in the catalog.
   func configuration(of store: StoreNode) -> ProductConfiguration? {
     fillEarlyFacts(store, Self.earlyFacts)
     return store.product.map { product in
@@ -147,7 +148,7 @@ struct ProductStage: @unchecked Sendable {
 
   /// The facts that can be computed before product profiles are applied.
   private static let earlyFacts = FactTypes.store.computed.filter { $0.stratum == .products }
-  /// The early facts that depend on the settings.
+  /// The facts in `earlyFacts` that depend on the settings.
   static let settingFacts = earlyFacts.filter {
     StoreFacts.ofSettings.contains(FactTypes.store.fields[$0.place].name)
   }
@@ -192,8 +193,8 @@ struct ProductStage: @unchecked Sendable {
     inferMissing(store)
   }
 
-  /// The failure that can lose acknowledged writes, given the replication and flush policy. `nil`
-  /// if those are not enough to decide.
+  /// Returns the kind of failure that can lose acknowledged writes, given the replication method
+  /// and flush policy. Returns `nil` if those two facts do not determine it.
   private func lossOf(_ store: StoreNode) -> String? {
     let replication = store.provided[.replication]
     switch (replication, store.provided[.flush]) {
@@ -281,8 +282,8 @@ struct ProductStage: @unchecked Sendable {
       hasLeader: !isMultiWriter && tolerance != .quorum && replication != nil, tolerance: tolerance)
   }
 
-  /// Whether the specified quorum counts exactly as many replicas as the declared leader's region
-  /// has, while other regions have further replicas.
+  /// Returns whether the specified quorum's replica count equals the number of replicas in the
+  /// declared leader's region, while other regions have additional replicas.
   private func isQuorumNearLeader(_ store: StoreNode) -> Bool {
     guard let counted = store.value.guarantees?.quorum?.replicas?.value,
       let leader = store.nodes.nodes.first(where: { $0.role == .leader })

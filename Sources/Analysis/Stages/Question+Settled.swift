@@ -1,11 +1,13 @@
 extension [Question] {
-  /// The questions without the fields that the verified fix of a stated finding sets. The report
-  /// already asserts that their current value is wrong.
+  /// Returns the questions, omitting any field that is set by the verified fix of a finding that
+  /// needs no verification. The report already asserts that the current value of such a field is
+  /// wrong.
   func unsettled(by findings: [Finding]) -> [Question] {
     let lines = findings.filter { !$0.isPresumed }.flatMap { $0.violation?.fix?.lines ?? [] }
     let settled = Set(lines.compactMap { $0.split(separator: ": ").first.map(String.init) })
     return compactMap { question in
-      // The text names the subject of the first field, so it cannot be asked about the others.
+      // The question's text names the subject of the first field, so the question cannot be asked
+      // about only the remaining fields.
       guard !settled.contains(question.facts[0]) else { return nil }
       return Question(
         words: question.words, meaning: question.meaning,

@@ -10,7 +10,7 @@ import Parallel
 struct QuestionStage {
   let facts: FactBase
   let knowledge: KnowledgeBase
-  /// The decisions made without the answers.
+  /// The decisions that were made while the questions were unanswered.
   let decisions: [Decision]
 
   func questions(_ open: [OpenQuestions]) -> [Question] {
@@ -47,15 +47,16 @@ struct QuestionStage {
     let primary = self.primaryDependents(effects)
     let unknowns = open.facts(for: primary)
     let first = unknowns[0]
-    // Keep only the cases for the facts in the question. Its answers do not affect rules that
-    // depend on the same field of another subject.
+    // Keep only the cases for the facts that the question covers. The answers do not affect rules
+    // that depend on the same field of another subject.
     let cases = open.cases(for: primary)
     if cases.count < open.cases.count { effects = AnswerEffects(open, cases, self, taken) }
     let text = text(for: first)
-    // A computed fact cannot be specified, so it needs a question text to be answerable.
+    // A computed fact cannot be set in the spec, so the user can answer only if the knowledge base
+    // has a question text for the fact.
     guard text != nil || facts.origin(of: first) == .unknown else { return nil }
-    // The field that takes the answer, such as `failover.mode` for the computed
-    // `automatic_failover`.
+    // This is the spec field in which the answer is entered, such as `failover.mode` for the
+    // computed fact `automatic_failover`.
     let field = text?.1.stated.map { $0.drop { $0 != "." } }
     return Question(
       words: text.map { facts.bind($1.asks, $0) }, meaning: first.declaration.meaning,
@@ -65,8 +66,9 @@ struct QuestionStage {
       answers: effects.answers)
   }
 
-  /// The reason for asking: the worst finding that the question could reveal, or else the decisions
-  /// that it could change.
+  /// Returns the rules or topics that motivate the question. The result is the most severe finding
+  /// that the question could reveal or, if there is none, the decisions that the question could
+  /// change.
   private func primaryDependents(_ effects: AnswerEffects) -> Set<OpenQuestions.Dependent> {
     let worst = effects.reveals.min { Self.worse(knowledge.findings[$0], knowledge.findings[$1]) }
     return worst.map { [.finding($0)] } ?? Set(effects.changes.map { .decision($0) })
@@ -143,7 +145,7 @@ extension KnowledgeBase {
   }
 }
 
-/// The decisions made without the answers.
+/// The decisions that were made while the questions were unanswered.
 private struct BaselineDecisions: Sendable {
   private struct Key: Hashable {
     let topic: String
@@ -174,7 +176,7 @@ private struct AnswerEffects {
   /// The effect of one answer.
   private struct Effect: Hashable {
     var reveals: Set<Int> = []
-    /// Finding rules that then depend on another unknown fact.
+    /// The finding rules that still depend on another unknown fact after this answer.
     var leavesOpen: Set<Int> = []
     var changes: [Int: Int] = [:]
     var isEmpty: Bool { reveals.isEmpty && leavesOpen.isEmpty && changes.isEmpty }
@@ -195,7 +197,7 @@ private struct AnswerEffects {
     for value in candidates.values {
       var effect = Effect()
       // For a numeric fact, the report does not say which value has the effect, so skip the rules
-      // and topics that already matched.
+      // and topics that an earlier value already affected.
       for trial in trials where candidates.isComplete || !isNoted(trial.item.stake) {
         add(trial, value, stage, &effect)
       }
@@ -238,8 +240,8 @@ private struct AnswerEffects {
     }
   }
 
-  /// A rule or topic that depends on the fact for one subject, with the results that no answer
-  /// changes.
+  /// A rule or topic that depends on the fact for one subject, along with the results that are the
+  /// same for every answer.
   private struct Trial {
     let item: OpenQuestions.Case
     let bindings: [Value]
@@ -300,7 +302,8 @@ private struct Candidates {
     switch field.type {
     case .bool: (values, isComplete) = ([.bool(true), .bool(false)], true)
     case .string where !field.words.isEmpty:
-      // A consistency model changes the requirements, which are not recomputed for each answer.
+      // Choosing a consistency model changes the requirements, which are not recomputed for each
+      // answer, so the list of consistency models is not treated as exhaustive.
       (values, isComplete) = (field.words.map { .string($0) }, field.name != "consistency")
     case .list(.string) where !field.words.isEmpty:
       values = [.list([])] + field.words.map { .list([.string($0)]) }

@@ -1,8 +1,8 @@
 import Expressions
 import Knowledge
 
-/// Removes a general finding if a more specific one covers the same subject or one of its
-/// dependencies. A minor finding never replaces one of medium severity or higher.
+/// Removes a general finding if a more specific finding covers the same subject or one of its
+/// dependencies. A minor finding never replaces a finding of medium or higher severity.
 struct RedundantFindingFilter {
   private let components: [String: Record]
 
@@ -16,7 +16,7 @@ struct RedundantFindingFilter {
     from found: [(rule: Int, finding: Finding)]
   ) -> [(rule: Int, finding: Finding)] {
     guard found.contains(where: { !$0.finding.rule.unlessFound.isEmpty }) else { return found }
-    // The highest severity by category and subject.
+    // Record the highest severity for each category and subject.
     var reported: [String: [ObjectIdentifier: Severity]] = [:]
     for (_, finding) in found where finding.rule.unlessFound.isEmpty {
       reported[finding.rule.category, default: [:]].merge(

@@ -4,11 +4,11 @@ import Knowledge
 /// The finding rules of medium or higher severity, which are evaluated again for each candidate
 /// change.
 struct RegressionRules: Sendable {
-  /// The rules and the fields that they read. It does not depend on the spec.
+  /// An index of the rules by the fields that they read. The index does not depend on the spec.
   struct Index: Sendable {
     fileprivate let rules: [FindingRule]
-    /// The indices of the rules that read each field name, on any record (`flush` for
-    /// `store.flush`).
+    /// The indices of the rules that read each field, keyed by the field name without its record,
+    /// such as `flush` for `store.flush`.
     fileprivate var readers: [String: [Int]] = [:]
 
     /// Compiles the rules' conditions.
@@ -43,18 +43,19 @@ struct RegressionRules: Sendable {
     Set(subjects.flatMap { baseline[$0.record.path] ?? [] })
   }
 
-  /// The IDs of the rules that trigger for the subjects under `supposition`.
+  /// Returns the IDs of the rules that trigger for the subjects when the hypothetical values in
+  /// `supposition` are applied.
   func triggered(of subjects: [Subject], in facts: FactBase, supposing supposition: Supposition)
     -> Set<String>
   {
     triggered(of: subjects, in: facts, supposition, rules)
   }
 
-  /// Computes the same result incrementally from `before`, the rules that triggered before the
-  /// change.
+  /// Returns the IDs of the rules that trigger after a change, computed incrementally from
+  /// `before`, the rules that triggered before the change.
   ///
   /// - Parameter changed: The changed facts, such as `store.flush`. Rules that read neither these
-  ///   nor an operation's guarantees are not evaluated again.
+  ///   facts nor an operation's guarantees are not evaluated again.
   func triggered(
     of subjects: [Subject], in facts: FactBase, supposing supposition: Supposition,
     before: Set<String>, changed: Set<String>

@@ -1,17 +1,19 @@
 import Knowledge
 import Parallel
 
-/// Searches for the smallest settings change that resolves a finding or, failing that, for catalog
-/// products that would.
+/// Searches for the smallest settings change that resolves a finding. If there is no such change,
+/// searches the catalog for products that resolve the finding.
 struct RemedyStage {
   let knowledge: KnowledgeBase
   let facts: FactBase
   private let variants: DesignVariants
   private let regressionRules: RegressionRules
   private let targets: RemedyTargets
-  /// The unrecognized settings of each store that has any, including those of its operations.
+  /// The unrecognized settings, keyed by store name. A store's entry includes the settings of the
+  /// operations that use the store.
   private let ignored: [String: [String]]
-  /// The maximum number of changes to try. A large system has too many findings to search them all.
+  /// The maximum number of setting changes to try. A large system has too many findings to search
+  /// for a fix for each.
   private static let budget = 4000
   /// Cached results of the searches that finished within the budget, with the cost of each.
   private var completed: [Key: (remedy: Remedy?, cost: Int)] = [:]
@@ -27,9 +29,10 @@ struct RemedyStage {
     }
   }
 
-  /// The search for one finding's fix in one store's settings.
+  /// A search of one store's settings for a fix for one finding.
   ///
-  /// It is `Sendable` because all attempts on a store, which share its variants, run on one thread.
+  /// The type is `Sendable` because all attempts on a store share that store's design variants and
+  /// run on a single thread.
   private final class Attempt: @unchecked Sendable {
     let target: SettingSearch.RemedyTarget
     let search: SettingSearch
@@ -44,7 +47,8 @@ struct RemedyStage {
       self.target = target
     }
 
-    /// Runs the search, or reuses an earlier result if its cost also fits within this budget.
+    /// Runs the search, or reuses an earlier result if the cost of that result fits within the
+    /// given budget.
     func run(budget: inout Int) -> SettingSearch.Outcome {
       if let completed, completed.cost < budget {
         budget -= completed.cost
@@ -133,8 +137,9 @@ struct RemedyStage {
     }
   }
 
-  /// The indices of the findings to search: for each rule that settings can affect, the first few
-  /// that are not accepted, and any that an unrecognized setting might invalidate.
+  /// Returns the indices of the findings for which to search for a fix. For each rule that settings
+  /// can affect, these are the first few findings that are not accepted, plus any findings that an
+  /// unrecognized setting might invalidate.
   private func worthTrying(_ findings: [Finding], options: AnalysisOptions) -> [Int] {
     var count: [String: Int] = [:]
     return findings.indices.filter { index in
@@ -149,7 +154,8 @@ struct RemedyStage {
     }
   }
 
-  /// Returns `nil` if nothing resolves the finding or the budget is used up.
+  /// Returns the first fix that the attempts find, or `nil` if nothing resolves the finding or the
+  /// search budget is exhausted.
   private func remedy(from attempts: [Attempt], _ budget: inout Int) -> Remedy? {
     var isClearable = false
     for attempt in attempts {

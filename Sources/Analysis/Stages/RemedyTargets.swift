@@ -28,8 +28,8 @@ struct RemedyTargets {
   /// The maximum number of stores to try for one finding.
   private static let storeLimit = 12
 
-  /// Limits the stores to try. If there are more than `storeLimit`, keeps one for each combination
-  /// of product and settings.
+  /// Returns the stores whose settings should be tried. If there are more than `storeLimit` stores,
+  /// only one is kept for each combination of product and settings.
   private static func worthTrying(_ stores: [StoreNode]) -> ArraySlice<StoreNode> {
     guard stores.count > storeLimit else { return stores[...] }
     var seen: Set<[String]> = []

@@ -17,7 +17,8 @@ struct RequirementStage {
     }
   }
 
-  /// A subject's requirements: specified ones first, then inferred ones in rule order.
+  /// Returns a subject's requirements. Specified requirements come first, followed by inferred
+  /// requirements in rule order.
   func needs(of subject: Subject, stated: [Requirement] = []) -> Needs {
     var needs = Needs()
     for requirement in stated { needs.add(requirement, isStated: true) }
@@ -66,8 +67,8 @@ struct RequirementStage {
 }
 
 extension RequirementStage {
-  /// Whether any of these lists is nonempty. An operation with no side effects has nothing to lose
-  /// or duplicate.
+  /// Returns whether any of the subject's named list fields is nonempty. An operation with no side
+  /// effects has nothing to lose or duplicate.
   private func has(_ lists: [String], _ subject: Subject) -> Bool {
     lists.contains { name in
       if case .list(let items)? = subject.record[name] { !items.isEmpty } else { false }

@@ -47,7 +47,7 @@ struct SagaPlanner {
   }
 }
 
-/// A step as declared in the spec. A `nil` property is not specified.
+/// A step as declared in the spec. A property is `nil` if the spec does not set it.
 private struct StatedStep {
   let name: String
   let specIndex: Int
@@ -57,18 +57,18 @@ private struct StatedStep {
   let isIdempotent: Bool?
   let isRetriable: Bool?
   private(set) var changesState: Bool
-  /// Whether it may be a read-only call: it is idempotent without an idempotency key and has no
-  /// compensation.
+  /// Whether the step may be a read-only call, because it is idempotent without an idempotency key
+  /// and has no compensation.
   let mayBeReadOnly: Bool
   let isExternal: Bool
   let keyless: [String]
-  /// Whether it writes data and calls no service.
+  /// Whether the step writes data and calls no service.
   let isLocalWrite: Bool
-  /// Whether it takes an hour or more, which suggests a manual step.
+  /// Whether the step takes an hour or more, which suggests that it is manual.
   let isManual: Bool
-  /// Whether it writes only derived data.
+  /// Whether the step writes only derived data.
   let isDerived: Bool
-  /// Whether its writes are harmless if the operation is aborted.
+  /// Whether the step's writes are harmless if the operation is aborted.
   let mayStay: Bool
 
   /// - Parameter taken: The data that earlier steps write. This step's writes are added to it.
@@ -92,8 +92,9 @@ private struct StatedStep {
       guard case .string(let name)? = data["name"] else { return false }
       return taken.insert(name).inserted && Self.isContended(data)
     }
-    // Derived data can be rebuilt, so writing it never decides the outcome. A contended resource
-    // may be sold out, and a step that takes hours is a manual decision that can be declined.
+    // Derived data can be rebuilt, so writing it never determines whether the saga succeeds. A
+    // contended resource may be sold out, and a step that takes hours is a manual decision that can
+    // be declined.
     isManual =
       if case .duration(let time)? = record["duration"] { time >= .seconds(3600) } else { false }
     isRetriable =
@@ -144,8 +145,8 @@ private struct StatedStep {
       records(data).map { if case .string(let name)? = $0["class"] { name } else { "" } })
   }
 
-  /// Treats a call that may be read-only as a check with no side effects, if later steps do more
-  /// than record its result.
+  /// Treats a possibly read-only call as having no side effects if the later steps do more than
+  /// record the call's result.
   mutating func settle(before later: some Sequence<StatedStep>) {
     if mayBeReadOnly, later.contains(where: { $0.undo != nil || $0.isManual || !$0.isLocalWrite }) {
       changesState = false
@@ -165,7 +166,7 @@ private struct SagaOrder {
   init(_ steps: [StatedStep], events: [String]) {
     // The pivot is the last irrevocable step. External and manual steps take precedence over other
     // calls, and calls take precedence over local writes, which can be retried until they succeed.
-    // If no step is irrevocable, the pivot is the last step before the retriable ones.
+    // If no step is irrevocable, the pivot is the last step before the retriable steps.
     let deciding =
       steps.last { $0.isIrrevocable && ($0.isExternal || $0.isManual) }
       ?? steps.last { $0.isIrrevocable && !$0.isLocalWrite }
@@ -175,8 +176,9 @@ private struct SagaOrder {
     var tail: [StatedStep] = []
     for step in steps where step.specIndex != irrevocable {
       let isLate = step.specIndex > boundary
-      // Local steps keep their position because later steps depend on them, for example on a
-      // claimed key, an amount, or a leader being stopped before the next one starts.
+      // Local steps keep their position because later steps depend on them. For example, a later
+      // step may need a claimed key or an amount, or may need the old leader to be stopped before
+      // it starts a new one.
       let mayMove = step.undo == nil && (step.isExternal || step.isDerived)
       let isTail =
         step.changesState
@@ -198,8 +200,8 @@ private struct SagaOrder {
     gaps = Self.gaps(order, pivot) + [Self.noRecord(order, pivot, events)].compactMap(\.self)
   }
 
-  /// Detects an external pivot whose outcome is never recorded: a local write precedes it but none
-  /// follows, so the record stays pending.
+  /// Detects an external pivot whose outcome is never recorded. If a local write precedes the pivot
+  /// but no local write follows it, the written record stays pending.
   private static func noRecord(_ order: [StatedStep], _ pivot: Int?, _ events: [String])
     -> SagaPlan.Gap?
   {

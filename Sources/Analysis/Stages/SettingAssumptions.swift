@@ -22,7 +22,8 @@ extension Assumption {
 }
 
 extension ProductSetting {
-  /// Why the setting's value for a store is a guess; `nil` if it is specified or a real default.
+  /// Returns the reason that the setting's value had to be assumed for a store, or `nil` if the
+  /// value is specified or is the product's actual default.
   func assumption(in store: StoreNode) -> String? {
     guard let assumed else { return nil }
     let stated = store.value.settings?.value
@@ -35,8 +36,8 @@ extension ProductSetting {
 }
 
 extension Analysis {
-  /// The unspecified settings whose default is the value of a store fact, such as the replication
-  /// factor for the number of copies.
+  /// Returns the unspecified settings whose defaults supply the value of a store fact. For example,
+  /// the default replication factor supplies the number of replicas.
   func defaultSettings(behind premise: FactPremise) -> [String] {
     let parts: [String] = premise.path.split(separator: ".").map { String($0) }
     guard parts.count == 3, parts[0] == "stores" else { return [] }
@@ -46,7 +47,7 @@ extension Analysis {
       let product = store.product, let index = store.decidedBy[fact],
       let entry = product.profiles[index].set.first(where: { $0.fact == fact })
     else { return [] }
-    // If every node has a copy, the number of nodes decides.
+    // If every node holds a replica, the replica count is determined by the number of nodes.
     if fact == .copies, let copies = Int(store.provided[.copies] ?? ""),
       copies >= store.nodes.voters.count
     {

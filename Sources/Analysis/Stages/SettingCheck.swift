@@ -17,7 +17,8 @@ struct SettingProblem {
   /// The location of the name or value.
   let span: SourceSpan
 
-  /// For example, `wc (did you mean w?)` or `acks is 2, expected 0, 1 or all`.
+  /// A description of the problem, such as `wc (did you mean w?)` or
+  /// `acks is 2, expected 0, 1 or all`.
   var text: String {
     if let expected { return "\(name) is \(value), expected \(expected)" }
     return near.map { "\(name) (did you mean \($0)?)" } ?? name
@@ -56,7 +57,8 @@ public struct SettingCheck {
       + misspelledEvents(description, in: file)
   }
 
-  /// The guarantees of an unknown product are unknown, so no finding can be based on them.
+  /// Returns notes about products that are not in the catalog. The guarantees of such a product are
+  /// unknown, so no finding can be based on them.
   private static func unknownProducts(
     _ description: SystemDescription, in file: SourceFile, knowledge: KnowledgeBase
   ) -> [Diagnostic] {
@@ -81,7 +83,8 @@ public struct SettingCheck {
     }
   }
 
-  /// A transaction runs at the isolation level that it requests, regardless of its `guard`.
+  /// Warns about operations that declare `guard: serializable` but request a weaker isolation
+  /// level. A transaction runs at the level that it requests, regardless of its `guard`.
   private static func ignoredGuards(_ description: SystemDescription, in file: SourceFile)
     -> [Diagnostic]
   {
@@ -99,8 +102,8 @@ public struct SettingCheck {
     }
   }
 
-  /// Finds events that are consumed but never published while a similar name is published but never
-  /// consumed.
+  /// Reports each event that is consumed but never published if an event with a similar name is
+  /// published but never consumed.
   private static func misspelledEvents(_ description: SystemDescription, in file: SourceFile)
     -> [Diagnostic]
   {
@@ -134,7 +137,7 @@ public struct SettingCheck {
       help: problem.near.map { "did you mean '\($0)'?" })
   }
 
-  /// The names of the unrecognized settings that apply to each store that has any.
+  /// Returns the names of the unrecognized settings, keyed by the store that they apply to.
   static func ignoredSettings(in graph: Graph) -> [String: [String]] {
     let found =
       graph.stores.map { ([$0], problems(of: $0)) }
@@ -159,7 +162,8 @@ public struct SettingCheck {
     return problems(operation.value.settings?.value, products)
   }
 
-  /// Finds settings that no product defines, and values that no product with that setting accepts.
+  /// Finds settings that none of the products defines, and values that are rejected by every
+  /// product that defines the setting.
   private static func problems(_ settings: Settings?, _ products: [Product]) -> [SettingProblem] {
     guard let settings, !products.isEmpty else { return [] }
     return settings.entries.compactMap { entry in

@@ -6,7 +6,7 @@ struct SettingChoice {
   let values: [(setting: ProductSetting, value: String)]
   /// The new values by setting name.
   let changes: [String: String]
-  /// What the product guarantees with these values.
+  /// The guarantees that the product provides with these values.
   let guarantees: ProvidedFacts
 
   /// The number of values that are not the product's default. Restoring a default is the simplest
@@ -21,7 +21,7 @@ struct SettingChoice {
 final class SettingChoices {
   private typealias Candidate = (setting: ProductSetting, value: String)
 
-  /// How many combinations of three settings the search tries at most.
+  /// The maximum number of three-setting combinations that the search tries.
   private static let tripleLimit = 400
 
   private let candidates: [Candidate]
@@ -29,13 +29,15 @@ final class SettingChoices {
   private let readers: [(setting: Int, conditions: Set<Int>)]
   private let configuration: ProductConfiguration?
 
-  /// Changes to one setting.
+  /// The candidate changes to a single setting.
   private(set) lazy var singles = candidates.indices.compactMap { choice(of: [$0]) }
 
-  /// Changes to two settings. They can have a combined effect only if one condition reads both.
+  /// The candidate changes to two settings. Two settings can have a combined effect only if the
+  /// same condition reads both.
   private(set) lazy var pairs = linkedPairs.compactMap { choice(of: [$0, $1]) }
 
-  /// Changes to three linked settings. They are tried before another product is recommended.
+  /// The candidate changes to three related settings. They are tried before another product is
+  /// recommended.
   private(set) lazy var triples: [SettingChoice] = Array(
     linkedPairs.flatMap { first, second in
       candidates.indices.dropFirst(second + 1).filter {
@@ -50,7 +52,8 @@ final class SettingChoices {
       (candidates, readers) = ([], [])
       return
     }
-    // The settings that each profile or remark reads. A profile's condition and texts count as one.
+    // Collect the settings that each profile or product remark reads. A profile's condition and its
+    // texts are treated as a single condition.
     let conditions = product.readers.ofProfiles + product.readers.ofRemarks
     var candidates: [Candidate] = []
     var readers: [(setting: Int, conditions: Set<Int>)] = []

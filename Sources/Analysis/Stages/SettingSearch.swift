@@ -11,8 +11,8 @@ struct SettingSearch {
     let operations: [OperationNode]
   }
 
-  /// The budget cost of one trial. An operation's guarantees are computed from each of its data
-  /// items in each of its stores.
+  /// Returns the amount of the search budget that one trial uses. The cost reflects that an
+  /// operation's guarantees are computed for each of its data items in each of its stores.
   static func cost(for operations: [OperationNode]) -> Int {
     1 + (operations.map { $0.stores.count * ($0.reads.count + $0.writes.count) }.max() ?? 0) / 1024
   }
@@ -45,14 +45,17 @@ struct SettingSearch {
   }
 
   struct Outcome {
-    /// Up to three of the smallest changes that weaken no guarantee and trigger no other rule.
+    /// A remedy with up to three of the smallest changes that weaken no guarantee and trigger no
+    /// other rule.
     ///
-    /// Changes of equal size are ranked by fewest remaining findings, then documented cost, then
-    /// product defaults, then smallest effect. If no change qualifies, the remedy is one that
-    /// triggers only less severe rules, and as few as possible.
+    /// Changes of equal size are ranked by the fewest remaining findings, then by having a
+    /// documented cost, then by using product defaults, and then by the smallest effect. If no
+    /// change qualifies, the remedy is a change that triggers only less severe rules, and as few of
+    /// them as possible.
     var remedy: Remedy?
     /// Whether any change resolves the finding, regardless of side effects. This includes changes
-    /// that require a new store or that leave two nodes unable to tolerate the loss of one.
+    /// that require a new store, and changes that leave a two-node store unable to tolerate a node
+    /// failure.
     var isClearable = false
   }
 
@@ -64,8 +67,8 @@ struct SettingSearch {
       // Trying three settings at once is slow, so do it only if another product would otherwise be
       // recommended.
       if step == .triples, finding.rule.severity < .high || !dependsOnGuarantees { continue }
-      // Skip this phase if the condition is unknown to begin with, as it is for a rule that
-      // triggers because a practice is absent.
+      // Skip this phase if the condition is already unknown without any change, as it is for a rule
+      // that triggers because a safeguard is absent.
       if step == .uncertain, evaluateRule(supposing: nil).isUnknown { continue }
       let attempt = clearing(step.choices(choices), target, &budget, orUnknown: step == .uncertain)
       if let first = attempt.harmless.first {
@@ -90,8 +93,8 @@ struct SettingSearch {
   /// The search phases, in order.
   private enum Step: CaseIterable {
     case singles, pairs, triples
-    /// Also accepts changes that make the rule's result unknown, which turns the finding into a
-    /// question.
+    /// A phase that also accepts changes that make the rule's result unknown. Such a change turns
+    /// the finding into a question.
     case uncertain
 
     func choices(_ choices: SettingChoices) -> [SettingChoice] {
@@ -121,7 +124,8 @@ struct SettingSearch {
     }
   }
 
-  /// Guarantees within a region are excluded because they depend on client routing.
+  /// The store facts that settings can change. Guarantees within a region are excluded because they
+  /// depend on client routing.
   private static let settable: Set<String> = Set(ProvidedFact.allCases.map(\.rawValue))
     .subtracting([ProvidedFact.regionReads.rawValue]).union(
       [
@@ -143,7 +147,8 @@ struct SettingSearch {
     var trades: [SettingTradeOff] = []
     var isWithheld = false
     let cost = Self.cost(for: users)
-    // Most combinations of settings give the same few guarantees, so each is rejected only once.
+    // Most combinations of settings give the same few sets of guarantees, so each set is rejected
+    // only once.
     let dependsOnSettings =
       !reads.isDisjoint(with: Self.rawSettings)
       || target.operations.contains { $0.effectiveStores[target.store.name] != nil }
@@ -189,7 +194,8 @@ struct SettingSearch {
         before: before, changed: changed)
       let more = after.subtracting(before)
       if more.isEmpty {
-        // A store that cannot lose a node counts as one more finding, even if no rule reports it.
+        // A store that cannot tolerate a node failure counts as one more finding, even if no rule
+        // reports the problem.
         let left = after.count + (Self.survivesLoss(variant.store) ? 0 : 1)
         found.append((choice, changed.count, strength.size, left))
       } else {
@@ -217,7 +223,8 @@ struct SettingSearch {
     return (distinct.prefix(3).map { changes($0, target.store) }, trades, isWithheld)
   }
 
-  /// Whether the stores do not exist yet, so that settings fixed at creation can still be chosen.
+  /// Whether the stores have not been created yet, so that settings that are fixed at creation can
+  /// still be chosen.
   private var isGreenfield: Bool {
     variants.graph.description.system.value.stage?.value == .greenfield
   }
@@ -226,8 +233,9 @@ struct SettingSearch {
     choice.values.map { change($0.setting, $0.value, store) }
   }
 
-  /// Whether an operation requests less than the store offers: it reads from any replica, uses
-  /// weaker request settings, or omits the conditional write that would resolve the finding.
+  /// Returns whether an operation requests weaker guarantees than the store offers. This is the
+  /// case if the operation reads from any replica, uses weaker request settings, or omits the
+  /// conditional write that would resolve the finding.
   func isCausedByUsage(of store: StoreNode, by operations: [OperationNode]) -> Bool {
     operations.contains { operation in
       if let target = operation.value.readsFrom?.value, ![.leader, .quorum].contains(target) {
@@ -245,9 +253,9 @@ struct SettingSearch {
     return evaluateRule(supposing: Supposition(replacingOriginalsOf: [copy])).isFalse
   }
 
-  /// Whether a network partition would block the writes of an operation that is required to stay
-  /// available. Operations that need coordination do not count, because no store keeps them
-  /// available.
+  /// Returns whether a network partition would block the writes of an operation that is required to
+  /// stay available. Operations that need coordination are ignored, because no store can keep them
+  /// available during a partition.
   func stops(_ users: [OperationNode], _ store: StoreNode) -> Bool {
     guard ["refuse", "block"].contains(store.provided[.minorityWrites] ?? "") else { return false }
     let shared = variants.graph.description.requirements?.value.onPartition
@@ -287,7 +295,7 @@ struct SettingSearch {
   }
 
   private func isSensible(_ choice: SettingChoice, _ changed: Set<String>) -> Bool {
-    // Conditional writes are not a sensible way to get durability.
+    // Do not recommend conditional writes as a way to improve durability.
     if isAboutLoss, choice.values.contains(where: \.setting.isForConditionalWrites) { return false }
     // A transaction that requests an isolation level ignores the store's default level.
     if requestsIsolationLevel, changed.contains("store.named_isolation") { return false }
@@ -307,7 +315,8 @@ struct SettingSearch {
   private static let rawSettings = StoreFacts.ofSettings
     .union(["refused", "refused_instead", "reported", "reported_instead"]).map { "store.\($0)" }
 
-  /// The finding's condition: false if the finding is cleared, unknown if that cannot be decided.
+  /// Evaluates the finding's condition. The result is false if the finding is resolved, and unknown
+  /// if that cannot be determined.
   func evaluateRule(supposing supposition: Supposition?) -> Value {
     finding.rule.when.evaluate(facts.bindings(finding.subject), supposing: supposition)
   }
@@ -324,7 +333,7 @@ struct SettingSearch {
     // Exclude rules about fault tolerance, which depends on the number of nodes.
     return category?.givenBy != nil
       && !fields.contains { $0.field == "tolerate_faults" || $0.field == "write_quorum" }
-      // A problem with the specified failover is fixed in the failover configuration.
+      // Exclude rules about failover, which are fixed by changing the failover configuration.
       && !fields.contains { $0.record == "failover" }
       && fields.contains { field in
         field.record == "store" ? provided.contains(field.field) : derived.contains(field.field)

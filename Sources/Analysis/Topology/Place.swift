@@ -2,6 +2,6 @@ import SystemModel
 import SystemGraph
 
 extension Place {
-  /// Whether everything in `other` is in `self`.
+  /// Returns whether this location contains all of `other`.
   public func contains(_ other: Place) -> Bool { includes(other) }
 }

@@ -3,14 +3,14 @@ import Quantities
 import SystemModel
 import SystemGraph
 
-/// A spec's locations and the latencies between them, for callers that run something on its
-/// topology without analyzing the system.
+/// A spec's locations and the latencies between them, for callers that use the spec's topology
+/// without analyzing the system.
 public struct TopologyLatencies: Sendable {
   /// The round-trip time between nodes in two locations.
   public struct RoundTripEstimate: Sendable, Hashable {
     public var medianMilliseconds: Double
-    /// The standard deviation of the round trip. If the spec gives percentiles, this is the
-    /// deviation of an exponential tail fitted to the highest one.
+    /// The standard deviation of the round-trip time. If the spec gives percentiles, this is the
+    /// deviation of an exponential tail that is fitted to the highest percentile.
     public var deviationMilliseconds: Double
     /// Whether the round trip is neither specified, published nor derived from coordinates.
     public var isAssumed: Bool
@@ -18,14 +18,14 @@ public struct TopologyLatencies: Sendable {
 
   /// All zones in spec order. A region without zones appears as a single entry.
   public let places: [Place]
-  /// The client locations: the first zone of each region that an operation names, or of every
-  /// region if no operation names one.
+  /// The client locations. These are the first zone of each region that an operation lists as a
+  /// client region, or of every region if no operation lists any.
   public let clients: [Place]
   /// The assumed fsync time of a disk.
   public let flushMilliseconds: Double
   private let distances: Distances
 
-  /// The result is empty if the spec has no topology.
+  /// Creates the latencies for a spec. There are no locations if the spec has no topology.
   public init(_ description: SystemDescription, knowledge: KnowledgeBase) {
     let assumed = AssumedValues(knowledge)
     distances = Distances(description, known: knowledge.regions, defaults: assumed.distances)
@@ -62,7 +62,8 @@ extension Distances.RoundTrip {
         $0.quantile < $1.quantile
       }
       guard let tail else { return 0 }
-      // Quantile q of an exponential with mean m is m · ln(1 / (1 − q)) above its offset.
+      // For an exponential distribution with mean m, quantile q is m · ln(1 / (1 − q)) above the
+      // distribution's offset.
       let ratio = -Elementary.log(2 * (1 - tail.quantile))
       return max(0, tail.milliseconds - milliseconds) / ratio
     }

@@ -1,13 +1,15 @@
 import Knowledge
 import SystemModel
 
-/// How one operation accesses one store: which replicas it contacts, how many must respond, and
-/// what happens when the others are unreachable.
+/// A description of how one operation accesses one store: which replicas it contacts, how many must
+/// respond, and what happens when the others are unreachable.
 ///
-/// This is the single source for guarantees, latency floors, latency, data loss, availability,
-/// staleness and simulations. None of them derives any of it again.
+/// The calculations of guarantees, latency lower bounds, latency, data loss, availability and
+/// staleness all use this type, as do the simulations. None of them derives this information
+/// independently.
 package struct Access: Hashable, Sendable {
-  /// Which replicas serve a request. `AccessProtocol` documents the cases.
+  /// The protocol that determines which replicas serve a request. See `AccessProtocol` for a
+  /// description of each case.
   package enum Method: Sendable {
     case leaderRead, confirmedRead, leaseRead, followerRead, quorumRead
     case leaderCommit, leaderOnly, quorumWrite, localWrite, commitWait
@@ -17,8 +19,8 @@ package struct Access: Hashable, Sendable {
   package struct Quorum: Hashable, Sendable {
     /// The number of responses awaited while all replicas are up.
     package var answers: Int
-    /// How many of the item's own replicas must be reachable; 0 if any node can substitute (sloppy
-    /// quorum).
+    /// The number of the item's own replicas that must be reachable, or 0 if any node can
+    /// substitute for them (a sloppy quorum).
     package var least: Int
     /// The number of replicas in the caller's region, if the quorum is local; `nil` if it is
     /// global.
@@ -33,8 +35,8 @@ package struct Access: Hashable, Sendable {
       self.inRegion = inRegion
     }
 
-    /// The responses needed from `copies` replicas. A region with a different replica count uses
-    /// its own majority.
+    /// Returns the number of responses needed from `copies` replicas. A region with a different
+    /// replica count uses a majority of its own replicas.
     package func answers(of copies: Int) -> Int {
       let isUsual = inRegion == nil || inRegion == copies || answers == 1
       return max(1, min(answers, isUsual ? copies : copies / 2 + 1))
@@ -43,13 +45,14 @@ package struct Access: Hashable, Sendable {
     package func least(of copies: Int) -> Int { min(least, answers(of: copies)) }
   }
 
-  /// What happens to a request that can reach neither a leader nor a majority.
+  /// The outcome of a request that can reach neither a leader nor a majority.
   package enum PartitionBehavior: String, Sendable {
     case refuses
     case staysAvailable = "goes-on"
     /// The write is acknowledged and later discarded.
     case diverges
-    /// Within each site a minority rejects requests, but the sites are independent of each other.
+    /// Within each site, the minority side of a partition rejects requests, but the sites are
+    /// independent of each other.
     case independentSites = "site-by-site"
   }
 
@@ -57,26 +60,26 @@ package struct Access: Hashable, Sendable {
     package var method: Access.Method
     package var quorum: Quorum
     package var partitionBehavior: PartitionBehavior
-    /// Neither the spec nor the product says which replica serves reads, so `method` is the typical
-    /// one.
+    /// Whether `method` is only the typical read method, because neither the spec nor the product
+    /// defines which replica serves reads.
     package var isAssumed: Bool
-    /// The read is sent to one replica that need not be the leader, regardless of the store's
-    /// default.
+    /// Whether the read is sent to a single replica that need not be the leader, regardless of the
+    /// store's default.
     package var isSentToReplica: Bool
-    /// A follower serves the read even if the leader is closer.
+    /// Whether a follower serves the read even if the leader is closer.
     package var avoidsLeader: Bool
-    /// How far in the past the requested snapshot is.
+    /// The age of the snapshot that the read requests.
     package var lag: Duration?
   }
 
   package struct Write: Hashable, Sendable {
     package var method: Access.Method
     package var quorum: Quorum
-    /// `nil` if unknown.
+    /// The behavior of the write during a network partition, or `nil` if it is unknown.
     package var partitionBehavior: PartitionBehavior?
-    /// The write waits for every in-sync replica, even if fewer would be enough.
+    /// Whether the write waits for every in-sync replica, even if fewer would be enough.
     package var waitsForAll: Bool
-    /// The sender waits for an acknowledgment.
+    /// Whether the sender waits for an acknowledgment.
     package var isAwaited: Bool
     /// The minimum time until the acknowledgment, however fast the replicas respond (commit wait).
     package var minimumDelay: Duration?
@@ -87,7 +90,7 @@ package struct Access: Hashable, Sendable {
 
   package let read: Read
   package let write: Write
-  /// Clients keep working on local replicas while disconnected.
+  /// Whether clients keep working on local replicas while they are disconnected.
   package let hasClientReplicas: Bool
 
   /// - Parameters:
@@ -131,8 +134,8 @@ extension Access.Read {
     if target == .cache || target == nil && store.provided[.clientCopies] == "true" {
       return .followerRead
     }
-    // Whichever node coordinates the read, it contacts as many replicas as the read quorum
-    // requires.
+    // A read contacts as many replicas as the read quorum requires, regardless of which node
+    // coordinates it.
     if scheme.tolerance == .quorum {
       return target == .quorum || store.readResponses > 1 ? .quorumRead : .followerRead
     }
@@ -223,8 +226,8 @@ extension Access.Write {
   {
     if store.provided[.clientCopies] == "true" { return .staysAvailable }
     if store.nodes.nodes.count == 1 { return .refuses }
-    // A client that cannot reach the leader is rejected, even if the behavior of a deposed leader
-    // is unknown.
+    // A request from a client that cannot reach the leader is rejected, even if the behavior of a
+    // deposed leader is unknown.
     let hasTotalOrder =
       store.scheme.hasLeader || store.models(.writes)?.implies(.linearizable) == true
     guard let minority = store.provided[.minorityWrites] ?? (hasTotalOrder ? "refuse" : nil) else {
@@ -245,7 +248,8 @@ extension StoreNode {
     provided[fact].flatMap { SettingType.duration($0) }.flatMap { $0 > .zero ? $0 : nil }
   }
 
-  /// If the replica count is unknown, `majority` and `all` mean at least two.
+  /// The number of responses that a read waits for. If the replica count is unknown, `majority` and
+  /// `all` mean at least two.
   fileprivate var readResponses: Int {
     max(count(.readQuorum) ?? (provided[.readQuorum] == nil ? 1 : 2), count(.readNeeds) ?? 1)
   }
@@ -268,15 +272,16 @@ extension StoreNode {
 }
 
 extension OperationNode {
-  /// Uses the operation's own settings rather than the store's defaults.
+  /// Returns how the operation accesses the store, using the operation's own settings rather than
+  /// the store's defaults.
   package func access(to store: StoreNode) -> Access {
     Access(
       effectiveStore(store), target: value.readsFrom?.value,
       isConditional: value.guard?.value == .compareAndSet)
   }
 
-  /// The regions that serve clients in a given region: that region itself if the service runs
-  /// there.
+  /// Returns the regions that serve clients in a given region. If the service runs in the clients'
+  /// region, only that region is returned.
   package func regions(serving client: String) -> [String] {
     let regions = unique(service?.places.map(\.region) ?? [])
     return regions.isEmpty || regions.contains(client) ? [client] : regions

@@ -1,15 +1,16 @@
 import Knowledge
 import SystemModel
 
-/// Combines an operation's store accesses: which replicas serve its reads, and what happens when it
-/// can reach neither a leader nor a majority.
+/// Combines an operation's store accesses to determine which replicas serve its reads and what
+/// happens when it can reach neither a leader nor a majority.
 package enum OperationAccess {
-  /// Which replicas serve reads in normal operation.
+  /// The replicas that serve reads in normal operation.
   package enum ServingReplicas: String {
     case leader, quorum, near
   }
 
-  /// - Returns: `nil` if the spec does not say, or if the operation's stores differ.
+  /// Returns the replicas that serve the operation's reads, or `nil` if the spec does not define
+  /// them or the answer differs between the operation's stores.
   package static func servingReplicas(answering operation: OperationNode) -> ServingReplicas? {
     let answers = authoritativeStores(operation.readStores).map {
       servingReplicas(of: $0, operation)
@@ -45,7 +46,7 @@ package enum OperationAccess {
     }
   }
 
-  /// - Returns: `nil` if the behavior is unknown.
+  /// Returns the operation's behavior during a network partition, or `nil` if it is unknown.
   package static func outcome(of operation: OperationNode) -> Access.PartitionBehavior? {
     let read = operation.readStores
     if operation.writes.isEmpty, !read.isEmpty, read.allSatisfy(\.isDeployedPerSite) {
@@ -64,7 +65,8 @@ package enum OperationAccess {
     return outcomes.contains(.diverges) ? .diverges : outcomes.first ?? nil
   }
 
-  /// The sources of truth, if there are any, since the operation can work without derived copies.
+  /// Returns the stores that are sources of truth, or all stores if there are none. Derived copies
+  /// are excluded because the operation can work without them.
   private static func authoritativeStores(_ stores: [StoreNode]) -> [StoreNode] {
     let sourcesOfTruth = stores.filter(\.isSourceOfTruth)
     return sourcesOfTruth.isEmpty ? stores : sourcesOfTruth

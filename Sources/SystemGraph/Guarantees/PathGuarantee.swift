@@ -2,9 +2,11 @@ import Consistency
 import Knowledge
 import SystemModel
 
-/// The end-to-end guarantee of an operation: the meet of the guarantees of all relevant stores.
+/// The end-to-end guarantee of an operation, which is the greatest lower bound of the guarantees of
+/// all relevant stores.
 package enum PathGuarantee {
-  /// - Returns: `nil` if the operation has no stores, or if some store's guarantees are unknown.
+  /// Returns the consistency models provided to the operation, or `nil` if the operation has no
+  /// stores or some store's guarantees are unknown.
   package static func provided(_ operation: OperationNode, forWritesOnly: Bool) -> ModelSet? {
     let stores = self.stores(of: operation, forWritesOnly: forWritesOnly)
     guard !stores.isEmpty else { return nil }
@@ -15,13 +17,14 @@ package enum PathGuarantee {
     }
     guard var common else { return nil }
     if stores.count > 1 {
-      // Each store has its own transactions, and none of them spans the whole operation.
+      // Each store has its own transactions, so no transaction spans the whole operation.
       common = ModelSet(common.impliedModels.filter { $0.family != .transactional })
     }
     return session(operation).map { common.join(ModelSet($0)) } ?? common
   }
 
-  /// Requirements of the written data do not apply to stores that the operation only reads.
+  /// Returns the stores that determine the operation's guarantees. Requirements that come from the
+  /// written data do not apply to stores that the operation only reads.
   package static func stores(of operation: OperationNode, forWritesOnly: Bool) -> [StoreNode] {
     let written = operation.writtenStores
     return forWritesOnly && !written.isEmpty ? written : operation.stores
@@ -31,7 +34,7 @@ package enum PathGuarantee {
   package static func models(of store: StoreNode, for operation: OperationNode) -> ModelSet? {
     let reads = operation.reads.contains { $0.stores.contains { $0 === store } }
     let written = operation.writes.filter { $0.stores.contains { $0 === store } }
-    // Reads from a cache or derived store can be stale regardless of its own transactions.
+    // Reads from a cache or derived store can be stale even if that store has transactions.
     if reads, written.isEmpty,
       isDerivedCopy(store, operation)
         || operation.value.readsFrom?.value == .cache && store.role != .cache
@@ -50,8 +53,8 @@ package enum PathGuarantee {
         !written.isEmpty && writing(written, store, operation).contains(.strongEventual)
       return ModelSet([isMerged ? .strongEventual : .eventual])
     }
-    // Reads inside a strictly serializable transaction are ordered with its writes, however stale
-    // reads outside a transaction may be.
+    // Reads inside a strictly serializable transaction are ordered with the transaction's writes,
+    // even if reads outside a transaction can be stale.
     let readsInTransaction =
       !written.isEmpty && operation.value.readsFrom == nil
       && operation.models(.writes, of: store)?.implies(.strictSerializable) == true
@@ -76,12 +79,13 @@ package enum PathGuarantee {
       let kept = [ConsistencyModel.readYourWrites, .monotonicReads].filter(sets[0].implies)
       common = common.join(ModelSet(kept))
     }
-    // Every store converges once writes stop, whatever else it guarantees.
+    // Every store converges once writes stop, regardless of its other guarantees.
     common = common.join(TransactionIsolation.given(by: store, to: operation))
       .join(ModelSet([.eventual]))
     if hasSingleLeaderPerItem(store, operation) { common = common.join(ModelSet([.linearizable])) }
     if !written.isEmpty { common = common.join(ModelSet(writing(written, store, operation))) }
-    // A transaction that is a single entry in a consensus log takes effect at a single point.
+    // A transaction that is a single entry in a consensus log takes effect at a single point in
+    // time.
     if !reads, common.implies(.linearizable), store.scheme.tolerance == .majority,
       operation.provided(.oneRequestTransactions, of: store) == "true"
     {
@@ -97,9 +101,9 @@ package enum PathGuarantee {
     return common
   }
 
-  /// Whether requests for one item can reach different instances of a store that is deployed per
-  /// zone. Clients belong to a region but not to a zone, so only a `home` or a service that runs in
-  /// one zone ties an item to an instance.
+  /// Returns whether requests for one item can reach different instances of a store that is
+  /// deployed per zone. Clients belong to a region but not to a zone, so an item is tied to one
+  /// instance only if the item has a `home` or its service runs in a single zone.
   private static func isSpreadOverZones(_ item: DataNode, in store: StoreNode) -> Bool {
     guard store.value.per?.value == .zone, item.value.home == nil else { return false }
     let places = (item.readers + item.writers).map { $0.service?.places ?? [] }
@@ -107,8 +111,8 @@ package enum PathGuarantee {
       || places.joined().contains { $0.zone == nil }
   }
 
-  /// Whether a derived store may lag its source but still gives monotonic reads: the data is
-  /// append-only, and the store's own reads are monotonic.
+  /// Returns whether a derived store provides monotonic reads even though it may lag behind its
+  /// source. This holds if the data is append-only and the store's own reads are monotonic.
   private static func keepsMonotonicReads(_ store: StoreNode, _ operation: OperationNode) -> Bool {
     guard store.role == .derived, !operation.readsFromNonLeader,
       operation.models(.reads, of: store)?.implies(.monotonicReads) == true
@@ -142,11 +146,12 @@ package enum PathGuarantee {
     }
   }
 
-  /// Whether, in a store with a leader per region, each item that the operation uses is written in
-  /// only one region and that region's leader serves the request. That leader then orders all reads
-  /// and writes of the item.
+  /// Returns whether a single leader orders all reads and writes of each item that the operation
+  /// uses, in a store with a leader per region. This holds if each item is written in only one
+  /// region and that region's leader serves the request.
   ///
-  /// Writes run in the leader's region. Items that are only read may be read in another region.
+  /// Writes run in the leader's region. Items that the operation only reads may be read in another
+  /// region.
   private static func hasSingleLeaderPerItem(_ store: StoreNode, _ operation: OperationNode) -> Bool
   {
     guard store.hasLeaderPerRegion, !operation.readsFromNonLeader,
@@ -197,9 +202,10 @@ package enum PathGuarantee {
     return both.allSatisfy { reader.regions(serving: $0) == writer.regions(serving: $0) }
   }
 
-  /// Whether the store holds a derived copy of something that the operation reads: the item is also
-  /// in a source of truth, or is only written from one. A cache, index or other derived store is
-  /// only as fresh as its input, however well it orders its own writes.
+  /// Returns whether the store holds a derived copy of an item that the operation reads. This is
+  /// the case if the item is also in a source of truth or is only copied from one. A cache, index
+  /// or other derived store is only as fresh as its input, regardless of how it orders its own
+  /// writes.
   package static func isDerivedCopy(_ store: StoreNode, _ operation: OperationNode) -> Bool {
     guard [.cache, .searchIndex, .derived].contains(store.role),
       store.value.cache?.value.invalidation?.value != .beforeAck
@@ -223,7 +229,8 @@ package enum PathGuarantee {
     _ written: [DataNode], _ store: StoreNode, _ operation: OperationNode
   ) -> [ConsistencyModel] {
     var models: [ConsistencyModel] = []
-    // A partitioned leader that keeps accepting writes overlaps with its successor (split brain).
+    // A partitioned leader that keeps accepting writes is active at the same time as its successor
+    // (split brain).
     let leadersOverlap =
       operation.provided(.multiWriter, of: store) == "false"
       && operation.provided(.minorityWrites, of: store) == "accept"
@@ -270,19 +277,22 @@ extension OperationNode {
     }
   }
 
-  /// `nil` if the fact is unknown or does not name a model.
+  /// Returns the consistency models that a store's fact names for this operation, or `nil` if the
+  /// fact is unknown or does not name a model.
   package func models(_ fact: ProvidedFact, of store: StoreNode) -> ModelSet? {
     provided(fact, of: store).flatMap { ProvidedFact.models($0) }.map { ModelSet($0) }
   }
 }
 
 extension StoreNode {
-  /// The models that a fact names; `nil` if it is unknown or names none.
+  /// Returns the consistency models that a fact names, or `nil` if the fact is unknown or does not
+  /// name a model.
   package func models(_ fact: ProvidedFact) -> ModelSet? { provided.models(fact) }
 }
 
 extension ProvidedFacts {
-  /// The models that a fact names; `nil` if it is unknown or names none.
+  /// Returns the consistency models that a fact names, or `nil` if the fact is unknown or does not
+  /// name a model.
   package func models(_ fact: ProvidedFact) -> ModelSet? {
     self[fact].flatMap { ProvidedFact.models($0) }.map { ModelSet($0) }
   }
@@ -302,15 +312,16 @@ extension StoreNode {
     }
   }
 
-  /// The replicas of each item that count toward a quorum, which excludes learners.
+  /// The number of replicas of each item that count toward a quorum, which excludes learners.
   package var votingReplicas: Int? {
     copies.map { isPlaced ? min($0, max(nodes.voters.count, 1)) : $0 }
   }
 
-  /// The data-bearing replicas of each item, capped at the number of nodes.
+  /// The number of data-bearing replicas of each item, capped at the number of nodes.
   package var copies: Int? {
     guard isPlaced else { return provided[.copies].flatMap { Int($0) } }
-    // A service that is placed in just a region spreads its replicas over that region's zones.
+    // A storage service whose location is a region without a zone spreads its replicas across that
+    // region's zones.
     if places.count == 1, spans(places[0]), let own = provided[.copies].flatMap({ Int($0) }) {
       return own
     }

@@ -4,10 +4,11 @@ import SystemModel
 
 /// Checks whether an operation's staleness bound is enforced.
 ///
-/// A follower usually lags by milliseconds, but nothing stops it from lagging by hours. Only an
-/// enforced bound is a guarantee (Terry 2013).
+/// A follower usually lags by milliseconds, but its lag can grow to hours. Only an enforced bound
+/// is a guarantee (Terry 2013).
 package enum StalenessCheck {
-  /// - Returns: `true` if there is no bound; `nil` if some store's guarantees are unknown.
+  /// Returns whether the operation's staleness bound is enforced. The result is `true` if there is
+  /// no bound, and `nil` if some store's guarantees are unknown.
   package static func isEnforced(by operation: OperationNode) -> Bool? {
     guard case .record(let requirements)? = operation.record["requirements"],
       case .duration(let bound)? = requirements["staleness"], bound != .endless

@@ -2,7 +2,7 @@ import Consistency
 import Knowledge
 import SystemModel
 
-/// The isolation that an operation's transaction gets at one store.
+/// The isolation that one store provides to an operation's transaction.
 enum TransactionIsolation {
   static func given(by store: StoreNode, to operation: OperationNode) -> ModelSet {
     // An isolation level is meaningless if the store has no transactions.
@@ -12,7 +12,8 @@ enum TransactionIsolation {
     let hasLevels = store.product?.levelSetting != nil
     let isWriting = operation.writtenStores.contains { $0 === store }
     var given = withoutLevels(store, operation)
-    // The operation's view of the store is already configured with the level that it requests.
+    // The operation's view of the store is already configured with the isolation level that the
+    // operation requests.
     if hasLevels {
       given =
         (isWriting ? nil : operation.models(.readerIsolation, of: store))
@@ -31,8 +32,9 @@ enum TransactionIsolation {
       ? given.join(ModelSet([.strictSerializable])) : given
   }
 
-  /// The isolation at a store whose levels are not in the catalog. What a custom store supports
-  /// beyond its default is unknown, so the operation's requested level is trusted.
+  /// Returns the isolation for a store whose isolation levels are not in the catalog. The levels
+  /// that a custom store supports beyond its default are unknown, so the store is assumed to
+  /// provide the requested level.
   private static func withoutLevels(_ store: StoreNode, _ operation: OperationNode) -> ModelSet {
     let usual = operation.models(.isolation, of: store) ?? .none
     let limit = operation.models(.isolationLimit, of: store)
@@ -57,8 +59,8 @@ enum TransactionIsolation {
     return readsBefore && usual.implies(asked) ? model : usual
   }
 
-  /// Whether the operation reads in a separate transaction, on a replica other than the one that
-  /// writes.
+  /// Returns whether the operation reads in a separate transaction, on a replica other than the one
+  /// that accepts its writes.
   private static func readsOnSeparateReplica(_ store: StoreNode, _ operation: OperationNode) -> Bool
   {
     guard store.nodes.nodes.count != 1, operation.readStores.contains(where: { $0 === store })
@@ -95,14 +97,15 @@ enum TransactionIsolation {
 }
 
 extension OperationNode {
-  /// The requested isolation level, regardless of `guard`. If there is none, `guard: serializable`
-  /// implies serializable.
+  /// The isolation level that the operation requests, which takes precedence over `guard`. If no
+  /// level is requested, `guard: serializable` implies serializable isolation.
   package var requestedIsolation: ConsistencyModel? {
     value.isolation.flatMap { ConsistencyModel($0.value.rawValue) }
       ?? (value.guard?.value == .serializable ? .serializable : nil)
   }
 
-  /// The product's name for the requested level; `nil` if it has no levels or lacks that one.
+  /// Returns the product's name for the requested isolation level, or `nil` if the product has no
+  /// isolation levels or does not support the requested level.
   package func level(at product: Product) -> String? {
     guard let level = requestedIsolation.flatMap(IsolationLevel.init(for:)) else { return nil }
     return product.levelSetting?.value(for: level)

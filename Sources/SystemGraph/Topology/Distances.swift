@@ -14,7 +14,7 @@ package struct Distances: Sendable {
     let ends: (Place, Place)
     package let roundTrip: Duration
     package let origin: Origin
-    /// The variation, if specified.
+    /// The variation of the round-trip time, if specified.
     package var spread: Spread?
 
     init(
@@ -28,7 +28,7 @@ package struct Distances: Sendable {
     }
   }
 
-  /// How round trips vary around their median.
+  /// The variation of round-trip times around their median.
   package enum Spread: Sendable, Hashable {
     /// The standard deviation in milliseconds.
     case deviation(Double)
@@ -42,8 +42,8 @@ package struct Distances: Sendable {
     package var crossRegion: Duration = .milliseconds(140)
     /// The ratio of the actual fiber path to the great-circle distance.
     package var pathFactor = 1.7
-    /// Standard deviations in milliseconds, except across regions, where it is a fraction of the
-    /// median.
+    /// The standard deviations of the round-trip times. They are in milliseconds, except for
+    /// `crossRegionDeviation`, which is a fraction of the median.
     package var sameZoneDeviation = 0.1
     package var crossZoneDeviation = 0.3
     package var crossRegionDeviation = 0.03
@@ -53,19 +53,21 @@ package struct Distances: Sendable {
 
   /// The estimated round trip between two locations.
   package struct RoundTrip: Sendable, Hashable {
-    /// The median.
+    /// The median round-trip time.
     package var milliseconds: Double
-    /// The least reliable source along the path.
+    /// The least reliable source of any round-trip time along the path.
     package var origin: Origin
     package var spread: Spread
-    /// The variation is a default rather than specified.
+    /// Whether the variation is a default value rather than a specified value.
     package var isSpreadAssumed = true
-    /// There is no direct link, so the time is the sum of links through other locations.
+    /// Whether there is no direct link, so that the time is the sum of the links through other
+    /// locations.
     package var isRelayed = false
   }
 
   private let leaves: [Place]
-  /// The leaves that a location covers: a zone covers itself, and a region covers its zones.
+  /// The indices in `leaves` that each location covers. A zone covers itself, and a region covers
+  /// its zones.
   private let leavesOf: [Place: [Int]]
   private let matrix: RoundTripMatrix
   private let spreads: [Int: Spread]
@@ -77,7 +79,8 @@ package struct Distances: Sendable {
   /// The round trip from each region to its nearest neighbor, in milliseconds.
   private let nextRegions: [String: Double]
 
-  /// Leaves are all zones, and each region without zones.
+  /// Creates the round-trip times between all leaf locations. A leaf is a zone, or a region that
+  /// has no zones.
   package init(
     regions: [(name: String, zones: [String])], links: [Link],
     locations: [String: GeoPoint] = [:], defaults: Defaults
@@ -157,7 +160,7 @@ package struct Distances: Sendable {
       ? .nanoseconds(Int64((milliseconds * 1e6).rounded())) : .seconds(milliseconds / 1e3)
   }
 
-  /// The closest pair of leaves from two disjoint locations.
+  /// Returns the matrix entry for the closest pair of leaf locations within two disjoint locations.
   private func entry(_ a: Place, _ b: Place) -> (cell: Int, entry: RoundTripMatrix.Entry)? {
     var best: (cell: Int, entry: RoundTripMatrix.Entry)?
     for from in leavesOf[a] ?? [] {
@@ -184,8 +187,9 @@ package struct Distances: Sendable {
     return entry(a, b).map { Self.duration($0.entry.milliseconds) }
   }
 
-  /// A lower bound on the round trip: the specified or published time, or otherwise light in a
-  /// vacuum over the great circle.
+  /// Returns a lower bound on the round-trip time. The bound is the specified or published time if
+  /// there is one, and otherwise the time that light takes in a vacuum along the great-circle
+  /// route.
   package func floor(_ a: Place, _ b: Place) -> Duration? {
     guard let entry = entry(a, b)?.entry, entry.origin == .greatCircle else {
       return roundTrip(a, b)
@@ -200,8 +204,8 @@ package struct Distances: Sendable {
     nextRegions[region].map(Self.duration)
   }
 
-  /// The round trip of light in a vacuum over the great circle; `nil` if a region has no
-  /// coordinates.
+  /// Returns the round-trip time of light in a vacuum along the great-circle route, or `nil` if a
+  /// region has no coordinates.
   package func lightFloor(_ a: String, _ b: String) -> Duration? {
     guard let from = locations[a], let to = locations[b] else { return nil }
     return Self.duration(
@@ -237,8 +241,8 @@ package struct Distances: Sendable {
       isSpreadAssumed: stated == nil, isRelayed: !found.entry.through.isEmpty)
   }
 
-  /// Whether two locations count as one zone: they are equal, both omit the zone, or the region has
-  /// only one.
+  /// Returns whether two locations count as the same zone. This is the case if they are equal, if
+  /// both omit the zone, or if their region has only one zone.
   package func areColocated(_ a: Place, _ b: Place) -> Bool {
     a.region == b.region
       && (a.zone == b.zone || leavesOf[Place(region: a.region)]?.count == 1)

@@ -16,8 +16,9 @@ package struct LatencyFloor {
     return floor
   }
 
-  /// The round trips from the worst-placed client region to the best-placed service instance, and
-  /// from there to its stores and dependencies.
+  /// Returns the time for the round trips from the least favorably located client region to the
+  /// most favorably located service instance, and from there to the service's stores and
+  /// dependencies.
   ///
   /// Steps run sequentially. Accesses outside any step are assumed to run concurrently with each
   /// other and with the steps. Processing, queueing and disk time are excluded, so no
@@ -130,8 +131,8 @@ package struct LatencyFloor {
       ? commit(operation.effectiveStore(store), leader).map { way + $0 } : way
   }
 
-  /// Items with a home region have their leader near the caller, unless the spec names a global
-  /// leader.
+  /// Returns the location of the leader that serves the operation. Items with a home region have
+  /// their leader near the caller, unless the spec names a global leader.
   private func leader(_ store: StoreNode, _ operation: OperationNode, near place: Place) -> Place? {
     guard operation.usesOnlyHomedItems(store),
       !store.nodes.nodes.contains(where: { $0.role == .leader })
@@ -177,7 +178,7 @@ package struct LatencyFloor {
     if store.scheme.tolerance == .byzantine { return byzantineCommit(store, leader, quorum) }
     var others = store.nodes.voters.map(\.place)
     if let own = others.firstIndex(of: leader) { others.remove(at: own) }
-    // A managed store may list one location without listing the replicas inside it.
+    // For a managed store, the spec may list one location without listing the replicas there.
     if others.isEmpty { return .zero }
     let times = others.compactMap { hop(leader, $0) }.sorted()
     return times.count >= quorum - 1 ? times[quorum - 2] : nil
@@ -196,7 +197,7 @@ package struct LatencyFloor {
   private func quorum(_ quorum: Access.Quorum, of store: StoreNode, from place: Place) -> Duration?
   {
     let holders = store.nodes.holders.map(\.place)
-    // A more distant coordinator can be faster only if there are several rounds.
+    // A more distant coordinator can be faster only if the request takes several rounds.
     let zones = store.nodes.zones
     let near = zones.compactMap { zone in hop(place, zone).map { (zone, $0) } }.min { $0.1 < $1.1 }?
       .0
@@ -214,8 +215,9 @@ package struct LatencyFloor {
     store.allPlaces.compactMap { hop(place, $0) }.min()
   }
 
-  /// Zero within a zone, and between zones whose distance is only assumed, because a lower bound
-  /// counts only what is certain.
+  /// Returns a lower bound on the round-trip time between two locations. The bound is zero within a
+  /// zone. It is also zero between zones whose distance is only assumed, because a lower bound
+  /// cannot rely on assumed values.
   private func hop(_ a: Place, _ b: Place) -> Duration? {
     if a == b || a.includes(b) || b.includes(a) { return .zero }
     if a.region == b.region, !graph.distances.isStated(a, b) { return .zero }

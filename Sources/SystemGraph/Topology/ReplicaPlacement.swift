@@ -1,19 +1,19 @@
 import SystemModel
 
-/// Where an item's replicas are placed in a store that has more nodes than replicas per item.
+/// The placement of an item's replicas in a store that has more nodes than replicas per item.
 ///
 /// Replicas are assumed to be spread as evenly as possible across regions, and across the zones of
-/// each region, as topology-aware products do.
+/// each region, as they are in topology-aware products.
 package enum ReplicaPlacement {
-  /// The replica sets, each holding an equal share of items. Sets in the same locations count as
-  /// one.
+  /// Returns the replica sets, each of which holds an equal share of the items. Sets with the same
+  /// locations are returned once.
   ///
   /// Replicas are placed on consecutive nodes of a ring that alternates between regions, and
   /// between the zones of each region.
   /// - Parameters:
   ///   - shares: The replica count of each region, if specified.
-  ///   - isWanted: Filters the sets. The first twelve matches are returned, or all nodes if none
-  ///     match.
+  ///   - isWanted: A filter for the sets. The first twelve matching sets are returned, or all nodes
+  ///     if no set matches.
   package static func sets<Node>(
     of copies: Int?, on nodes: [Node], shares: [String: Int], at place: (Node) -> Place,
     where isWanted: ([Node]) -> Bool = { _ in true }
@@ -35,13 +35,14 @@ package enum ReplicaPlacement {
     return sets.isEmpty ? [nodes] : sets
   }
 
-  /// Nodes grouped by region and zone, computed once and reused for many failures.
+  /// Nodes grouped by region and zone. The grouping is computed once and reused for many failures.
   ///
-  /// The failure analysis identifies nodes by index. Unspecialized, this type took 2.6% of a large
-  /// analysis.
+  /// The methods are specialized for `Int` because the failure analysis identifies nodes by index.
+  /// Without specialization, this type took 2.6% of the time of a large analysis.
   package struct NodeLayout<Node> {
     package let nodes: [Node]
-    /// Each region's zones, and the maximum number of replicas of one item that it holds.
+    /// The zones of each region, and the maximum number of replicas of one item that the region
+    /// holds.
     private let regions: [(zones: [[Node]], most: Int)]
     /// The maximum number of replicas of one item across all nodes.
     package let capacity: Int
@@ -77,12 +78,14 @@ package enum ReplicaPlacement {
   /// A group of nodes that receives a share of the replicas.
   private struct Group {
     let size: Int
-    /// The most replicas that can be lost, given how many replicas of an item the group holds.
+    /// Returns the maximum number of replicas that can be lost, given how many replicas of an item
+    /// the group holds.
     let lost: (Int) -> Int
   }
 
-  /// Each group gets an equal share, up to its capacity. The remainder goes to the groups where it
-  /// causes the most loss.
+  /// Returns the maximum number of an item's replicas that can be lost. Each group receives an
+  /// equal share of the replicas, up to its capacity. The remaining replicas are assigned to the
+  /// groups in which they cause the most loss.
   private static func mostLost(of copies: Int, over groups: [Group]) -> Int {
     func held(_ share: Int) -> Int { groups.reduce(0) { $0 + min($1.size, share) } }
     var share = 0
@@ -92,7 +95,7 @@ package enum ReplicaPlacement {
     return even + min(copies - held(share), worse)
   }
 
-  /// Groups are in order of first appearance.
+  /// Groups the nodes by key. The groups are in order of first appearance.
   private static func grouped<Node, Key: Equatable>(_ nodes: [Node], by key: (Node) -> Key)
     -> [[Node]]
   {

@@ -5,7 +5,7 @@ import SystemModel
 package struct ReplicasByRegion {
   private let stated: [(name: String, copies: Int)]
 
-  /// - Returns: `nil` if the setting is not given per region.
+  /// Creates the per-region counts, or returns `nil` if the setting is not given per region.
   package init?(_ setting: ProductSetting, in settings: Settings?) {
     guard setting.type == .copies, let settings,
       setting.names.allSatisfy({ settings[$0] == nil })
@@ -19,12 +19,13 @@ package struct ReplicasByRegion {
     guard most > 0 else { return nil }
   }
 
-  /// The value to use where the setting must be a single number.
+  /// The largest per-region count, which is used when the setting must be a single number.
   package var most: Int { stated.map(\.copies).max() ?? 0 }
 
-  /// The replica counts by region. Data centers with other names are matched to regions in order.
+  /// Returns the replica counts, keyed by region. Data centers whose names are not region names are
+  /// matched to regions in order.
   ///
-  /// - Returns: An empty dictionary if they cannot be matched.
+  /// - Returns: An empty dictionary if the data centers cannot be matched to regions.
   package func shares(of regions: [String]) -> [String: Int] {
     let areNamed = stated.allSatisfy { regions.contains($0.name) }
     guard areNamed || stated.count == regions.count else { return [:] }

@@ -20,14 +20,14 @@ package struct StoreNodes: Sendable {
   /// The replication parameters needed for quorum arithmetic.
   package struct Scheme: Sendable, Hashable {
     package var replication: String?
-    /// The acknowledgments that a write waits for, including the leader's.
+    /// The number of acknowledgments that a write waits for, including the leader's.
     package var writeQuorum: Int?
     /// How many of the item's own replicas must be reachable, if that is fewer than `writeQuorum`.
     var leastForWrite: Int?
     package var copies: Int?
-    /// The replicas that a quorum is drawn from, if each region forms its own quorum.
+    /// The number of replicas that a quorum is drawn from, if each region forms its own quorum.
     package var copiesInRegion: Int?
-    /// The nodes that must be up for a write, if any node can replace a failed one.
+    /// The number of nodes that must be up for a write, if any node can replace a failed node.
     package var placedOver: Int?
     /// The region that holds all voting replicas of an item, if there is one.
     package var home: String?
@@ -59,7 +59,7 @@ package struct StoreNodes: Sendable {
     /// Whether voting nodes in this location take part in the quorum.
     package func votes(at place: Place) -> Bool { home.map { $0 == place.region } ?? true }
 
-    /// The rule that determines which failures leave enough nodes.
+    /// The rule that determines whether enough nodes remain after a failure.
     package enum Tolerance: Sendable, Hashable {
       case majority, byzantine, quorum, leaderBased
     }
@@ -69,7 +69,8 @@ package struct StoreNodes: Sendable {
   /// The nodes' zones and regions, without duplicates, in node order.
   package let zones: [Place]
   package let regions: [String]
-  /// The replicas of an item in each region; empty unless they are specified per region.
+  /// The number of replicas of an item in each region. The dictionary is empty unless replica
+  /// counts are specified per region.
   package let shares: [String: Int]
   private let voting: ReplicaPlacement.NodeLayout<Node>
   private let holding: ReplicaPlacement.NodeLayout<Node>
@@ -105,17 +106,18 @@ package struct StoreNodes: Sendable {
     (nodes.first { $0.role == .leader } ?? nodes.first)?.place
   }
 
-  /// The most voters in any one group, such as a zone. A region without zones counts as one zone.
+  /// Returns the largest number of voters in any one group, such as a zone. A region without zones
+  /// counts as one zone.
   package func largestGroup(by key: (Place) -> String) -> Int {
     var counts: [String: Int] = [:]
     for node in voters { counts[key(node.place), default: 0] += 1 }
     return counts.values.max() ?? 0
   }
 
-  /// Whether the store keeps accepting writes, without manual intervention, if all the nodes
-  /// selected by `isLost` fail.
+  /// Returns whether the store keeps accepting writes, without manual intervention, if all the
+  /// nodes selected by `isLost` fail.
   ///
-  /// - Returns: `nil` if the scheme does not determine it.
+  /// - Returns: `nil` if the replication scheme does not determine the outcome.
   package func writesContinue(without isLost: (Place) -> Bool, _ scheme: Scheme) -> Bool? {
     let left = nodes.filter { !isLost($0.place) }
     if left.count == nodes.count { return true }
@@ -156,7 +158,7 @@ package struct StoreNodes: Sendable {
     }
   }
 
-  /// For region-local quorums: every surviving region needs its own quorum.
+  /// Returns whether every surviving region has its own quorum, as region-local quorums require.
   private func everyRegionHasQuorum(_ copies: Int, _ quorum: Int, _ isLost: (Place) -> Bool) -> Bool
   {
     let quorum = Access.Quorum(answers: quorum, least: quorum, inRegion: copies)
@@ -173,7 +175,8 @@ package struct StoreNodes: Sendable {
     ground.survivingReplicas(of: copies) { isLost($0.place) }
   }
 
-  /// How many nodes can fail, one at a time and in the worst order, while writes continue.
+  /// Returns the number of nodes that can fail, one at a time and in the worst order, while writes
+  /// continue.
   package func tolerated(_ scheme: Scheme) -> Int? {
     switch scheme.tolerance {
     case .majority: return (min(scheme.copies ?? voters.count, voters.count) - 1) / 2
@@ -186,7 +189,8 @@ package struct StoreNodes: Sendable {
       guard let isAutomatic = scheme.isAutomatic else { return nodes.count < 2 ? 0 : nil }
       guard isAutomatic else { return 0 }
       let copies = min(scheme.copies ?? holders.count, holders.count)
-      // However many nodes remain, one replica of the existing data must survive.
+      // At least one replica of the existing data must survive, regardless of how many nodes
+      // remain.
       if let needed = scheme.placedOver { return max(0, min(holders.count - needed, copies - 1)) }
       return max(0, copies - max(1, scheme.leastForWrite ?? scheme.writeQuorum ?? 1))
     }
