@@ -1,13 +1,13 @@
 /// A problem in an input, with its location and how to fix it.
 public struct Diagnostic: Sendable {
-  /// Only errors stop processing.
+  /// The severity of a diagnostic. Only errors stop processing.
   public enum Severity: String, Sendable, CaseIterable {
     case error, warning, note
   }
 
   /// Additional context, such as "first defined here".
   public struct Note: Sendable {
-    /// A short phrase without a final period.
+    /// The note's text, as a short phrase without a final period.
     public var message: String
     public var location: SourceLocation?
 
@@ -18,20 +18,20 @@ public struct Diagnostic: Sendable {
   }
 
   public var severity: Severity
-  /// One sentence in the user's terms, without a final period.
+  /// The description of the problem, as one sentence in the user's terms without a final period.
   public var message: String
-  /// `nil` if the problem has no location, such as an unreadable file.
+  /// The location of the problem, or `nil` if it has none, as with an unreadable file.
   public var location: SourceLocation?
   /// The name shown when there is no location.
   public var fileName: String?
   /// A short phrase shown next to the carets.
   public var label: String?
-  /// How to fix the problem ("expected one of …", "did you mean …?").
+  /// Advice on how to fix the problem ("expected one of …", "did you mean …?").
   public var help: String?
-  /// Shown below the main message.
+  /// The notes that are shown below the main message.
   public var notes: [Note]
-  /// For a value that is not allowed: the key, its allowed values and the one that was probably
-  /// intended.
+  /// The key, its allowed values and the value that was probably intended, if the diagnostic
+  /// reports a disallowed value.
   package var choices: (key: String, values: [String], nearest: String?)?
 
   public init(

@@ -1,4 +1,4 @@
-/// An error that consists of diagnostics. The command line prints them and exits with 2.
+/// An error that consists of diagnostics. The command line prints them and exits with status 2.
 public struct DiagnosticError: Error, CustomStringConvertible {
   public let diagnostics: [Diagnostic]
 

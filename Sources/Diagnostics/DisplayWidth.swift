@@ -1,6 +1,6 @@
 /// The width of a Unicode scalar in terminal columns.
 enum DisplayWidth {
-  /// 0 for combining marks, 2 for East Asian wide characters and emoji, otherwise 1.
+  /// Returns 0 for combining marks, 2 for East Asian wide characters and emoji, and 1 otherwise.
   ///
   /// Flags and ZWJ sequences depend on neighboring scalars, so the caller must handle them.
   /// - Source: Unicode Standard Annex 11 (East Asian Width W and F), as ranges.

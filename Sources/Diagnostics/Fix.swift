@@ -1,6 +1,6 @@
 /// A replacement of some bytes of a source file.
 public struct TextEdit: Sendable {
-  /// The bytes to replace; an empty span inserts.
+  /// The bytes to replace. An empty span represents an insertion.
   public let location: SourceLocation
   public let replacement: String
 
@@ -24,9 +24,9 @@ public struct TextEdit: Sendable {
 
 /// Text edits that together resolve a finding.
 public struct Fix: Sendable {
-  /// One imperative sentence.
+  /// A description of the fix, as one imperative sentence.
   public let summary: String
-  /// No two edits overlap.
+  /// The edits, none of which overlap.
   public let edits: [TextEdit]
 
   public init(summary: String, edits: [TextEdit]) {

@@ -9,10 +9,12 @@ public final class SourceFile: Sendable {
   /// The UTF-8 bytes, without a byte order mark.
   public var bytes: [UInt8] { ownBytes ?? bytesOfText }
   private let ownBytes: [UInt8]?
-  /// Converted to bytes lazily, because the bytes of most built-in files are never needed.
+  /// The file's text. It is converted to bytes lazily, because the bytes of most built-in files are
+  /// never needed.
   private let text: String
   private let copiedBytes = Mutex<[UInt8]?>(nil)
-  /// Computed lazily, because most built-in files never need it.
+  /// The start offsets of the lines. They are computed lazily, because most built-in files never
+  /// need them.
   private let knownLineStarts = Mutex<[UInt32]?>(nil)
   /// The joined files and the offset at which each starts; empty for an ordinary file.
   package let parts: [(file: SourceFile, offset: Int)]
@@ -24,7 +26,8 @@ public final class SourceFile: Sendable {
     parts = []
   }
 
-  /// Joins several files into one offset space, named after the first by default.
+  /// Joins several files into one with a single range of byte offsets. By default, the result is
+  /// named after the first file.
   package init(joining files: [SourceFile], name: String? = nil) {
     var bytes: [UInt8] = []
     parts = files.map { file in
@@ -37,7 +40,7 @@ public final class SourceFile: Sendable {
     text = ""
   }
 
-  /// The joined files, or this file.
+  /// The files that were joined, or only this file if it is an ordinary file.
   package var files: [SourceFile] { parts.isEmpty ? [self] : parts.map(\.file) }
 
   func part(containing offset: Int) -> (file: SourceFile, offset: Int)? {

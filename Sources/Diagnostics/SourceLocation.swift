@@ -44,15 +44,16 @@ public struct SourceLocation: Sendable {
   public let file: SourceFile
   public let span: SourceSpan
 
-  /// If `file` joins several files, the location refers to the one that contains the span.
+  /// Creates a location. If `file` joins several files, the location refers to the file that
+  /// contains the span.
   public init(file: SourceFile, span: SourceSpan) {
     let part = file.part(containing: Int(span.start))
     self.file = part?.file ?? file
     self.span = span.shifted(by: -(part?.offset ?? 0))
   }
 
-  /// Where the span starts.
+  /// The position at which the span starts.
   public var start: SourcePosition { file.position(of: Int(span.start)) }
-  /// Where the span ends (exclusive).
+  /// The position at which the span ends (exclusive).
   public var end: SourcePosition { file.position(of: Int(span.end)) }
 }

@@ -100,7 +100,7 @@ private func concatenation(_ left: Value, _ right: Value) -> Value {
   }
 }
 
-/// `-value`.
+/// Returns `-value`.
 func negation(_ value: Value) -> Value {
   switch value {
   case .int(let int):

@@ -1,15 +1,15 @@
 /// The result of comparing values that may be unknown.
 enum Equality {
   case equal, unequal
-  /// Undecided until the facts are known.
+  /// The result cannot be determined until the given facts are known.
   case unknown(UnknownFacts)
   case failed(EvaluationError)
 }
 
-/// CEL's `==`. Numbers compare by value across types, and strings by code point. NaN equals
-/// nothing, and other values of different types are unequal.
+/// Implements CEL's `==` operator. Numbers compare by value across types, and strings by code
+/// point. NaN equals nothing, and other values of different types are unequal.
 ///
-/// - Complexity: O(size of both). Recurses into nested values.
+/// - Complexity: Linear in the size of both values. The comparison recurses into nested values.
 func equality(_ left: Value, _ right: Value) -> Equality {
   switch (left, right) {
   case (.unknown(let facts), .unknown(let others)): .unknown(facts.merging(others))
@@ -42,7 +42,8 @@ private func scalarsEqual(_ left: Value, _ right: Value) -> Bool {
   }
 }
 
-/// Unequal if any pair is unequal; otherwise undecided if any pair is undecided.
+/// Compares two lists. They are unequal if any pair of elements is unequal. Otherwise, the result
+/// is undecided if any pair is undecided.
 private func listEquality(_ left: [Value], _ right: [Value]) -> Equality {
   guard left.count == right.count else { return .unequal }
   var undecided: Equality?
@@ -117,8 +118,8 @@ private func numericOrder(_ left: Value, _ right: Value) -> Order? {
   }
 }
 
-/// Compares as doubles, like the reference implementations. Above 2⁵³, an integer equals the double
-/// that it rounds to.
+/// Compares the numbers as doubles, as the CEL reference implementations do. Above 2⁵³, an integer
+/// equals the double that it rounds to.
 private func doubleOrder<T: FixedWidthInteger>(_ left: Double, _ right: T) -> Order {
   if left < Double(T.min) { return .before }
   if left > Double(T.max) { return .after }

@@ -14,7 +14,8 @@ extension Compiler {
     return select(field, fieldSpan, of: compile(operand), operand.span, extent.span)
   }
 
-  /// Whether a dotted name could resolve as a whole. This is rare, so most lookups are skipped.
+  /// Returns whether a dotted name could resolve as a single qualified name. Such names are rare,
+  /// so this check avoids most lookups.
   private func mayBeQualified(_ syntax: Syntax) -> Bool {
     guard case .select(_, let field, _, _) = syntax else { return true }
     return environment.hasQualifiedNames || field == "Duration" || field == "Timestamp"
@@ -135,7 +136,7 @@ extension Compiler {
       return Part(
         node: FieldPresenceNode(part.node, type.whole, field: fieldIndex, span), type: .bool)
     }
-    // Called only for its diagnostics.
+    // Call `select` only for the diagnostics that it reports.
     _ = select(field, fieldSpan, of: part, operand.span, span)
     return Part(node: PresenceNode(part.node, name: field, span), type: .bool)
   }
@@ -164,7 +165,8 @@ extension Compiler {
   }
 }
 
-/// "did you mean 'x'?" if a candidate is close; otherwise a list of the candidates.
+/// Returns "did you mean 'x'?" if a candidate is a close match, and otherwise a list of the
+/// candidates.
 func suggestion(
   for word: String, among candidates: [String], otherwise introduction: String
 ) -> String? {

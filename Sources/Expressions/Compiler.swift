@@ -10,7 +10,7 @@ struct Compiler {
     var type: ValueType
     /// The allowed string values of the result or its elements; empty if any string is allowed.
     var words: [String] = []
-    /// Whether it may be null despite its type, as an absent fact is.
+    /// Whether the value may be null regardless of its type, as is the case for an absent fact.
     var isNullable = false
   }
 

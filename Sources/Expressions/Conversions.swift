@@ -46,8 +46,8 @@ private func unreadable(_ text: String, _ type: String) -> Value {
   }
 }
 
-/// Doubles are truncated toward zero. The endpoints of the range are rejected, because a double
-/// cannot distinguish them from out-of-range values.
+/// Converts a value to an `int`. Doubles are truncated toward zero. The endpoints of the range are
+/// rejected, because a double cannot distinguish them from out-of-range values.
 @Sendable private func toInt(_ value: Value) -> Value {
   switch value {
   case .uint(let uint):
@@ -105,7 +105,8 @@ private func unreadable(_ text: String, _ type: String) -> Value {
   }
 }
 
-/// The shortest text that round-trips. Whole numbers have no decimal point.
+/// Returns the shortest text that parses back to the same double. Whole numbers have no decimal
+/// point.
 func doubleText(_ double: Double) -> String {
   if double.isNaN { return "NaN" }
   if double.isInfinite { return double < 0 ? "-Infinity" : "Infinity" }

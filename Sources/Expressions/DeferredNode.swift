@@ -3,8 +3,8 @@ import Synchronization
 
 /// A subexpression that is known to be valid and is compiled on first use.
 ///
-/// Like any node, it is evaluated concurrently without reference counting. The compiled form is
-/// kept for the node's lifetime, behind a pointer that is set once.
+/// Like any node, this node is evaluated concurrently without reference counting. The compiled form
+/// is kept for the node's lifetime, behind a pointer that is set once.
 final class DeferredNode: Node, @unchecked Sendable {
   private let text: String
   private let environment: Environment
@@ -26,7 +26,7 @@ final class DeferredNode: Node, @unchecked Sendable {
     @inline(__always) get { compiled.load(ordering: .acquiring) ?? compile() }
   }
 
-  /// Two threads may race to compile. The first result is kept.
+  /// Compiles the subexpression. If two threads compile it concurrently, the first result is kept.
   @inline(never)
   private func compile() -> Unmanaged<Program.Body> {
     let own = Unmanaged.passRetained(environment.conditions.body(of: text, in: environment))
@@ -64,10 +64,10 @@ final class DeferredNode: Node, @unchecked Sendable {
 /// test.
 final class CompiledConditions: Sendable {
   private let bodies = Mutex<[String: Program.Body]>([:])
-  /// The environment's `let` names.
+  /// The cache of compiled `let` names for the environment.
   let names = ExpansionCache()
 
-  /// - Parameter text: Must be known to compile.
+  /// - Parameter text: An expression that is known to compile.
   func body(of text: String, in environment: Environment) -> Program.Body {
     if let known = bodies.withLock({ $0[text] }) { return known }
     let (program, problems) = Program.compile(text, in: environment)

@@ -3,7 +3,8 @@ import Synchronization
 
 /// A computed field: a name for an expression over a record that many conditions share.
 ///
-/// It is expanded at each use, so a trace shows the underlying facts rather than the field.
+/// The field is expanded at each use, so a trace shows the underlying facts rather than the field
+/// itself.
 public struct DefinedField: Sendable {
   /// The name of the record type. The expression uses it as the variable for the record.
   public let record: String
@@ -14,7 +15,7 @@ public struct DefinedField: Sendable {
   /// The source of the expression that defines the field.
   public let expression: String
 
-  /// Errors in the expression are reported wherever the field is used.
+  /// Creates a defined field. Errors in the expression are reported wherever the field is used.
   public init(_ record: String, _ name: String, _ meaning: String, _ expression: String) {
     self.record = record
     self.name = name
@@ -60,7 +61,8 @@ extension Compiler {
     if let known = key.flatMap({ cache[$0] }) {
       compiled = known
     } else {
-      // Collect the expression's own fields and slots, so that another compiler can reuse it.
+      // Collect the expression's fields and slots separately, so that another compiler can reuse
+      // the result.
       let outer = (fields: fields, localCount: localCount, problems: problems.count)
       (fields, localCount) = ([], 0)
       let part = compile(name, expression, new, span)
@@ -98,9 +100,10 @@ extension Compiler {
   }
 }
 
-/// The compiled forms of defined fields or `let` names, so that each is not compiled at every use.
+/// A cache of the compiled forms of defined fields or `let` names, which avoids recompiling them at
+/// every use.
 final class ExpansionCache: Sendable {
-  /// Everything in the context of a use that the compiled form depends on.
+  /// The properties of a use site on which the compiled form depends.
   struct Key: Hashable {
     private enum Operand: Hashable {
       case none
@@ -113,7 +116,8 @@ final class ExpansionCache: Sendable {
     /// The first free slot for macro variables.
     private let firstSlot: Int
 
-    /// Fails if the record is computed by an expression, which becomes part of the compiled form.
+    /// Returns `nil` if the record is computed by an expression, because that expression becomes
+    /// part of the compiled form.
     init?(_ expansion: Compiler.Expansion) {
       switch expansion.record?.part.node {
       case nil: operand = .none
@@ -144,7 +148,7 @@ final class ExpansionCache: Sendable {
 /// The expansion of a defined field. Errors inside it are reported at the use site.
 final class DefinedNode: Node, @unchecked Sendable {
   let meaning: Node
-  /// Whether its value is independent of macro variables, and so is the same throughout a frame.
+  /// Whether the value is independent of macro variables and is therefore constant within a frame.
   let isInvariant: Bool
 
   init(_ meaning: Node, isInvariant: Bool, _ span: SourceSpan) {

@@ -65,7 +65,8 @@ private func durationPart(_ bytes: inout ArraySlice<UInt8>) -> Int64? {
   return carried ? nil : sum
 }
 
-/// `0.fraction × scale`, computed exactly; `nil` on overflow, as with over 6 decimals of an hour.
+/// Returns the exact value of `0.fraction × scale`, or `nil` on overflow, which can occur with more
+/// than 6 decimal places of an hour.
 private func exactFraction(_ fraction: ArraySlice<UInt8>, of scale: Int64) -> Int64? {
   var numerator: Int64 = 0
   var denominator: Int64 = 1

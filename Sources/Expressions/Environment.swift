@@ -1,8 +1,8 @@
 /// The record types, variables and functions that an expression can use.
 ///
-/// Cheap to copy, because the tables are built once.
+/// An environment is cheap to copy, because its tables are built once.
 public struct Environment: Sendable {
-  /// Shared by environments that differ in their variables.
+  /// The declarations that are shared by environments that differ in their variables.
   private final class Declarations: Sendable {
     let records: [String: RecordType]
     let functions: [String: [Overload]]
@@ -35,7 +35,8 @@ public struct Environment: Sendable {
   private(set) var names: [String: String] = [:]
   /// The cache of trusted conditions compiled in this environment.
   private(set) var conditions = CompiledConditions()
-  /// The cache of defined fields. They cannot use `let` names, so adding names keeps it.
+  /// The cache of defined fields. It remains valid when `let` names are added, because defined
+  /// fields cannot use those names.
   private(set) var expandedFields = ExpansionCache()
   /// Whether types are checked at compile time. If not, errors occur at run time, and only when
   /// evaluation reaches them.
@@ -46,8 +47,8 @@ public struct Environment: Sendable {
   /// Creates an environment with the standard functions plus `functions`.
   ///
   /// - Parameters:
-  ///   - variables: In the order in which their values are passed to evaluation. A name may contain
-  ///     dots; the longest matching name wins.
+  ///   - variables: The variables, in the order in which their values are passed. A name may
+  ///     contain dots; the longest matching name wins.
   ///   - definitions: Computed fields that records have in addition to their stored ones.
   public init(
     records: [RecordType], variables: [(name: String, type: ValueType)],
@@ -62,7 +63,8 @@ public struct Environment: Sendable {
     self.container = container
   }
 
-  /// An environment without type checking, for values with no declared shape, such as any JSON.
+  /// An environment without type checking, for values with no declared shape, such as arbitrary
+  /// JSON.
   public static func dyn(
     variables: [String], functions: [FunctionDeclaration] = [], container: String = "",
     zoneOffset: ZoneOffset? = nil
@@ -95,7 +97,8 @@ public struct Environment: Sendable {
     return changed { $0.names.merge(names) { $1 } }
   }
 
-  /// Resets the cache, because compiled code is only valid in the environment it was compiled in.
+  /// Returns a modified copy with an empty cache, because compiled code is valid only in the
+  /// environment in which it was compiled.
   private func changed(_ change: (inout Environment) -> Void) -> Environment {
     var other = self
     change(&other)

@@ -2,7 +2,7 @@ import Diagnostics
 
 /// A CEL run-time error.
 public struct EvaluationError: Error, Hashable, Sendable {
-  /// The first two names come from the CEL specification.
+  /// The kind of error. The names of the first two cases come from the CEL specification.
   public enum Kind: String, Hashable, Sendable {
     case noMatchingOverload = "no_matching_overload"
     case noSuchField = "no_such_field"
@@ -17,12 +17,12 @@ public struct EvaluationError: Error, Hashable, Sendable {
   }
 
   public var kind: Kind
-  /// One sentence without a final period.
+  /// The error message, as one sentence without a final period.
   public var message: String
   /// The byte range of the subexpression that failed; `nil` if it is not known.
   public var span: SourceSpan?
 
-  /// Functions omit the span, and the call site fills it in.
+  /// Creates an error. Function implementations omit the span, and the call site supplies it.
   public init(_ kind: Kind, _ message: String, span: SourceSpan? = nil) {
     self.kind = kind
     self.message = message

@@ -1,7 +1,7 @@
 /// The state of an evaluation.
 ///
-/// A frame serves one evaluation or several consecutive ones. Its creator owns everything that it
-/// points to, so creating one is free.
+/// A frame is used for one evaluation or for several consecutive evaluations. The caller owns all
+/// the memory that the frame points to, so creating a frame costs nothing.
 struct Frame {
   /// The values of the environment's variables.
   let bindings: UnsafeBufferPointer<Value>
@@ -9,19 +9,20 @@ struct Frame {
   let locals: UnsafeMutableBufferPointer<UnsafePointer<Value>>
   private let traceReference: Unmanaged<Trace>?
   private let supposed: Unmanaged<Supposition>?
-  /// Whether facts can be read directly, with no trace or supposition.
+  /// Whether facts can be read directly, which requires that there is no trace or supposition.
   let isPlain: Bool
-  /// The unknown or error behind the last `Truth.neither`.
+  /// The unknown or error that caused the most recent `Truth.neither` result.
   var neither: Value = .null
   /// The remaining budget for iteration and for building strings and lists.
   var budget: Int
-  /// Set if the frame serves many evaluations. A frame with a trace never has one.
+  /// The memoization cache, if the frame is used for many evaluations. A frame with a trace never
+  /// has a cache.
   var memo: Memo?
 
-  /// Records facts as they are read; `nil` if tracing is off.
+  /// The trace that records facts as they are read, or `nil` if tracing is off.
   var trace: Trace? { traceReference?.takeUnretainedValue() }
 
-  /// The value that the supposition gives a fact, if it overrides that fact.
+  /// Returns the hypothetical value of a fact, if the supposition overrides that fact.
   func supposed(_ record: Record, _ field: Int) -> Value? {
     supposed?._withUnsafeGuaranteedRef { $0.value(of: field, in: record) }
   }
@@ -43,7 +44,8 @@ struct Frame {
     return pointer(of: UnsafePointer(record.storage + field))
   }
 
-  /// Like the pointer above, but also `nil` for an unknown or an error, which need the slow path.
+  /// Returns the given pointer, or `nil` if it points to an unknown or an error, which require the
+  /// slow path.
   @inline(__always)
   func pointer(of value: UnsafePointer<Value>) -> UnsafePointer<Value>? {
     switch value.pointee {
@@ -65,10 +67,10 @@ struct Frame {
     self.budget = budget
   }
 
-  /// Enough macro variables for most expressions.
+  /// The default number of slots for macro variables, which is sufficient for most expressions.
   static let defaultSlotCount = 4
 
-  /// Evaluates in a new frame.
+  /// Calls `evaluate` with a new frame.
   ///
   /// - Parameter slotCount: The number of slots for macro variables.
   @inline(__always)
@@ -88,7 +90,8 @@ struct Frame {
     }
   }
 
-  /// Evaluates with `slotCount` new slots for macro variables, sharing the rest of this frame.
+  /// Calls `evaluate` with a frame that has `slotCount` new slots for macro variables and shares
+  /// the rest of this frame's state.
   mutating func withOwnLocals<Result>(
     _ slotCount: Int, _ evaluate: (inout Frame) -> Result
   ) -> Result {
@@ -113,13 +116,15 @@ struct Frame {
     }
   }
 
-  /// Deducts from the budget. Returns an error if it is exhausted, otherwise `nil`.
+  /// Deducts an amount from the budget. Returns an error if the budget is exhausted, and `nil`
+  /// otherwise.
   mutating func spend(_ amount: Int) -> Value? {
     budget -= amount
     return budget < 0 ? Self.exhaustion : nil
   }
 
-  /// Charges the value's size to the budget. Returns the value, or an error if it is exhausted.
+  /// Charges the value's size to the budget. Returns the value, or an error if the budget is
+  /// exhausted.
   @inline(__always)
   mutating func charge(for value: Value) -> Value {
     switch value {
@@ -143,8 +148,9 @@ struct Frame {
 extension Value {
   /// The size of a value in budget units: one per element and one per eight bytes of text.
   ///
-  /// All nesting levels count, because a value that contains another twice prints it twice.
-  /// - Parameter limit: Counting stops above this, so that shared values cannot make it run
+  /// All nesting levels are counted, because a value that occurs twice inside another value is also
+  /// printed twice.
+  /// - Parameter limit: Counting stops above this size, so that shared values cannot make it run
   ///   forever.
   fileprivate func weight(atMost limit: Int) -> Int {
     switch self {
@@ -173,7 +179,7 @@ final class Trace {
 /// The three-valued result of a condition.
 enum Truth {
   case no, yes
-  /// Unknown or an error. `Frame.neither` holds the value.
+  /// The result is unknown or an error. `Frame.neither` holds the value.
   case neither
 
   @inline(__always)

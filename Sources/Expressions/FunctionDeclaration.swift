@@ -5,15 +5,16 @@ public struct FunctionDeclaration: Sendable {
     case unary(@Sendable (Value) -> Value)
     case binary(@Sendable (Value, Value) -> Value)
     case variadic(@Sendable ([Value]) -> Value)
-    /// Takes the second argument first, so that a literal is processed only once.
+    /// A curried function that takes the second argument first, so that a literal is processed only
+    /// once.
     case prepared(@Sendable (Value) -> @Sendable (Value) -> Value)
     /// Tests whether the argument is known. This is the only form that receives unknowns.
     case knowledge
   }
 
-  /// May contain dots to form a namespace: `math.least`.
+  /// The function's name, which may contain dots to form a namespace, as in `math.least`.
   public let name: String
-  /// Called as `x.name(…)`; the receiver is the first parameter.
+  /// Whether the function is called as `x.name(…)`, with the receiver as the first parameter.
   public let isMember: Bool
   /// The parameter types. A member function's receiver comes first.
   public let parameters: [ValueType]
@@ -79,7 +80,7 @@ public struct FunctionDeclaration: Sendable {
     self.body = body
   }
 
-  /// For example, `string.startsWith(string) -> bool`.
+  /// The function's signature, such as `string.startsWith(string) -> bool`.
   public var signature: String {
     var arguments = parameters[...]
     let receiver = isMember ? arguments.popFirst().map { "\($0)." } ?? "" : ""

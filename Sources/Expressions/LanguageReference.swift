@@ -7,7 +7,7 @@ package enum LanguageReference {
     }
 
     package let kind: Kind
-    /// The name by which it is looked up.
+    /// The name by which the entry is looked up.
     package let name: String
     /// The syntax, with operand and result types.
     package let signature: String
@@ -26,7 +26,8 @@ package enum LanguageReference {
   package static let entries: [Entry] =
     operators + macros + FunctionDeclaration.standard.map { entry(for: $0) }
 
-  /// Also used for the functions that an application adds.
+  /// Returns the reference entry for a function. It is also used for functions that an application
+  /// adds.
   package static func entry(for function: FunctionDeclaration) -> Entry {
     Entry(.function, function.name, function.signature, function.doc)
   }

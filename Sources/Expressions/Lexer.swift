@@ -84,7 +84,7 @@ struct Lexer {
 
   // MARK: Words
 
-  /// An identifier, a keyword, or the prefix of a string.
+  /// Reads an identifier, a keyword, or a string literal with a prefix.
   private mutating func word() throws(SyntaxError) -> Token.Kind {
     let start = position
     while let byte = peek(), isLetter(byte) || isDigit(byte) { _ = byte; position += 1 }
@@ -107,7 +107,7 @@ struct Lexer {
     }
   }
 
-  /// A field name in backticks: letters, digits and `_.-/ `.
+  /// Reads a field name in backticks, which may contain letters, digits and `_.-/ `.
   private mutating func quoted() throws(SyntaxError) -> Token.Kind {
     let start = position
     position += 1

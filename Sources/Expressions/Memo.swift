@@ -1,19 +1,20 @@
-/// Remembers the values of defined fields and `let` names while many conditions are evaluated with
+/// A cache of the values of defined fields and `let` names while many conditions are evaluated with
 /// the same bindings.
 ///
-/// It is a direct-mapped cache. A collision only causes an expression to be evaluated again.
+/// The cache is direct-mapped. A collision only causes an expression to be evaluated again.
 struct Memo {
   private struct Entry {
     var node: ObjectIdentifier?
     var value = Value.null
-    /// The budget that the evaluation used. A hit is charged the same, so it cannot change a result.
+    /// The amount of budget that the evaluation used. A cache hit is charged the same amount, so
+    /// caching cannot change a result.
     var cost = 0
   }
 
   private static let capacity = 128
   private let entries: UnsafeMutablePointer<Entry>
 
-  /// The caller must call `deallocate`.
+  /// Creates an empty cache. The caller must call `deallocate` to free it.
   init() {
     entries = .allocate(capacity: Self.capacity)
     entries.initialize(repeating: Entry(), count: Self.capacity)
@@ -24,7 +25,7 @@ struct Memo {
     entries.deallocate()
   }
 
-  /// - Parameter node: Must not depend on the variables of an enclosing macro.
+  /// - Parameter node: A node that does not depend on the variables of an enclosing macro.
   @inline(__always)
   func value(of node: Node, _ frame: inout Frame) -> Value {
     let identity = ObjectIdentifier(node)

@@ -1,8 +1,8 @@
 import Diagnostics
 import Parallel
 
-/// A function declaration behind a single reference. The fields needed by the most common calls are
-/// stored separately, so that accessing them needs no reference counting.
+/// A reference type that wraps a function declaration. The fields needed by the most common calls
+/// are stored separately, so that accessing them needs no reference counting.
 final class Overload: Sendable {
   let declaration: FunctionDeclaration
   let parameters: [ValueType]
@@ -88,7 +88,8 @@ final class PreparedCallNode: Node, @unchecked Sendable {
   }
 }
 
-/// `size(a)`, the most common call. It counts a stored list without retaining it.
+/// A call to `size(a)`, the most common function. The node counts the elements of a stored list
+/// without retaining the list.
 final class SizeNode: Node, @unchecked Sendable {
   let operand: Node
   /// The original call, used for operands of other types.
@@ -179,9 +180,10 @@ final class CallNode: Node, @unchecked Sendable {
   }
 }
 
-/// `known(fact)`: whether the fact has a value.
+/// A call to `known(fact)`, which tests whether the fact has a value.
 ///
-/// The fact is read in both cases, so it appears in a trace: "is not specified" is also a premise.
+/// The fact is read whether or not it is known, so it always appears in a trace. An unspecified
+/// fact is also a premise of the result.
 final class IsKnownNode: Node, @unchecked Sendable {
   let operand: Node
 
@@ -200,7 +202,7 @@ final class IsKnownNode: Node, @unchecked Sendable {
   }
 }
 
-/// `text.matches('pattern')` with a precompiled pattern.
+/// A call to `text.matches('pattern')` with a precompiled pattern.
 final class PatternNode: Node, @unchecked Sendable {
   let operand: Node
   let pattern: Pattern

@@ -1,7 +1,7 @@
 import Diagnostics
 import Parallel
 
-/// `a && b && …` or `a || b || …`.
+/// A conjunction (`a && b && …`) or a disjunction (`a || b || …`).
 ///
 /// The operators are commutative: a decisive operand determines the result even if others are
 /// errors.
@@ -41,7 +41,7 @@ final class LogicNode: Node, @unchecked Sendable {
   }
 }
 
-/// `!a`.
+/// A logical negation, `!a`.
 final class NotNode: Node, @unchecked Sendable {
   let operand: Node
 
@@ -53,7 +53,7 @@ final class NotNode: Node, @unchecked Sendable {
   override func truth(_ frame: inout Frame) -> Truth { operand.truth(&frame).negated }
 }
 
-/// `a ? b : c`.
+/// A conditional expression, `a ? b : c`.
 final class ConditionalNode: Node, @unchecked Sendable {
   let condition: Node
   let then: Node

@@ -3,7 +3,7 @@ import Diagnostics
 /// A macro that iterates over the elements of a list or the entries of a map.
 class ComprehensionNode: Node, @unchecked Sendable {
   let range: Node
-  /// The slot for the element or key. With two variables, the slot for the index or key.
+  /// The slot for the element or key. In a macro with two variables, it holds the index or key.
   let slot: Int
   /// The slot for the element or value, in macros with two variables.
   let secondSlot: Int?
@@ -71,7 +71,8 @@ class ComprehensionNode: Node, @unchecked Sendable {
   }
 }
 
-/// `all` and `exists`: the predicate for every element, joined by `&&` or `||`.
+/// An `all` or `exists` macro, which evaluates the predicate for each element and combines the
+/// results with `&&` or `||`.
 final class QuantifierNode: ComprehensionNode, @unchecked Sendable {
   let predicate: Node
   let decisive: Truth
@@ -112,7 +113,8 @@ final class QuantifierNode: ComprehensionNode, @unchecked Sendable {
   }
 }
 
-/// `exists_one`. Errors are never absorbed, and an unknown predicate makes the result unknown.
+/// An `exists_one` macro. Errors always propagate, and an unknown predicate makes the result
+/// unknown.
 final class ExistsOneNode: ComprehensionNode, @unchecked Sendable {
   let predicate: Node
 
@@ -143,9 +145,9 @@ final class ExistsOneNode: ComprehensionNode, @unchecked Sendable {
   }
 }
 
-/// `map`, `filter` and `transformList`, which all build a list.
+/// A `map`, `filter` or `transformList` macro, each of which builds a list.
 final class TransformNode: ComprehensionNode, @unchecked Sendable {
-  /// Elements for which it is false are omitted.
+  /// The filter condition. Elements for which it is false are omitted.
   let predicate: Node?
   let transform: Node
 
@@ -176,7 +178,7 @@ final class TransformNode: ComprehensionNode, @unchecked Sendable {
   }
 }
 
-/// `transformMap`, which keeps the keys and transforms the values.
+/// A `transformMap` macro, which keeps the keys and transforms the values.
 final class TransformMapNode: ComprehensionNode, @unchecked Sendable {
   let predicate: Node?
   let transform: Node

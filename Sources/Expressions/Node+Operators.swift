@@ -1,6 +1,6 @@
 import Diagnostics
 
-/// `a == b` and `a != b`.
+/// An equality test, `a == b` or `a != b`.
 final class EqualityNode: Node, @unchecked Sendable {
   let left: Node
   let right: Node
@@ -28,7 +28,7 @@ final class EqualityNode: Node, @unchecked Sendable {
 /// A fast path for `a == 'word'` and `a != 'word'`, the most common tests in rules.
 final class WordEqualityNode: Node, @unchecked Sendable {
   let operand: Node
-  /// Must be ASCII.
+  /// The string to compare with, which must be ASCII.
   let word: String
   let isNegated: Bool
 
@@ -51,7 +51,7 @@ final class WordEqualityNode: Node, @unchecked Sendable {
   }
 }
 
-/// `a < b`, `a <= b`, `a > b`, `a >= b`.
+/// An ordering comparison: `a < b`, `a <= b`, `a > b` or `a >= b`.
 final class OrderNode: Node, @unchecked Sendable {
   let left: Node
   let right: Node
@@ -81,7 +81,7 @@ final class OrderNode: Node, @unchecked Sendable {
   }
 }
 
-/// `a in b`, for a list or the keys of a map.
+/// A membership test, `a in b`, on a list or on the keys of a map.
 final class MembershipNode: Node, @unchecked Sendable {
   let element: Node
   let collection: Node
@@ -103,7 +103,7 @@ final class MembershipNode: Node, @unchecked Sendable {
     }
   }
 
-  /// True if the element is found. Otherwise, an unknown element makes the result unknown.
+  /// Returns true if the element is found. Otherwise, an unknown element makes the result unknown.
   private func membership(
     of element: Value, in list: [Value], _ frame: inout Frame
   ) -> Truth {
@@ -120,9 +120,9 @@ final class MembershipNode: Node, @unchecked Sendable {
   }
 }
 
-/// `'word' in a`, for a list of strings or the keys of a map.
+/// A membership test, `'word' in a`, on a list of strings or on the keys of a map.
 final class WordMembershipNode: Node, @unchecked Sendable {
-  /// Must be ASCII.
+  /// The string to search for, which must be ASCII.
   let word: String
   let collection: Node
 
@@ -151,10 +151,10 @@ final class WordMembershipNode: Node, @unchecked Sendable {
   }
 }
 
-/// `a in ['word', 'word']`.
+/// A membership test on a list of string literals, `a in ['word', 'word']`.
 final class WordListMembershipNode: Node, @unchecked Sendable {
   let operand: Node
-  /// Must be ASCII.
+  /// The strings in the list, which must be ASCII.
   let words: [String]
 
   init(_ operand: Node, words: [String], _ span: SourceSpan) {
@@ -194,7 +194,7 @@ final class ArithmeticNode: Node, @unchecked Sendable {
   }
 }
 
-/// `-a`.
+/// An arithmetic negation, `-a`.
 final class NegationNode: Node, @unchecked Sendable {
   let operand: Node
 

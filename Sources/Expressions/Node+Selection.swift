@@ -105,7 +105,7 @@ final class LocalFieldNode: Node, @unchecked Sendable {
   }
 }
 
-/// `operand.name`, where the type of `operand` is known only at run time.
+/// A field selection, `operand.name`, where the type of `operand` is known only at run time.
 final class SelectNode: Node, @unchecked Sendable {
   let operand: Node
   let name: String
@@ -151,8 +151,8 @@ private func selection(of name: String, from subject: Value, _ frame: inout Fram
   }
 }
 
-/// `has(operand.name)` for a record of known type: whether the field is known and not null. An
-/// unknown field gives an unknown result, and a null record has no fields.
+/// A presence test, `has(operand.name)`, on a record of known type. It tests whether the field is
+/// known and not null. An unknown field gives an unknown result, and a null record has no fields.
 final class FieldPresenceNode: Node, @unchecked Sendable {
   let operand: Node
   let type: RecordType
@@ -179,8 +179,8 @@ final class FieldPresenceNode: Node, @unchecked Sendable {
   }
 }
 
-/// `has(operand.name)`, where the type of `operand` is known only at run time. For a map, whether
-/// it has the key.
+/// A presence test, `has(operand.name)`, where the type of `operand` is known only at run time. For
+/// a map, it tests whether the map contains the key.
 final class PresenceNode: Node, @unchecked Sendable {
   let operand: Node
   let name: String
@@ -213,7 +213,7 @@ extension Node {
   }
 }
 
-/// `operand[index]`.
+/// An index expression, `operand[index]`.
 final class IndexNode: Node, @unchecked Sendable {
   let operand: Node
   let index: Node

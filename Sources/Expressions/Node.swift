@@ -11,7 +11,7 @@ class Node: @unchecked Sendable {
 
   init(_ span: SourceSpan) { self.span = span }
 
-  /// The value, an unknown or an error.
+  /// Evaluates the node and returns its value, an unknown or an error.
   func evaluate(_ frame: inout Frame) -> Value {
     switch truth(&frame) {
     case .yes: .bool(true)
@@ -27,7 +27,8 @@ class Node: @unchecked Sendable {
   /// that read the same facts. The pointer is valid for the lifetime of the frame, or for the
   /// current iteration of a macro.
   ///
-  /// `nil` if the value must be computed, or is an unknown that is not yet tagged with its fact.
+  /// Returns `nil` if the value must be computed, or if it is an unknown that is not yet tagged
+  /// with its fact.
   func pointer(_ frame: inout Frame) -> UnsafePointer<Value>? { nil }
 
   /// Converts a value to a `Truth`.
@@ -105,7 +106,7 @@ final class LocalNode: Node, @unchecked Sendable {
   }
 }
 
-/// `[a, b]`.
+/// A list literal, `[a, b]`.
 final class ListNode: Node, @unchecked Sendable {
   let elements: [Node]
 
@@ -126,7 +127,7 @@ final class ListNode: Node, @unchecked Sendable {
   }
 }
 
-/// `{key: value}`.
+/// A map literal, `{key: value}`.
 final class MapNode: Node, @unchecked Sendable {
   let entries: [(key: Node, value: Node)]
 

@@ -4,14 +4,15 @@ import Diagnostics
 ///
 /// Recursion and tree depth are bounded by `maximumDepth`, so no input can overflow the stack.
 package struct Parser {
-  /// Far more than the 12 to 32 levels that the CEL specification requires.
+  /// The maximum nesting depth, which far exceeds the 12 to 32 levels that the CEL specification
+  /// requires.
   static let maximumDepth = 250
-  /// In bytes.
+  /// The maximum length of an expression, in bytes.
   static let maximumLength = 100_000
 
   private var lexer: Lexer
   private var token: Token
-  /// Where the token before `token` ends.
+  /// The end offset of the token that precedes `token`.
   private var previousEnd: Int
   private var depth = 0
 
@@ -52,7 +53,7 @@ package struct Parser {
 
   // MARK: Operators
 
-  /// `or ["?" or ":" expression]`
+  /// Parses the production `or ["?" or ":" expression]`.
   private mutating func expression() throws(SyntaxError) -> Syntax {
     try enter()
     defer { depth -= 1 }
@@ -249,7 +250,7 @@ package struct Parser {
     return .literal(value, extent)
   }
 
-  /// A variable, a type, or a function call.
+  /// Parses a variable, a type or a function call.
   private mutating func nameOrCall(
     _ name: String, isRooted: Bool, from first: Token
   ) throws(SyntaxError) -> Syntax {

@@ -15,7 +15,8 @@ package struct Pattern: Sendable {
     case match
   }
 
-  /// In instructions. A pattern needs roughly one instruction per character.
+  /// The maximum size of a compiled pattern, in instructions. A pattern needs roughly one
+  /// instruction per character.
   private static let maximumSize = 10_000
 
   private var instructions: [Instruction] = []
@@ -93,7 +94,7 @@ package struct Pattern: Sendable {
 
   // MARK: Matching
 
-  /// The active threads in one step, with each program counter at most once.
+  /// The active threads in one step. Each program counter appears at most once.
   private struct Threads {
     var counters: [Int] = []
     private var isMember: [Bool]

@@ -3,7 +3,7 @@ indirect enum PatternSyntax {
   case empty
   case scalar(UInt32, ignoresCase: Bool)
   case set(ScalarSet)
-  /// `.`, which also matches line feeds if the `s` flag is set.
+  /// The `.` wildcard, which also matches line feeds if the `s` flag is set.
   case any(withLineFeeds: Bool)
   case assertion(PatternAssertion)
   case sequence([PatternSyntax])
@@ -31,7 +31,7 @@ struct PatternParser {
   }
 
   private static let maximumDepth = 200
-  /// As in RE2.
+  /// The maximum repetition count, which is the same as in RE2.
   private static let maximumRepetition = 1000
 
   private let scalars: [Unicode.Scalar]
@@ -221,7 +221,7 @@ struct PatternParser {
     return literal(try escapedScalar())
   }
 
-  /// `\d`, `\W`, `\pL`, `\P{Lu}`.
+  /// Reads a character class escape such as `\d`, `\W`, `\pL` or `\P{Lu}`.
   private mutating func takeClassEscape(into set: inout ScalarSet) throws(PatternError) -> Bool {
     guard let next = peek() else { return false }
     switch next {

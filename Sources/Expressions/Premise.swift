@@ -1,7 +1,7 @@
 /// A fact that a result depends on, and its value.
 public struct Premise: Sendable {
   public let fact: FactReference
-  /// `.unknown` if the fact was not known.
+  /// The fact's value, or `.unknown` if the fact was not known.
   public let value: Value
 
   public init(fact: FactReference, value: Value) {

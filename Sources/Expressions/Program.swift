@@ -3,7 +3,7 @@ import Parallel
 
 /// A parsed, checked and compiled expression that can be evaluated repeatedly.
 ///
-/// It is a single reference, so it is cheap to copy.
+/// A program holds a single reference, so it is cheap to copy.
 public struct Program: Sendable {
   final class Body: Sendable {
     let source: String
@@ -31,8 +31,8 @@ public struct Program: Sendable {
       slotCount = localCount
     }
 
-    /// Takes conjuncts that are known to be valid. Each is compiled when evaluation first reaches
-    /// it.
+    /// Creates a body from conjuncts that are known to be valid. Each conjunct is compiled when
+    /// evaluation first reaches it.
     init(trusted conjuncts: [String], in environment: Environment, yielding type: ValueType) {
       source = conjuncts.joined(separator: Program.conjunction)
       sourceMap = SourceMap(source, at: nil)
@@ -102,7 +102,7 @@ public struct Program: Sendable {
   /// The static type of the result.
   public var resultType: ValueType { body.resultType }
 
-  /// The declared fields that it reads, without duplicates, in source order.
+  /// The declared fields that the expression reads, without duplicates, in source order.
   public var referencedFields: [(record: String, field: String)] { body.fields }
 
   /// Compiles an expression.
@@ -132,8 +132,8 @@ public struct Program: Sendable {
   /// Creates a program from one expression or several conjuncts that are known to be valid. Each
   /// part is compiled only when evaluation reaches it.
   ///
-  /// This is for built-in knowledge, which `rules test` has checked. In most conditions, the first
-  /// conjunct is false for everything in the spec.
+  /// This method is intended for built-in knowledge, which `rules test` has checked. In most
+  /// conditions, the first conjunct is false for everything in the spec.
   public static func trusted(
     _ parts: [String], in environment: Environment, yielding type: ValueType
   ) -> Program {
@@ -157,8 +157,8 @@ public struct Program: Sendable {
     return (Program(body: Body(text, part, compiler, sourceMap)), [])
   }
 
-  /// The default evaluation budget: about one second of work, or 100 MB. Visiting elements and
-  /// creating elements or text count against it.
+  /// The default evaluation budget, which corresponds to about one second of work or 100 MB.
+  /// Visiting elements and creating elements or text consume the budget.
   public static let fullBudget = 10_000_000
 
   /// The value of the expression, or `.unknown` or `.error` if it has none.
@@ -166,7 +166,7 @@ public struct Program: Sendable {
   /// - Parameters:
   ///   - bindings: One value for each of the environment's variables, in order.
   ///   - supposition: Hypothetical values that override facts.
-  ///   - budget: Exceeding it results in a `limit` error.
+  ///   - budget: The evaluation budget. Exceeding it results in a `limit` error.
   public func evaluate(
     _ bindings: [Value], supposing supposition: Supposition? = nil, budget: Int = fullBudget
   ) -> Value {
@@ -175,10 +175,10 @@ public struct Program: Sendable {
 
   /// The value and the facts that determined it, in the order in which they were read.
   ///
-  /// A true `a || b` includes only the true side, and a false `a && b` only the false side. A
-  /// conditional includes only the branch taken. A true `exists` includes only the witness, and a
-  /// false `all` only the counterexample. Otherwise, every fact that was read is included, because
-  /// any of them could have changed the result.
+  /// If `a || b` is true, only the true operand is included. If `a && b` is false, only the false
+  /// operand is included. A conditional includes only the branch taken. A true `exists` includes
+  /// only the witness, and a false `all` includes only the counterexample. Otherwise, every fact
+  /// that was read is included, because any of them could have changed the result.
   public func trace(
     _ bindings: [Value], supposing supposition: Supposition? = nil
   ) -> (Value, [Premise]) {
@@ -214,7 +214,7 @@ public struct ConditionList: Sendable {
     _ visit: (Int, Outcome) -> Void
   ) {
     Frame.with(bindings, slotCount: Frame.defaultSlotCount, nil, supposition) { frame in
-      // Memoization pays off only with enough conditions to share subexpressions.
+      // Memoization is worthwhile only if there are enough conditions to share subexpressions.
       if bodies.count >= 16 { frame.memo = Memo() }
       defer { frame.memo?.deallocate() }
       bodies.forEach { index, body in

@@ -12,7 +12,7 @@ public struct RecordField: Sendable {
   /// is a compile error. If empty, any string is allowed.
   public let words: [String]
 
-  /// Pass `words` for a field with a fixed set of values.
+  /// Creates a field. Pass `words` if the field has a fixed set of values.
   public init(
     name: String, type: ValueType, unit: String? = nil, meaning: String, words: [String] = []
   ) {
@@ -26,14 +26,15 @@ public struct RecordField: Sendable {
 
 /// The fields that all records of one kind have.
 public final class RecordType: Sendable {
-  /// For example, `operation`.
+  /// The type's name, such as `operation`.
   public let name: String
   /// The fields in the order of a record's values.
   public let fields: [RecordField]
   private let fieldIndices: [String: Int]
   private let origin: RecordType?
 
-  /// The type that records have: this one, unless it is a prefix of another.
+  /// The complete type that records have. This is `self`, unless this type is a prefix of another
+  /// type.
   var whole: RecordType { origin ?? self }
 
   /// A view of a type that exposes only its first `count` fields. Records still have the whole
@@ -42,7 +43,7 @@ public final class RecordType: Sendable {
     self.init(name: whole.name, fields: Array(whole.fields[..<count]), origin: whole)
   }
 
-  /// If two fields have the same name, the first wins.
+  /// Creates a record type. If two fields have the same name, the first is used.
   public convenience init(name: String, fields: [RecordField]) {
     self.init(name: name, fields: fields, origin: nil)
   }
@@ -72,8 +73,8 @@ public final class Record: @unchecked Sendable {
   public let type: RecordType
   /// The subject's path in the spec: `operations.place-order`.
   public let path: String
-  /// One value per field. A pointer rather than an array, so that reads need no retain or
-  /// exclusivity check. Reading fields dominates evaluation time.
+  /// The values, one per field. They are stored behind a pointer rather than in an array so that
+  /// reads need no retain or exclusivity check. Reading fields dominates evaluation time.
   let storage: UnsafeMutablePointer<Value>
   /// The fallback record for fields that have no value here.
   let underlying: Record?
@@ -87,7 +88,8 @@ public final class Record: @unchecked Sendable {
     self.init(type: type, path: path, over: nil)
   }
 
-  /// An overlay on `other`: each field has the value in `other` until it is set here.
+  /// Creates an overlay on `other`. Each field has the same value as in `other` until it is set on
+  /// the overlay.
   public convenience init(over other: Record) {
     self.init(type: other.type, path: other.path, over: other)
   }
@@ -101,7 +103,8 @@ public final class Record: @unchecked Sendable {
     storage.initialize(repeating: .unknown(UnknownFacts()), count: type.fields.count)
   }
 
-  /// A mutable copy. It compares equal to `other`, because both describe the same subject.
+  /// Creates a mutable copy. The copy compares equal to `other`, because both describe the same
+  /// subject.
   package init(copying other: Record) {
     type = other.type
     path = other.path
@@ -133,10 +136,11 @@ public final class Record: @unchecked Sendable {
     storage.deallocate()
   }
 
-  /// One value per field: `record.values[3] = .int(7)`.
+  /// The record's values, one per field. They can be assigned, as in `record.values[3] = .int(7)`.
   public var values: Values { Values(record: self) }
 
-  /// The value of a field. An unknown with no facts is tagged with this field.
+  /// Returns the value of a field. If the value is an unknown that lists no facts, the result is
+  /// tagged with this field.
   @inline(__always)
   func read(_ field: Int) -> Value {
     if case .unknown = storage[field] { readUnknown(field) } else { storage[field] }
@@ -149,7 +153,8 @@ public final class Record: @unchecked Sendable {
       ?? .unknown(UnknownFacts(FactReference(record: self, field: field)))
   }
 
-  /// The record that supplies a field's value: this one or an underlying one.
+  /// Returns the record that supplies a field's value, which is either this record or an underlying
+  /// record.
   func owner(of field: Int) -> Record {
     guard let underlying, case .unknown(let facts) = storage[field], facts.isEmpty else {
       return self

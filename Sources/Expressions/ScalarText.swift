@@ -11,8 +11,8 @@ func haveSameScalars(_ left: String, _ right: String) -> Bool {
   return haveSameBytes(left, right)
 }
 
-/// A fast path for an ASCII `right`. `==` and equal lengths suffice, because any other string that
-/// is equivalent to an ASCII string has more bytes.
+/// A fast path for comparing strings when `right` is ASCII. Checking `==` and the lengths is
+/// sufficient, because any other string that is equivalent to an ASCII string has more bytes.
 @inline(__always)
 func haveSameScalars(_ left: String, ascii right: String) -> Bool {
   left.utf8.count == right.utf8.count && left == right
@@ -52,7 +52,7 @@ extension String {
 
   /// Whether `part` occurs in the string.
   ///
-  /// - Complexity: O(length of both), by the failure function of Knuth, Morris and Pratt.
+  /// - Complexity: Linear in the length of both strings, using the Knuth-Morris-Pratt algorithm.
   func containsScalars(_ part: String) -> Bool {
     if part.utf8.count == 1, let byte = part.utf8.first {
       return utf8.withContiguousStorageIfAvailable { $0.contains(byte) } ?? utf8.contains(byte)

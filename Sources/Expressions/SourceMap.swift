@@ -23,8 +23,8 @@ struct SourceMap: Sendable {
     return SourceLocation(file: location.file, span: SourceSpan(start: start, end: end))
   }
 
-  /// The file offset of a byte in the expression. Walks both texts in step, skipping quotes, block
-  /// headers, escapes, line breaks and indentation.
+  /// The file offset of a byte in the expression. Scans the file and the expression together,
+  /// skipping quotes, block headers, escapes, line breaks and indentation.
   private func offset(of target: Int, in location: SourceLocation) -> Int {
     let file = location.file.bytes
     let start = min(Int(location.span.start), file.count)
@@ -43,7 +43,8 @@ private struct ScalarReader {
   private let file: [UInt8]
   private var position: Int
   private var quote: UInt8?
-  /// Whether the last byte was whitespace. The file may have more or less of it than the text.
+  /// Whether the last byte was whitespace. The file may contain more or less whitespace than the
+  /// decoded text.
   private var isInSpace = false
 
   init(file: [UInt8], position: Int) {

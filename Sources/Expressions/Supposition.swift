@@ -7,7 +7,7 @@ public final class Supposition: Sendable {
   }
 
   private let facts: [Fact]
-  /// The record in which the fact is overridden even if it is known.
+  /// The record in which the fact is overridden even if its value is known.
   private let record: Record?
   /// Modified copies, keyed by the identity of the records that they replace.
   private let copies: [ObjectIdentifier: Record]
@@ -53,18 +53,19 @@ public final class Supposition: Sendable {
 
 /// A field of a record type, independent of any particular record.
 public struct FieldReference: Sendable {
-  /// The whole record type, never a prefix.
+  /// The complete record type, which is never a prefix of another type.
   public let type: RecordType
   /// The index of the field.
   public let place: Int
 
-  /// `type` may be a prefix that exposes only the fields visible to rules.
+  /// Creates a reference to a field. `type` may be a prefix that exposes only the fields visible to
+  /// rules.
   public init(_ type: RecordType, _ place: Int) {
     self.type = type.whole
     self.place = place
   }
 
-  /// Whether a fact is this field of some record.
+  /// Returns whether a fact refers to this field, in any record.
   public func isField(of fact: FactReference) -> Bool {
     fact.field == place && fact.record.type === type
   }

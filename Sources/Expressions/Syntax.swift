@@ -9,13 +9,13 @@ package indirect enum Syntax: Sendable {
   case name(String, isRooted: Bool, Extent)
   case select(Syntax, field: String, fieldSpan: SourceSpan, Extent)
   case index(Syntax, Syntax, Extent)
-  /// `f(a)`, `.f(a)`, or `target.f(a)`.
+  /// A function call: `f(a)`, `.f(a)` or `target.f(a)`.
   case call(Call, Extent)
   case not(Syntax, Extent)
   case negate(Syntax, Extent)
   case arithmetic(ArithmeticOperator, Syntax, Syntax, operatorSpan: SourceSpan, Extent)
   case relation(Relation, Syntax, Syntax, operatorSpan: SourceSpan, Extent)
-  /// `a && b && c` or `a || b || c`, with two or more operands.
+  /// A conjunction or disjunction of two or more operands, such as `a && b && c` or `a || b || c`.
   case logic(Connective, [Syntax], Extent)
   case conditional(Syntax, then: Syntax, otherwise: Syntax, Extent)
 
@@ -59,7 +59,7 @@ package indirect enum Syntax: Sendable {
 
   var span: SourceSpan { extent.span }
 
-  /// The dotted name `a.b.c`, if the expression consists of only that.
+  /// The dotted name, such as `a.b.c`, if the expression consists only of a dotted name.
   var qualifiedName: (name: String, isRooted: Bool)? {
     switch self {
     case .name(let name, let isRooted, _): (name, isRooted)

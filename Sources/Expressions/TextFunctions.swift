@@ -180,8 +180,8 @@ private struct ScalarText {
     return .int(Int64(found ?? -1))
   }
 
-  /// The positions of non-overlapping occurrences. An empty part occurs before each character and
-  /// at the end.
+  /// The positions of non-overlapping occurrences. An empty substring matches before each character
+  /// and at the end.
   private func occurrences(of part: ScalarText, atMost limit: Int) -> [Int] {
     var positions: [Int] = []
     var position = 0

@@ -8,10 +8,11 @@ public struct TextTemplate: Sendable {
   /// A conditional text. The first alternative whose condition holds is rendered, followed by every
   /// addition whose condition holds.
   public struct Case: Sendable {
-    /// The condition for rendering it; `nil` means always.
+    /// The condition for rendering the case, or `nil` to always render it.
     public let when: Program?
     public let text: TextTemplate
-    /// Whether it is rendered in addition to an alternative, rather than instead of one.
+    /// Whether the case is rendered in addition to the selected alternative, rather than being an
+    /// alternative itself.
     public let isAddition: Bool
     /// A machine-readable identifier for the case.
     public let label: String?
@@ -31,7 +32,8 @@ public struct TextTemplate: Sendable {
     case expression(Program)
   }
 
-  /// A template is a single reference, because every finding holds copies of several.
+  /// The template's contents. They are stored behind a single reference, because every finding
+  /// holds copies of several templates.
   private final class Storage: Sendable {
     let source: String
     let names: [String: String]
@@ -55,7 +57,7 @@ public struct TextTemplate: Sendable {
   public var source: String { storage.source }
   /// The expressions of the `let` names that are in scope.
   public var names: [String: String] { storage.names }
-  /// Empty for a plain template.
+  /// The template's cases, or an empty array for a plain template.
   public var cases: [Case] { storage.cases }
 
   private var parts: [Part] { storage.parts.value }
@@ -70,7 +72,8 @@ public struct TextTemplate: Sendable {
 
   /// A template that is known to be valid and is compiled when it is first rendered.
   ///
-  /// This is for built-in knowledge, which `rules test` has checked. Most texts are never rendered.
+  /// This method is intended for built-in knowledge, which `rules test` has checked. Most texts are
+  /// never rendered.
   public static func trusted(_ text: String, in environment: Environment) -> TextTemplate {
     TextTemplate(
       storage: Storage(text, names: environment.names) {
@@ -80,7 +83,7 @@ public struct TextTemplate: Sendable {
 
   /// Compiles a template. Its expressions may have any type.
   ///
-  /// - Returns: The template, if there are no errors, and all errors.
+  /// - Returns: The template and all errors. The template is `nil` if there are any errors.
   public static func compile(
     _ text: String, in environment: Environment, at location: SourceLocation? = nil
   ) -> (TextTemplate?, [Diagnostic]) {

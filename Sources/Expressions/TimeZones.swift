@@ -2,7 +2,8 @@
 /// 1970. Returns `nil` for an unknown name.
 public typealias ZoneOffset = @Sendable (_ name: String, _ seconds: Int64) -> Int64?
 
-/// Seconds east of UTC for `UTC`, `Z`, `+05:30`, `-02:30` and `02:00`; `nil` for anything else.
+/// Returns the offset in seconds east of UTC for a zone such as `UTC`, `Z`, `+05:30`, `-02:30` or
+/// `02:00`, or `nil` for any other form.
 ///
 /// Names such as `Europe/Paris` need a time zone database, which callers supply as a `ZoneOffset`.
 func fixedOffset(_ zone: String) -> Int64? {

@@ -2,13 +2,13 @@
 public struct Timestamp: Hashable, Comparable, Sendable {
   /// Whole seconds since 1970-01-01T00:00:00Z, rounded down.
   public let seconds: Int64
-  /// `0..<1_000_000_000`.
+  /// The fractional part of the second, in nanoseconds (`0..<1_000_000_000`).
   public let nanoseconds: Int32
 
-  /// The seconds of 0001-01-01T00:00:00Z and 9999-12-31T23:59:59Z.
+  /// The valid range of `seconds`, from 0001-01-01T00:00:00Z to 9999-12-31T23:59:59Z.
   static let range: ClosedRange<Int64> = -62_135_596_800...253_402_300_799
 
-  /// Returns `nil` outside the years 1 to 9999.
+  /// Creates a timestamp, or returns `nil` if it is outside the years 1 to 9999.
   public init?(seconds: Int64, nanoseconds: Int32 = 0) {
     guard Self.range.contains(seconds), (0..<1_000_000_000).contains(nanoseconds) else {
       return nil
@@ -42,7 +42,7 @@ public struct Timestamp: Hashable, Comparable, Sendable {
 }
 
 extension Timestamp: CustomStringConvertible {
-  /// RFC 3339 in UTC, without trailing zeros in the fraction.
+  /// The timestamp in RFC 3339 format in UTC, without trailing zeros in the fraction.
   public var description: String {
     let parts = CivilTime(seconds: seconds)
     let date = "\(padded(parts.year, 4))-\(padded(parts.month, 2))-\(padded(parts.day, 2))"
@@ -86,9 +86,9 @@ struct CivilTime {
   /// The year, month and day all count from 1.
   let year: Int, month: Int, day: Int
   let hour: Int, minute: Int, second: Int
-  /// Sunday is 0.
+  /// The day of the week, where Sunday is 0.
   let weekday: Int
-  /// The first of January is 0.
+  /// The day of the year, where January 1 is 0.
   let dayOfYear: Int
 
   /// - Source: Howard Hinnant, "chrono-compatible low-level date algorithms", civil_from_days.
@@ -167,7 +167,8 @@ struct DigitScanner {
     return number
   }
 
-  /// Reads fractional seconds as nanoseconds. Requires one digit and ignores any after the ninth.
+  /// Reads fractional seconds as nanoseconds. At least one digit is required, and digits after the
+  /// ninth are ignored.
   mutating func fraction() -> Int64? {
     var nanoseconds: Int64 = 0
     var scale: Int64 = 100_000_000

@@ -2,14 +2,14 @@ import Diagnostics
 
 struct Token {
   enum Kind: Equatable {
-    /// The magnitude only. The parser handles a leading sign.
+    /// The magnitude of an integer literal. The parser handles a leading sign.
     case int(UInt64)
     case uint(UInt64)
     case double(Double)
     case string(String)
     case bytes([UInt8])
     case identifier(String)
-    /// `` `a-b` ``, allowed only after a dot.
+    /// A name in backticks, such as `` `a-b` ``, which is allowed only after a dot.
     case quoted(String)
     case symbol(Symbol)
     case end
@@ -88,7 +88,8 @@ struct Token {
   var kind: Kind
   var span: SourceSpan
 
-  /// Faster than `==`, because it never compares the strings that a token can hold.
+  /// Returns whether the token is the given symbol. This is faster than `==`, because it never
+  /// compares the strings that a token can hold.
   func `is`(_ symbol: Symbol) -> Bool {
     if case .symbol(symbol) = kind { true } else { false }
   }

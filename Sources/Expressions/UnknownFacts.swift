@@ -17,7 +17,7 @@ public struct FactReference: Hashable, Sendable {
 
 /// The facts that would resolve an unknown, in the order in which evaluation encountered them.
 public struct UnknownFacts: Hashable, Sendable {
-  // Most unknowns have one fact, which needs no array.
+  // The storage for the facts. Most unknowns have a single fact, which is stored without an array.
   private enum Storage: Hashable, Sendable {
     case none
     case one(FactReference)
@@ -25,7 +25,8 @@ public struct UnknownFacts: Hashable, Sendable {
   }
 
   private var storage: Storage
-  /// Further facts are dropped, because users are never asked about more than this at a time.
+  /// The maximum number of facts. Further facts are dropped, because users are never asked about
+  /// more than this many at a time.
   private static let maximumCount = 8
 
   /// An empty set. In a record, it marks a field as unknown.
@@ -33,7 +34,7 @@ public struct UnknownFacts: Hashable, Sendable {
 
   public init(_ fact: FactReference) { storage = .one(fact) }
 
-  /// Duplicates are dropped.
+  /// Creates a set from the given facts, dropping duplicates.
   public init(_ facts: some Sequence<FactReference>) {
     self.init()
     for fact in facts { insert(fact) }

@@ -9,15 +9,15 @@ public enum Value: Sendable {
   case double(Double)
   case string(String)
   case bytes([UInt8])
-  /// Within ±2⁶³ − 1 nanoseconds; outside that range every operation is an error.
+  /// A duration within ±2⁶³ − 1 nanoseconds. Outside that range, every operation is an error.
   case duration(Duration)
   case timestamp(Timestamp)
   case list([Value])
   case map(ValueMap)
   case record(Record)
   indirect case type(ValueType)
-  /// Holds the facts that would resolve it. If a record stores one with no facts, reading it gives
-  /// an unknown for that field.
+  /// An unknown value, with the facts that would resolve it. If a record field stores an unknown
+  /// with no facts, reading the field returns an unknown that refers to that field.
   case unknown(UnknownFacts)
   indirect case error(EvaluationError)
 }
@@ -43,12 +43,12 @@ extension Value {
     if case .unknown(let facts) = self { facts } else { nil }
   }
 
-  /// The error; `nil` for everything else.
+  /// The error, or `nil` if the value is not an error.
   public var evaluationError: EvaluationError? {
     if case .error(let error) = self { error } else { nil }
   }
 
-  /// Whether there is a value: neither unknown nor an error.
+  /// Whether the value is neither unknown nor an error.
   public var isKnown: Bool {
     switch self {
     case .unknown, .error: false
@@ -56,7 +56,7 @@ extension Value {
     }
   }
 
-  /// The run-time type: `list(dyn)` for every list. `dyn` when there is no value.
+  /// The run-time type. It is `list(dyn)` for every list, and `dyn` for an unknown or an error.
   public var type: ValueType {
     switch self {
     case .null: .null

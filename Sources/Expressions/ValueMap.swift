@@ -70,7 +70,7 @@ private struct KeyIndex: Sendable {
   private static let linearSearchLimit = 8
 
   private var linearKeys: [MapKey] = []
-  /// Empty while the map is small.
+  /// The hash table, which is empty while the map is small.
   private var byKey: [MapKey: Int] = [:]
 
   subscript(key: MapKey) -> Int? { byKey.isEmpty ? linearKeys.firstIndex(of: key) : byKey[key] }
@@ -95,7 +95,7 @@ private struct KeyIndex: Sendable {
 enum MapKey: Hashable, Sendable {
   case bool(Bool)
   case int(Int64)
-  /// Only for values above the range of `int`.
+  /// An unsigned integer. This case is used only for values above the range of `int`.
   case uint(UInt64)
   case string(ScalarString)
 

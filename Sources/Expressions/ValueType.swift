@@ -1,6 +1,6 @@
 /// The static type of an expression.
 public indirect enum ValueType: Hashable, Sendable {
-  /// Determined at run time. It is compatible with every type and operation.
+  /// A type that is determined at run time. It is compatible with every type and operation.
   case dyn
   /// The bottom type, used for the elements of `[]` and `{}`. It is compatible with every type.
   case nothing
@@ -118,7 +118,7 @@ extension ValueType: CustomStringConvertible {
     }
   }
 
-  /// The types that have a name in the language, by that name.
+  /// The types that have a name in the language, keyed by that name.
   static let denotations: [String: ValueType] = Dictionary(
     uniqueKeysWithValues: [
       .null, .bool, .int, .uint, .double, .string, .bytes, .duration, .timestamp, .type,

@@ -6,7 +6,7 @@ import Diagnostics
 /// that. If it does not fit in 64 bits, it becomes the nearest double. A number out of range for a
 /// double is an error.
 package enum JSONReader {
-  /// Deeper nesting is an error.
+  /// The maximum nesting depth. Deeper nesting is an error.
   package static let maximumDepth = 512
 
   /// Parses a file and reports its errors.

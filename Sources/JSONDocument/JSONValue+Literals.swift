@@ -25,14 +25,14 @@ extension JSONValue: ExpressibleByArrayLiteral {
 }
 
 extension JSONValue: ExpressibleByDictionaryLiteral {
-  /// Members keep their order.
+  /// Creates an object whose members keep the order of the literal.
   public init(dictionaryLiteral elements: (String, JSONValue)...) {
     self = .object(JSONObject(literal: elements))
   }
 }
 
 extension JSONObject: ExpressibleByDictionaryLiteral {
-  /// Members keep their order.
+  /// Creates an object whose members keep the order of the literal.
   public init(dictionaryLiteral elements: (String, JSONValue)...) {
     self.init(literal: elements)
   }

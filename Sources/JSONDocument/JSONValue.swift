@@ -3,8 +3,7 @@ public enum JSONValue: Equatable, Sendable {
   case null
   case bool(Bool)
   case int(Int64)
-  /// Only for values above `Int64.max`. Smaller ones use `int`, so that equal numbers compare
-  /// equal.
+  /// An integer above `Int64.max`. Smaller values use `int`, so that equal numbers compare equal.
   case uint(UInt64)
   case double(Double)
   case string(String)
@@ -13,7 +12,7 @@ public enum JSONValue: Equatable, Sendable {
 
   public init(_ value: Int) { self = .int(Int64(value)) }
 
-  /// Uses `int` if the value fits, otherwise `uint`.
+  /// Creates an `int` if the value fits, and a `uint` otherwise.
   public init(_ value: UInt64) { self = Int64(exactly: value).map(JSONValue.int) ?? .uint(value) }
 
   /// The value for a key; `nil` if this is not an object or has no such key.
@@ -37,17 +36,19 @@ public struct JSONObject: Equatable, Sendable {
     }
   }
 
-  /// Keys are unique.
+  /// The members, whose keys are unique.
   public private(set) var members: [Member] = []
 
   public init() {}
 
-  /// Keeps the given order. If a key repeats, the last value wins.
+  /// Creates an object with members in the given order. If a key is repeated, the last value is
+  /// used.
   public init(_ pairs: some Sequence<(key: String, value: JSONValue)>) {
     for pair in pairs { self[pair.key] = pair.value }
   }
 
-  /// The same as `init(_:)`, with one allocation. Reports build millions of objects from literals.
+  /// Creates an object as `init(_:)` does, but with a single allocation, because reports build
+  /// millions of objects from literals.
   init(literal pairs: [(String, JSONValue)]) {
     members.reserveCapacity(pairs.count)
     for (key, value) in pairs {

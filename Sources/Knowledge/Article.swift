@@ -8,23 +8,23 @@ public struct Article: Sendable {
   public let linked: [String]
   /// A two-sentence definition.
   public let summary: String
-  /// How it works.
+  /// The steps that explain how the technique works.
   public let steps: [String]
   /// A diagram in monospaced text.
   public let drawing: String?
-  /// When to use it.
+  /// The situations in which to use the technique.
   public let take: [String]
-  /// When to avoid it.
+  /// The situations in which to avoid the technique.
   public let avoid: [String]
   /// Common pitfalls.
   public let traps: [String]
-  /// Its costs, described without figures.
+  /// A description of the technique's costs, without figures.
   public let costs: String
   /// The IDs of the cost tables that give the figures.
   public let measured: [String]
-  /// Systems that use it.
+  /// Systems that use the technique.
   public let users: String
-  /// Commands that demonstrate it.
+  /// Commands that demonstrate the technique.
   public let runs: [Run]
   /// The IDs of related pages.
   public let see: [String]
@@ -32,7 +32,7 @@ public struct Article: Sendable {
 
   /// A command, and what to look for in its output.
   public struct Run: Sendable {
-    /// One line of plain text.
+    /// A description of what the command shows, as one line of plain text.
     public let shows: String
     /// A shell command.
     public let command: String
@@ -42,7 +42,7 @@ public struct Article: Sendable {
 /// A group of related articles.
 public struct Chapter: Sendable {
   public let title: String
-  /// In reading order.
+  /// The chapter's articles, in reading order.
   public let articles: [Article]
 }
 
@@ -50,7 +50,7 @@ public struct Chapter: Sendable {
 public struct CostTable: Sendable {
   /// The ID that articles refer to.
   public let id: String
-  /// What was measured, and the command that reproduces it.
+  /// A description of the measurement, including the command that reproduces it.
   public let note: String
   public let columns: [String]
   /// Each row has one cell per column.

@@ -4,20 +4,20 @@ import YAMLDocument
 
 /// A question about failure that a team answers once for the whole system.
 ///
-/// Evidence from the spec is evaluated per subject, and the worst result counts.
+/// The evidence in the spec is evaluated for each subject, and the worst result is used.
 public final class ChecklistItem: Sendable {
-  /// Also the key in answers files.
+  /// The item's ID, which is also its key in answers files.
   public let id: String
   public let title: String
   /// The question.
   public let asks: String
   /// The finding rules whose findings contradict a positive answer.
   public let rules: [String]
-  /// The categories in which the findings of every rule contradict it.
+  /// The categories in which a finding of any rule contradicts a positive answer.
   package let categories: [String]
   /// The parts of the system that the question is about.
   public let looksAt: [ChecklistCheck]
-  /// Explains why the question does not apply if no subject matches.
+  /// The explanation of why the question does not apply, used if no subject matches.
   public let otherwise: String
   public let sources: [Source]
   /// Example specs with their expected answers.
@@ -57,9 +57,9 @@ public enum ChecklistAnswer: String, Sendable, CaseIterable {
 /// how to verify it.
 public struct ChecklistCheck: Sendable {
   public let subject: SubjectKind
-  /// Selects the subjects; `nil` selects all.
+  /// The condition that selects the subjects, or `nil` to select all subjects.
   public let when: Program?
-  /// The first entry whose condition holds gives the answer.
+  /// The possible answers. The first entry whose condition holds is used.
   public let answers: [ChecklistEvidence]
   /// The part of the question that no spec field can answer; `nil` if the fields are sufficient.
   public let open: TextTemplate?
@@ -71,10 +71,10 @@ public struct ChecklistCheck: Sendable {
 
 /// An answer that follows from a condition on a subject's facts.
 public struct ChecklistEvidence: Sendable {
-  /// Never `notApplicable`.
+  /// The answer, which is never `notApplicable`.
   public let answer: ChecklistAnswer
   public let when: Program
-  /// Explains what the spec shows.
+  /// An explanation of the evidence in the spec.
   public let says: TextTemplate
   /// The facts whose source locations are reported, such as `store.failover.fencing`.
   public let points: [String]
@@ -85,6 +85,6 @@ public struct ChecklistExample: Sendable {
   public let system: YAMLNode
   /// The file that contains the example.
   public let file: SourceFile
-  /// `nil` if the spec does not determine the answer.
+  /// The expected answer, or `nil` if the spec does not determine one.
   public let answer: ChecklistAnswer?
 }

@@ -1,5 +1,5 @@
-/// What is known in general about a kind of failure. Its effect on a particular system is computed
-/// from the spec.
+/// General information about a kind of failure. The failure's effect on a particular system is
+/// computed from the spec.
 public struct ComputedFailure: Sendable {
   /// The default frequency, used if the spec does not determine one.
   public let often: FailurePattern.Rated?
@@ -18,7 +18,7 @@ public struct ComputedFailure: Sendable {
     case powerLost = "power-lost"
     /// A network partition.
     case linkCut = "link-cut"
-    /// Any of the above, if it destroys every replica of some data.
+    /// Any of the failures above, when it destroys every replica of some data.
     case everyCopyLost = "every-copy-lost"
     /// An external service does not respond.
     case calleeSilent = "callee-silent"

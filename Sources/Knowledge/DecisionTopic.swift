@@ -10,11 +10,11 @@ public final class DecisionTopic: Sendable {
   /// topic.
   public let decides: DecidedAspect?
   public let subject: SubjectKind
-  /// `nil` if the topic always applies.
+  /// The condition under which the topic applies, or `nil` if it always applies.
   public let when: Program?
   /// A string expression for the option that the spec already uses, if it specifies one.
   public let current: Program?
-  /// Ordered from simplest to most complex; the first wins a tie.
+  /// The options, from simplest to most complex. If options tie, the first one is chosen.
   public let options: [DecisionOption]
   /// `options`, in a form that is cheap to read from many threads.
   public let sharedOptions: SharedList<DecisionOption>
@@ -43,14 +43,15 @@ public final class DecisionTopic: Sendable {
   public var title: String { texts.value.title }
   /// The question.
   public var asks: TextTemplate { texts.value.asks }
-  /// Describes the current design if no option's title fits. The first entry that holds is used.
+  /// Descriptions of the current design, for use when no option's title fits. The first entry whose
+  /// condition holds is used.
   public var today: [Practice] { texts.value.today }
 
   /// A short description of an existing design.
   public struct Practice: Sendable {
-    /// Whether it applies to the subject.
+    /// The condition under which the description applies to the subject.
     public let when: Program
-    /// Has no final period.
+    /// The description, without a final period.
     public let text: TextTemplate
   }
 
@@ -60,9 +61,10 @@ public final class DecisionTopic: Sendable {
     case consistency
     /// How a store is replicated.
     case replication
-    /// How the effects of an operation are made atomic.
+    /// The method that makes an operation's effects atomic.
     case atomicity
-    /// What an operation does during a network partition. Option IDs are ``CAPChoice`` values.
+    /// The behavior of an operation during a network partition. Option IDs are ``CAPChoice``
+    /// values.
     case partition
   }
 
@@ -80,11 +82,11 @@ public final class DecisionTopic: Sendable {
   }
 }
 
-/// What an operation does during a network partition, in terms of the CAP theorem.
+/// The behavior of an operation during a network partition, in terms of the CAP theorem.
 public enum CAPChoice: String, Sendable, CaseIterable {
-  /// Rejects requests and stays consistent.
+  /// The operation rejects requests and stays consistent.
   case refuses = "cp"
-  /// Stays available and reconciles afterward.
+  /// The operation stays available, and the data is reconciled afterward.
   case goesOn = "ap"
 }
 
@@ -99,7 +101,8 @@ public struct DecisionExample: Sendable {
 
 /// One option of a decision.
 ///
-/// Its arguments are evaluated for every subject, but its text is loaded lazily.
+/// The arguments for and against an option are evaluated for every subject, but the option's text
+/// is loaded lazily.
 public final class DecisionOption: Sendable {
   public let id: String
   /// Whether the current design already provides at least the same guarantee by other means.
@@ -110,7 +113,8 @@ public final class DecisionOption: Sendable {
   public let supported: Considerations
   /// Arguments against the option.
   public let opposed: Considerations
-  /// Whether the option is an antipattern, which is never recommended and only migrated away from.
+  /// Whether the option is an antipattern. An antipattern is never recommended; it appears only as
+  /// the starting point of a migration.
   public let isFlaw: Bool
   public let location: SourceLocation
   private let texts: Once<Texts>
@@ -147,10 +151,10 @@ public final class DecisionOption: Sendable {
   public var skills: [String] { texts.value.skills }
   /// Migration paths from the current option. The first match is used.
   public var moves: [MigrationPath] { texts.value.moves }
-  /// The plan to generate for each subject that the option is chosen for.
+  /// The plan to generate for each subject for which this option is chosen.
   public var plan: PlanKind? { texts.value.plan }
-  /// The topics, or `topic/option` pairs, whose change includes this one for the same operation or
-  /// data.
+  /// The topics, or `topic/option` pairs, whose recommended change already includes this option's
+  /// change for the same operation or data.
   public var partOf: [String] { texts.value.partOf }
 
   /// The lazily loaded text. The option's properties document each field.
@@ -191,17 +195,18 @@ public final class DecisionOption: Sendable {
 
 /// A plan that the analysis makes when an option is chosen.
 public enum PlanKind: String, Sendable, CaseIterable {
-  /// The step order, the point of no return, and what is compensated when a step fails.
+  /// A saga plan: the order of the steps, the point of no return, and the steps to compensate after
+  /// a failure.
   case saga
 }
 
 /// A migration from the current option to the chosen one, ordered so that each step is safe.
 public struct MigrationPath: Sendable {
-  /// The options that it starts from; empty means any.
+  /// The options from which the migration starts. An empty list matches any option.
   public let from: [String]
-  /// What to do, in order.
+  /// The migration steps, in order.
   public let steps: [StepText]
-  /// How to roll back, and until when that is possible.
+  /// Instructions for rolling back, including the last point at which a rollback is possible.
   public let back: TextTemplate
 }
 
@@ -251,8 +256,8 @@ public final class Consideration: Sendable {
   }
 }
 
-/// The arguments of one kind in file order, with their conditions prepared for evaluating many
-/// subjects.
+/// A list of arguments of one kind, in file order. Their conditions are prepared for evaluation
+/// against many subjects.
 public struct Considerations: RandomAccessCollection, Sendable {
   private let list: [Consideration]
   /// One condition per argument.
@@ -274,11 +279,13 @@ public struct Considerations: RandomAccessCollection, Sendable {
 public struct StepText: Sendable {
   public let milestone: String
   public let text: TextTemplate
-  /// `nil` if the step always applies.
+  /// The condition under which the step applies, or `nil` if it always applies.
   public let when: Program?
-  /// The finding rules whose fix this step includes, so that the plan lists it only once.
+  /// The finding rules whose fixes are included in this step. The plan uses them to avoid listing a
+  /// fix twice.
   public let covers: [String]
-  /// Whether the option's steps in its next milestone are unsafe until this one is done.
+  /// Whether this step must be completed before the option's steps in its next milestone can be
+  /// performed safely.
   package let isPrerequisite: Bool
 }
 

@@ -3,7 +3,7 @@ import Parallel
 /// Trusted product files that are loaded on demand, because most analyses need only the products in
 /// the spec.
 public final class DeferredProducts: Sendable {
-  /// Keyed by product ID, which is also the file name.
+  /// The products in each file, with the product ID, which is also the file name.
   private let files: [(id: String, products: Once<[Product]>)]
   private let byKey: Once<[String: Product]>
 
@@ -38,12 +38,12 @@ public final class DeferredProducts: Sendable {
 
   var products: [Product] { files.flatMap(\.products.value) }
 
-  /// Loads all files.
+  /// Returns the product with the given name. This method loads all product files.
   ///
   /// - Parameter key: A product name normalized by `Product.key`.
   func product(_ key: String) -> Product? { byKey.value[key] }
 
-  /// Loads at most one file.
+  /// Returns the product with the given ID. This method loads at most one file.
   func product(id: String) -> Product? {
     files.first { $0.id == id }?.products.value.first { $0.id == id }
   }

@@ -9,7 +9,7 @@ extension EntryReader {
   /// Reads a condition: an expression, a list of conditions that must all hold, or a map with one
   /// of `all`, `any` and `none`. Conditions can be nested.
   ///
-  /// - Parameter protections: Conditions of which none may hold.
+  /// - Parameter protections: Conditions that must all be false.
   func condition(
     _ node: YAMLNode?, unless protections: YAMLNode? = nil, in environment: Environment
   ) -> Program? {
@@ -21,8 +21,8 @@ extension EntryReader {
       conjuncts = conjuncts.map(Self.bracketed) + ["!(\(protected))"]
     }
     if isTrusted { return .trusted(conjuncts, in: environment, yielding: .bool) }
-    // Compile each part separately so that errors point at it. If all parts compile, so does the
-    // whole.
+    // Compile each part separately so that an error points to the part that caused it. If all parts
+    // compile, the whole condition also compiles.
     if parts.count > 1 {
       let programs = parts.map {
         program($0.scalarText ?? "", at: $0, in: environment, expecting: .bool)
@@ -76,7 +76,8 @@ extension EntryReader {
 
   /// Adds parentheses if the expression may have lower precedence than the joining operator.
   private static func bracketed(_ text: String) -> String {
-    // Scan bytes, because a substring search costs 3.5% of a small analysis.
+    // Scan the bytes directly, because a substring search takes 3.5% of the time of a small
+    // analysis.
     var previous: UInt8 = 0
     let isWeak = text.utf8.contains { byte in
       defer { previous = byte }
@@ -87,8 +88,8 @@ extension EntryReader {
 
   // MARK: Texts
 
-  /// Reads a template, or a list of alternatives: the first `say` whose `if` holds, followed by
-  /// each `also` that applies.
+  /// Reads a template or a list of alternatives. A list renders as the first `say` entry whose `if`
+  /// condition holds, followed by each `also` entry that applies.
   func template(_ node: YAMLNode?, in environment: Environment, mayBeEmpty: Bool = false)
     -> TextTemplate?
   {

@@ -18,7 +18,8 @@ extension EntryReader {
     return pairs
   }
 
-  /// Citations are parsed lazily, because a report uses only a few dozen out of hundreds.
+  /// Reads the citations. Each is parsed lazily, because a report uses only a few dozen out of
+  /// hundreds.
   func citations(_ node: YAMLNode) -> [Citation] {
     pairs(node, "the list of citations").compactMap { pair in
       guard let key = pair.key.scalarText else { return nil }

@@ -1,6 +1,6 @@
 import YAMLDocument
 
-/// Reads what a product file says about its base product and its other names.
+/// Reads the fields of a product file that declare its base product and its other names.
 extension EntryReader {
   func productLinks(_ fields: EntryFields) -> ProductLinks {
     ProductLinks(

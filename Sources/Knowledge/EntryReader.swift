@@ -126,7 +126,8 @@ final class EntryReader {
 
   /// Every citation key used, to be checked once all files are read.
   var citedKeys: [(key: String, node: YAMLNode)] = []
-  /// The categories, milestones, learning topics and scenarios used, to be checked in the same way.
+  /// The referenced categories, milestones, learning topics and scenarios, which are checked once
+  /// all files are read.
   var categoriesUsed: [(key: String, node: YAMLNode)] = []
   var milestonesUsed: [(key: String, node: YAMLNode)] = []
   var learnUsed: [(key: String, node: YAMLNode)] = []
@@ -183,8 +184,8 @@ final class EntryReader {
     return field
   }
 
-  /// Reads a part of an entry that most runs never use. A trusted file is read on first access. Any
-  /// other file is read immediately, so that its errors are reported.
+  /// Reads a part of an entry that most runs never use. In a trusted file, the part is read on
+  /// first access. In any other file, it is read immediately so that errors are reported.
   func parseLazily<Part: Sendable>(_ read: @escaping @Sendable (EntryReader) -> Part?) -> Once<
     Part
   >? {
@@ -198,7 +199,8 @@ final class EntryReader {
     return whole
   }
 
-  /// Like the overload above, for a reader that returns a value even if there are errors.
+  /// Reads a part of an entry lazily if the file is trusted. Unlike in the overload above, `read`
+  /// returns a value even if there are errors.
   func parseLazily<Whole: Sendable>(_ read: @escaping @Sendable (EntryReader) -> Whole) -> Once<
     Whole
   > {
@@ -210,8 +212,8 @@ final class EntryReader {
     return Once { read(EntryReader(file: file, schema: schema, isTrusted: true)) }
   }
 
-  /// A rule's examples. Trusted files skip them, because only tests run them and tests load the
-  /// source text.
+  /// Returns a rule's examples, or `nil` for a trusted file. Only tests run the examples, and tests
+  /// load the source text.
   func exampleNode(_ fields: EntryFields) -> YAMLNode? { isTrusted ? nil : fields["examples"] }
 
   func examples(_ node: YAMLNode?) -> RuleExamples {

@@ -3,8 +3,8 @@ import Parallel
 
 /// The facts that expressions may read in each analysis stage, as declared by the analysis.
 ///
-/// Knowledge files are checked against it on loading, so a misspelled fact is reported with its
-/// location.
+/// Knowledge files are checked against this schema when they are loaded, so a misspelled fact is
+/// reported with its location.
 public struct FactSchema: Sendable {
   private let environments: [[Once<Environment>]]
 

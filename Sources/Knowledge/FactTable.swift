@@ -1,7 +1,7 @@
 /// A table with one entry per product fact, such as its value or its origin.
 ///
-/// It works like a dictionary but is indexed by the fact's position, because an analysis performs
-/// hundreds of thousands of lookups.
+/// The table works like a dictionary but is indexed by the fact's position, because an analysis
+/// performs hundreds of thousands of lookups.
 public struct FactTable<Entry: Sendable>: Sendable {
   @usableFromInline var entries: [Entry?]
 

@@ -1,29 +1,29 @@
-/// A failure mode that simulating component outages does not reveal. Findings determine whether it
-/// affects a system.
+/// A failure mode that cannot be found by simulating component outages. The findings determine
+/// whether it affects a system.
 public struct FailurePattern: Sendable {
   /// A description with its rating from 1 to 5.
   public struct Rated: Sendable {
-    /// Short enough for a table cell.
+    /// The description, which is short enough for a table cell.
     public let words: String
-    /// 1 is the least severe.
+    /// The rating, where 1 is the least severe.
     public let rating: Int
   }
 
   public let id: String
-  /// What happens.
+  /// A description of the failure.
   public let failure: String
-  /// The categories of findings that make a system vulnerable to it.
+  /// The categories of findings that make a system vulnerable to this failure.
   public let categories: Set<String>
-  /// How often it happens.
+  /// How often the failure occurs.
   public let often: Rated
   /// The effect, rated for a high-severity or critical finding.
   public let effect: Rated
-  /// How it is detected.
+  /// How the failure is detected.
   public let detection: Rated
-  /// The decision topics that affect it.
+  /// The decision topics that affect this failure.
   public let topics: Set<String>
-  /// The kinds of subject that it applies to; empty means all.
+  /// The kinds of subject to which the failure applies. An empty set matches all kinds.
   public let kinds: Set<SubjectKind>
-  /// Whether it applies only to operations that write.
+  /// Whether the failure applies only to operations that write.
   public let isOfWrites: Bool
 }

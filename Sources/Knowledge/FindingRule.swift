@@ -4,8 +4,8 @@ import Parallel
 
 /// A rule that detects a problem in a design.
 ///
-/// Its condition is evaluated for every subject, and its text is loaded only if the condition
-/// holds.
+/// The rule's condition is evaluated for every subject, and its text is loaded only if the
+/// condition holds.
 public final class FindingRule: KnowledgeEntry {
   public let id: String
   public let severity: Severity
@@ -17,7 +17,7 @@ public final class FindingRule: KnowledgeEntry {
   /// Whether the model checker reports this rule's findings. If so, `when` is always false.
   package let isSearched: Bool
   private let texts: Once<Texts>
-  /// The title and category of one kind of violation, in place of the rule's own.
+  /// The title and category of a specific kind of violation, which override those of the rule.
   private let kind: (title: String, category: String)?
 
   init(
@@ -36,7 +36,7 @@ public final class FindingRule: KnowledgeEntry {
     self.kind = kind
   }
 
-  /// The rule as it applies to one violation that the model checker found.
+  /// Returns a variant of the rule for a violation that the model checker found.
   package func variant(title: String, category: String, severity: Severity) -> FindingRule {
     FindingRule(
       id: id, severity: severity, subject: subject, when: when, examples: examples,
@@ -52,7 +52,7 @@ public final class FindingRule: KnowledgeEntry {
     package let describedBy: [String]
   }
 
-  /// Empty unless `isSearched`.
+  /// The kinds of violation that the rule reports. The list is empty unless `isSearched` is true.
   package var searchKinds: [SearchKind] { texts.value.searchKinds }
 
   public var title: String { kind?.title ?? texts.value.title }
@@ -63,9 +63,10 @@ public final class FindingRule: KnowledgeEntry {
   public var causes: [String] { texts.value.causes }
   /// Whether the rule reports a gap in the analysis rather than a problem in the design.
   package var isAnalysisGap: Bool { causes.contains("not-analyzed") }
-  /// If this holds, the problem occurs without any rare event, so the finding ranks higher.
+  /// The condition under which the problem occurs without any rare event. If it holds, the finding
+  /// ranks higher.
   public var pressing: Program? { texts.value.pressing }
-  /// The user impact, overriding that of the category (see `KnowledgeBase.harm`).
+  /// The user impact, which overrides the category's impact statement (see `KnowledgeBase.harm`).
   var harm: TextTemplate? { texts.value.harm }
   /// The problem, in one sentence.
   public var message: TextTemplate { texts.value.message }
@@ -73,7 +74,8 @@ public final class FindingRule: KnowledgeEntry {
   public var why: TextTemplate { texts.value.why }
   /// The fix.
   public var instead: TextTemplate { texts.value.instead }
-  /// A caveat to show with the fix, even if concrete settings replace its text. It can be empty.
+  /// A caveat to show with the fix, even if concrete settings replace the text of the fix. The
+  /// caveat can be empty.
   public var caution: TextTemplate? { texts.value.caution }
   /// When the finding can be ignored.
   public var except: TextTemplate? { texts.value.except }
@@ -88,10 +90,10 @@ public final class FindingRule: KnowledgeEntry {
   /// The IDs of older rules that this one replaces. Baselines and accepted risks may still use
   /// them.
   public var formerly: [String] { texts.value.formerly }
-  /// Categories whose findings, on the same subject or its dependencies, are more informative and
-  /// suppress this one.
+  /// The categories whose findings suppress this rule's finding because they are more informative.
+  /// They must be reported on the same subject or on its dependencies.
   public var unlessFound: [String] { texts.value.unlessFound }
-  /// Set if the rule reports conflicting requirements.
+  /// The description of the conflict, if the rule reports conflicting requirements.
   public var conflict: ConflictText? { texts.value.conflict }
 
   /// The lazily loaded text. The rule's properties document each field.
@@ -154,7 +156,7 @@ public struct ConflictText: Sendable {
 
   /// A resolution that drops or weakens one requirement.
   public struct Relaxation: Sendable {
-    /// What is dropped or weakened, and what that makes possible.
+    /// A description of the requirement that is dropped or weakened, and of the resulting benefit.
     public let to: TextTemplate
     /// The priority that this resolution serves.
     public let favours: String
@@ -168,15 +170,17 @@ public struct FindingCategory: Sendable {
   public let id: String
   /// The definition shown to the user.
   public let meaning: String
-  /// The severity at or above which a finding means that a guarantee is missing; `nil` if no
-  /// finding does. `diff` applies this threshold to new and more severe findings.
+  /// The minimum severity at which a finding indicates a missing guarantee, or `nil` if no finding
+  /// in this category does. The `diff` command applies this threshold to findings that are new or
+  /// have become more severe.
   public let guarantee: Severity?
   /// The role (store or coordination) whose product determines this guarantee; `nil` if the
   /// guarantee does not depend on a product.
   public let givenBy: SubjectKind?
-  /// Set if reports treat the category specially.
+  /// The category's impact, if reports treat the category specially.
   public let harm: SpecialImpact?
-  /// Whether it applies to almost any system, so that reports group it with similar findings.
+  /// Whether the category applies to almost any system. If so, reports group its findings with
+  /// similar ones.
   public let isUsual: Bool
 
   /// An impact that reports treat specially.

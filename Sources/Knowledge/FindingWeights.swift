@@ -7,9 +7,9 @@ public struct FindingWeights: Sendable {
   public var severity: [String: Int] = [:]
   /// The weight of each class of affected data.
   public var stake: [String: Int] = [:]
-  /// The bonus for a finding whose `pressing` condition holds.
+  /// The weight added to a finding whose `pressing` condition holds.
   public var pressing = 0
-  /// The bonus for a finding based on a safeguard that the spec declares absent.
+  /// The weight added to a finding that is based on a safeguard that the spec declares absent.
   package var conceded = 0
   /// The penalties for a finding that adds little information or is only presumed.
   public var less: [String: Int] = [:]

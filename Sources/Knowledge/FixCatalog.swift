@@ -4,7 +4,8 @@ import YAMLDocument
 
 /// The spec edits that apply each rule's fix, and the cost of each fix.
 package struct FixCatalog: Sendable {
-  /// By rule ID. A template renders as edits of the form `path: value`, separated by semicolons.
+  /// The edit templates, keyed by rule ID. Each renders as semicolon-separated edits of the form
+  /// `path: value`.
   fileprivate var edits: [String: Once<TextTemplate>] = [:]
   /// The cost of each fix, keyed by rule ID, `key: value` or `key`.
   fileprivate var costs: [String: String] = [:]
@@ -16,7 +17,7 @@ extension KnowledgeBase {
     lazyFixes.reversed().lazy.compactMap { $0.value.edits[rule.id] }.first?.value
   }
 
-  /// The cost that is listed under the first of these keys.
+  /// Returns the cost for the first of the given keys that has one.
   package func costOfFix(_ keys: [String]) -> String? {
     let catalogs = lazyFixes.reversed().map(\.value)
     return keys.flatMap { key in catalogs.compactMap { $0.costs[key] } }.first

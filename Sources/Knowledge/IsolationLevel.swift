@@ -9,8 +9,9 @@ public enum IsolationLevel: String, Sendable, CaseIterable {
   case snapshot = "snapshot-isolation"
   case serializable
 
-  /// The level to request for a model: the weakest level that implies the model, or otherwise the
-  /// strongest level that the model implies. Fails for a non-transactional model.
+  /// Creates the level to request for a consistency model. This is the weakest level that implies
+  /// the model or, if there is none, the strongest level that the model implies. Returns `nil` for
+  /// a non-transactional model.
   public init?(for model: ConsistencyModel) {
     let levels = Self.allCases.compactMap { level in
       ConsistencyModel(level.rawValue).map { (level: level, model: $0) }

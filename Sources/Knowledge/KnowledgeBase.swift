@@ -13,7 +13,7 @@ public struct KnowledgeBase: Sendable {
   public internal(set) var findings: [FindingRule] = []
   /// The products that the spec uses, or all that were loaded.
   public internal(set) var products: [Product] = []
-  /// Keyed by citation key.
+  /// The citations, indexed by citation key.
   public internal(set) var citations: [String: Citation] = [:]
   /// Finding categories, in report order.
   public internal(set) var categories: [FindingCategory] = []
@@ -27,7 +27,8 @@ public struct KnowledgeBase: Sendable {
   public internal(set) var weights = FindingWeights()
   /// Protections that are assumed to be missing unless the spec mentions them.
   public internal(set) var presumptions: [Presumption] = []
-  /// Saga countermeasures, which keep other operations from acting on a partially completed one.
+  /// Saga countermeasures, which keep other operations from acting on the results of a partially
+  /// completed operation.
   public internal(set) var countermeasures: [Countermeasure] = []
   /// The glossary.
   public var terms: [Term] { lazyTerms.flatMap(\.value) }
@@ -37,11 +38,11 @@ public struct KnowledgeBase: Sendable {
   public var articles: [Article] { chapters.flatMap(\.articles) }
   /// The handbook's tables of measured costs.
   public var costs: [CostTable] { lazyCosts.flatMap(\.value) }
-  /// Questions about failure, in the order asked.
+  /// The checklist questions about failures, in the order in which they are asked.
   public internal(set) var checklist: [ChecklistItem] = []
   /// Simulations that compare options or demonstrate findings.
   public var scenarios: [Scenario] { lazyScenarios.flatMap(\.value) }
-  /// Failure modes that simulating component outages does not reveal.
+  /// Failure modes that cannot be found by simulating component outages.
   public var failurePatterns: [FailurePattern] { lazyPatterns.flatMap(\.value) }
   /// Behavior measured on real servers.
   public var measured: [MeasuredSetup] { lazyMeasured.flatMap(\.value) }
@@ -49,7 +50,7 @@ public struct KnowledgeBase: Sendable {
   public internal(set) var learning: [LearningTopic] = []
   /// Facts that are defined as expressions over other facts.
   public internal(set) var definitions: [DefinedField] = []
-  /// The numbers assumed if the spec omits them, by ID.
+  /// The default numbers that are used if the spec omits them, keyed by ID.
   public internal(set) var defaults: [String: AssumedNumber] = [:]
   /// The coordinates of well-known provider regions and the measured round trips between them.
   public internal(set) var regions = KnownRegions()
@@ -66,7 +67,7 @@ public struct KnowledgeBase: Sendable {
   var lazyPatterns: [Once<[FailurePattern]>] = []
   var lazyFailures: [Once<[ComputedFailure.Kind: ComputedFailure]>] = []
 
-  /// The topic that decides an aspect for the whole report.
+  /// Returns the topic that decides the given design aspect for the whole report.
   public func topic(deciding matter: DecisionTopic.DecidedAspect) -> DecisionTopic? {
     decisions.first { $0.decides == matter }
   }
@@ -75,7 +76,8 @@ public struct KnowledgeBase: Sendable {
     categoryIndex[rule.category]
   }
 
-  /// The user impact of a rule's findings, in one sentence; `nil` if only the title describes it.
+  /// Returns a one-sentence description of the user impact of a rule's findings, or `nil` if only
+  /// the rule's title describes the impact.
   public func harm(of rule: FindingRule) -> TextTemplate? {
     rule.harm ?? harms[rule.category]?[rule.subject]?.value
   }
@@ -127,16 +129,17 @@ public struct KnowledgeBase: Sendable {
 
 /// A knowledge file to load.
 public struct KnowledgeSource: Sendable {
-  /// Relative to the knowledge folder: `findings/locks.yaml`. The folder determines the kind of
-  /// content.
+  /// The path relative to the knowledge folder, such as `findings/locks.yaml`. The folder
+  /// determines the kind of content.
   public let path: String
-  /// The text that diagnostics point into.
+  /// The source text that diagnostics refer to.
   public let file: SourceFile
   /// The compact form of a document that was validated earlier. If set, expressions are compiled
   /// lazily and examples are omitted.
   public let compact: String?
 
-  /// Without `compact`, the file is parsed and validated.
+  /// Creates a knowledge source. If `compact` is `nil`, the file is parsed and validated on
+  /// loading.
   public init(path: String, file: SourceFile, compact: String? = nil) {
     self.path = path
     self.file = file
@@ -156,23 +159,23 @@ public struct KnowledgeSource: Sendable {
 
 /// A rule file and the IDs that it defines.
 public struct KnowledgeFile: Sendable {
-  /// Relative to the knowledge folder.
+  /// The path relative to the knowledge folder.
   public let path: String
-  /// In file order.
+  /// The IDs, in file order.
   public let ids: [String]
 }
 
 /// A default that the analysis uses if the spec omits a number.
 public struct AssumedNumber: Sendable {
   public let id: String
-  /// As written, with its unit.
+  /// The number as written, including its unit.
   public let text: String
   let note: Once<Note>
 
   /// A one-sentence description.
   public var meaning: String { note.value.meaning }
   public var sources: [Source] { note.value.sources }
-  /// The spec field that overrides it.
+  /// The spec field that overrides this default.
   public var overriddenBy: String? { note.value.overriddenBy }
   /// How reliable the number is: measured, documented, derived, planning or format.
   public var basis: String { note.value.basis }

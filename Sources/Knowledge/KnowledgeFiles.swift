@@ -19,7 +19,7 @@ public struct KnowledgeFiles: Sendable {
 
   private let queue: Once<Queue>
 
-  /// The files are parsed on first use.
+  /// Creates a collection of files that are parsed on first use.
   public init(
     _ sources: [KnowledgeSource], schema: @escaping @autoclosure @Sendable () -> FactSchema
   ) {

@@ -145,7 +145,8 @@ extension ChecklistItem: LocatedEntry {}
 extension KnowledgeBase {
   /// Loads all files and checks the references between them.
   ///
-  /// - Returns: The knowledge base and all diagnostics. Use it only if there are no errors.
+  /// - Returns: The knowledge base and all diagnostics. The knowledge base is usable only if there
+  ///   are no errors.
   public static func load(
     _ sources: [KnowledgeSource], schema: FactSchema
   ) -> (KnowledgeBase, [Diagnostic]) {

@@ -13,7 +13,7 @@ public struct KnownRegions: Sendable {
 
   /// Keyed by provider region, such as `aws:us-east-1`.
   public var locations: [String: Location] { tables.value.locations }
-  /// Loaded only if a spec names a provider region.
+  /// The region tables, which are loaded only if a spec names a provider region.
   var tables = Once { Tables() }
 
   struct Tables: Sendable {

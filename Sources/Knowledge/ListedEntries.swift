@@ -6,9 +6,9 @@ import Parallel
 public struct Countermeasure: Sendable {
   public let id: String
   public let title: String
-  /// Whether it applies to an operation.
+  /// The condition under which the countermeasure applies to an operation.
   public let when: Program
-  /// What to do.
+  /// Instructions for applying the countermeasure.
   public let text: TextTemplate
   public let sources: [Source]
 }
@@ -39,7 +39,7 @@ public struct Citation: Sendable {
 
   /// The full reference.
   public var text: String { work.value.text }
-  /// For footnotes: authors and year.
+  /// A short form for footnotes, consisting of the authors and the year.
   public var short: String { work.value.short }
   public var url: String? { work.value.url }
 
@@ -50,7 +50,7 @@ public struct Citation: Sendable {
   }
 }
 
-/// The question that asks for a fact that the spec omits.
+/// A question that asks the user for a fact that is missing from the spec.
 public struct QuestionText: Sendable {
   /// The path from the subject to the fact: `coordination.fencing`,
   /// `operation.requirements.survive`.
@@ -69,7 +69,7 @@ public struct LearningTopic: Sendable {
   let way: Once<Syllabus>
 
   public var title: String { way.value.title }
-  /// In the recommended order.
+  /// The resources, in the recommended order.
   public var resources: [LearningResource] { way.value.resources }
 
   struct Syllabus: Sendable {
@@ -81,9 +81,9 @@ public struct LearningTopic: Sendable {
 /// Something to read, watch or try.
 public struct LearningResource: Sendable {
   public let source: Source
-  /// Time for a first useful pass, such as `2h`.
+  /// The time needed for a useful first pass through the resource, such as `2h`.
   public let takes: String?
-  /// What the reader can do afterward.
+  /// The skill that the reader gains from the resource.
   public let gain: String
   public let isFree: Bool
 }

@@ -1,7 +1,7 @@
 /// The results that `make lab` measured on real servers, for one version and configuration.
 public struct MeasuredSetup: Sendable {
   public struct Outcome: Sendable {
-    /// Named after the anomaly that it looks for, such as `lost-update`.
+    /// The name of the test, which is the anomaly that it looks for, such as `lost-update`.
     public let trial: String
     /// The number of attempts in which the anomaly occurred: `0...tries`.
     public let seen: Int

@@ -36,10 +36,12 @@ struct ParsedKnowledgeFile: @unchecked Sendable {
   }
 
   let path: String
-  /// Holds the references to check once all files are read. No other thread uses it.
+  /// The reader, which holds the references to check once all files are read. No other thread uses
+  /// it.
   let reader: EntryReader
   let content: Content
-  /// Retained only to avoid deallocating it, which would add about a tenth to the load time.
+  /// The parsed document. It is retained only because deallocating it would increase the load time
+  /// by about a tenth.
   private let document: Document
   /// YAML syntax problems.
   var problems: [Diagnostic] { document.problems }

@@ -5,21 +5,21 @@ import Expressions
 /// If the spec shows a risk and does not mention the protection, the rule reports a finding to
 /// verify.
 public struct Presumption: Sendable {
-  /// Also its key under `practices` in a spec.
+  /// The protection's ID, which is also its key under `practices` in a spec.
   public let id: String
   /// The values that unknown fields take if the protection is missing.
   public let supposition: Supposition
-  /// What the protection does: `detects duplicates`.
+  /// A verb phrase that describes the protection, such as `detects duplicates`.
   public let does: String
   /// The line to add to the spec if the protection exists.
   public let settledBy: String
-  /// The question shown before that line: `Already handled?`
+  /// The question shown before the `settledBy` line, such as `Already handled?`.
   public let question: String
   /// How often the protection is actually missing when it is not mentioned.
   public let likelihood: Likelihood
   /// Unrecognized settings in the spec that may provide the protection.
   package private(set) var ignoredSettings: [String] = []
-  /// The fields that it supplies values for.
+  /// The fields for which the presumption supplies values.
   package let fields: [FieldReference]
 
   public enum Likelihood: String, Sendable, CaseIterable {
@@ -64,11 +64,11 @@ public struct Presumption: Sendable {
     Presumption(id: id, does: does, settledBy: line, question: question, likelihood: likelihood)
   }
 
-  /// Whether it supplies a value for any of these facts.
+  /// Returns whether the presumption supplies a value for any of the given facts.
   public func isAbout(_ unknown: UnknownFacts) -> Bool {
     unknown.facts.contains { fact in fields.contains { $0.isField(of: fact) } }
   }
 
-  /// Whether it supplies a value for this fact.
+  /// Returns whether the presumption supplies a value for the given fact.
   public func isAbout(_ fact: FactReference) -> Bool { fields.contains { $0.isField(of: fact) } }
 }

@@ -30,7 +30,7 @@ extension Product {
 }
 
 extension ProductSetting {
-  /// Whether the setting selects the database engine or hosting service, so that another value is
-  /// effectively another product.
+  /// Whether the setting selects the database engine or hosting service. Changing such a setting
+  /// effectively selects a different product.
   public var isEngine: Bool { ["engine", "service"].contains(names[0]) }
 }

@@ -12,7 +12,7 @@ public final class Product: Sendable {
   public let otherNames: [String]
   /// A short description of the type of product.
   public let kind: String
-  /// Products in the same family can replace each other.
+  /// The product's family. Products in the same family can replace each other.
   public let family: ProductFamily
   /// Whether the product is available as a managed service.
   public let managed: Hosting
@@ -93,7 +93,7 @@ public final class Product: Sendable {
   public var failoverTakes: String? { parts.failoverTakes }
   /// The settings that are relevant to the analysis.
   public var settings: [ProductSetting] { parts.settings }
-  /// Applied in order, so a later matching profile overrides an earlier one.
+  /// The profiles, which are applied in order. A later matching profile overrides an earlier one.
   public var profiles: [ProductProfile] { parts.profiles }
   /// Configurations that the product rejects or ignores.
   public var refuses: [ProductRemark] { parts.refuses }
@@ -107,7 +107,7 @@ public final class Product: Sendable {
   package var supportSchedules: [ProductSupport] { parts.support }
   /// `nil` unless the product is a connection pooler.
   package var pooler: PoolerDefaults? { parts.pooler }
-  /// The most serious first.
+  /// Common mistakes with the product, starting with the most serious.
   public var pitfalls: [ProductPitfall] { parts.pitfalls }
   /// The names of valid settings that do not affect the analysis.
   public var tuning: [String] { parts.tuning }
@@ -126,21 +126,22 @@ public final class Product: Sendable {
       ?? details.parts.settings.first { $0.isNamed(name) }
   }
 
-  /// The versions in which a default changes, newest first, excluding those up to `oldest`.
+  /// The versions in which a default changes, newest first. Only versions newer than `oldest` are
+  /// included.
   public var defaultChanges: [Version] {
     let all = settings.flatMap { $0.defaults.compactMap(\.since) }
     return Set(all).filter { version in oldest.map { $0 < version } ?? true }.sorted(by: >)
   }
 }
 
-/// What products are used for.
+/// A group of products that serve the same purpose.
 public enum ProductFamily: String, Sendable, CaseIterable {
   case relational, document
   case keyValue = "key-value"
   case coordination, log, queue, object, search, analytics, ledger, cache, graph, workflow
 }
 
-/// Who can run a product.
+/// The ways in which a product can be hosted.
 public enum Hosting: String, Sendable, CaseIterable {
   /// Available only as a managed service.
   case only
@@ -152,7 +153,7 @@ public enum Hosting: String, Sendable, CaseIterable {
 
 /// A note that applies to a product under a condition.
 public struct ProductRemark: Sendable {
-  /// The condition, over `store`.
+  /// The condition, as an expression over `store`.
   public let when: Program
   /// The problem.
   public let what: TextTemplate
@@ -163,33 +164,33 @@ public struct ProductRemark: Sendable {
 
 /// A common mistake with a product, or with the usual fix for it.
 public struct ProductPitfall: Sendable {
-  /// The condition, over `store`; `nil` if it always applies.
+  /// The condition, as an expression over `store`, or `nil` if the pitfall always applies.
   public let when: Program?
-  /// A sentence or two.
+  /// A description of the pitfall in one or two sentences.
   public let say: TextTemplate
   public let sources: [Source]
 }
 
 /// A setting that affects a product's guarantees.
 public struct ProductSetting: Sendable {
-  /// The documented name first, then other spellings.
+  /// The setting's names. The documented name comes first, followed by other spellings.
   public let names: [String]
   /// The name that the setting had before a given version.
   let former: (before: Version, name: String)?
   /// The first version without the setting.
   let removedIn: Version?
   public let meaning: String
-  /// The kind of request that chooses this setting's value and thereby affects other requests.
-  /// `nil` for a store-wide setting, or if the value affects only the request that chooses it.
+  /// The kind of request whose choice of value for this setting affects other requests. It is `nil`
+  /// if the setting is store-wide or affects only the request that sets it.
   public let governs: Side?
   /// Whether the setting applies only to conditional writes.
   public let isForConditionalWrites: Bool
   /// The default for conditional writes.
   public let conditionalDefault: String?
-  /// Why the default is an assumption, if the product has none.
+  /// The explanation of why a default is assumed, if the product does not define one.
   public internal(set) var assumed: String?
-  /// Another setting that determines this one's default. If it is specified, the default is not an
-  /// assumption.
+  /// The name of another setting that determines this setting's default. If the spec specifies that
+  /// setting, the default is not an assumption.
   package let assumedUnless: String?
   /// Defaults by version, newest first. The first entry whose `since` is not after the version
   /// applies.
@@ -206,7 +207,7 @@ public struct ProductSetting: Sendable {
   public let type: SettingType
   /// The cost of a stricter value, as text.
   public let cost: String?
-  /// Why the setting does not affect the analysis; `nil` if it does.
+  /// The reason why the setting does not affect the analysis, or `nil` if it does affect it.
   public let noEffect: String?
   /// Instructions for getting each value, if the product has no actual setting with this name. The
   /// `nil` entry covers all other values, with `VALUE` as a placeholder.
@@ -217,7 +218,7 @@ public struct ProductSetting: Sendable {
 
   /// The kind of request whose choice of value affects other requests.
   public enum Side: String, Sendable, CaseIterable {
-    /// What a read may return depends on the value that the data's writers chose.
+    /// The results that a read may return depend on the value that the writers of the data chose.
     case writes
   }
 
@@ -236,7 +237,7 @@ public struct ProductSetting: Sendable {
 
 /// Facts that hold for a product under a condition.
 public struct ProductProfile: Sendable {
-  /// `nil` if the profile always applies.
+  /// The condition under which the profile applies, or `nil` if it always applies.
   public let when: Program?
   /// The facts to set. Values are templates that may interpolate settings.
   public let set: [(fact: ProvidedFact, value: TextTemplate)]
@@ -275,7 +276,7 @@ public struct Version: Hashable, Comparable, Sendable {
     parts = version.parts[..<last] + [version.parts[last] - 1, .max]
   }
 
-  /// `4.2.8`
+  /// The version as text, such as `4.2.8`.
   public var text: String { parts.map(String.init).joined(separator: ".") }
 
   /// Compares part by part; missing parts are zero.

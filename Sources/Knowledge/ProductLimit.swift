@@ -2,18 +2,18 @@ import Expressions
 
 /// A capacity limit that a product can declare.
 package enum LimitName: String, Sendable, CaseIterable {
-  /// Client connections per node, less the reserved ones.
+  /// The number of client connections per node, excluding reserved connections.
   case connections
   /// Client and server connections of the platform's own pooler.
   case poolerClients = "pooler_clients"
   case poolerSize = "pooler_size"
-  /// Units per second for one key.
+  /// The number of capacity units per second for a single key.
   case keyWrites = "key_writes"
   case keyReads = "key_reads"
-  /// The item size that costs one unit.
+  /// The item size that consumes one capacity unit.
   case writeUnit = "write_unit"
   case readUnit = "read_unit"
-  /// The factor by which a transaction multiplies the units of a request.
+  /// The factor by which a transaction multiplies the capacity units that a request consumes.
   case transactionCost = "transaction_cost"
   /// Throughput of one key or shard, per second.
   case keyWriteBytes = "key_write_bytes"
@@ -22,7 +22,7 @@ package enum LimitName: String, Sendable, CaseIterable {
   case shardReadBytes = "shard_read_bytes"
   /// How long a consumer has before its message is redelivered.
   case processingDeadline = "processing_deadline"
-  /// Messages per poll that share one processing deadline.
+  /// The number of messages per poll, all of which share one processing deadline.
   case batchSize = "batch_size"
   /// How long an unread message is kept.
   case retention
@@ -31,7 +31,7 @@ package enum LimitName: String, Sendable, CaseIterable {
   case queueLength = "queue_length"
   case storage
   case itemSize = "item_size"
-  /// The longest run of one job or workflow.
+  /// The maximum run time of a job or workflow.
   case runTime = "run_time"
 
   package enum Unit: String, Sendable { case count, bytes, seconds }
@@ -55,7 +55,7 @@ package enum LimitName: String, Sendable, CaseIterable {
     }
   }
 
-  /// An amount in the largest unit that divides it: `400 KiB`, `5 min`.
+  /// Formats an amount in the largest unit that divides it evenly, such as `400 KiB` or `5 min`.
   package func text(_ amount: Double) -> String {
     guard amount.isFinite else { return "unlimited" }
     let units: [(size: Double, symbol: String)] =
@@ -101,7 +101,8 @@ package enum LimitName: String, Sendable, CaseIterable {
 package struct StoreLimit: Sendable {
   /// The lowest plausible value.
   package let worst: Double
-  /// The highest plausible value; the same as `worst` unless it depends on something unspecified.
+  /// The highest plausible value. It equals `worst` unless the limit depends on something that is
+  /// not specified.
   package let best: Double
   /// A noun phrase that says where the value comes from.
   package let note: String
@@ -110,14 +111,14 @@ package struct StoreLimit: Sendable {
   package let sources: [Source]
 }
 
-/// What a connection pooler does unless it is configured otherwise.
+/// The default configuration of a connection pooler.
 package struct PoolerDefaults: Sendable {
   /// `session` or `transaction`.
   package let mode: String?
-  /// Server connections.
+  /// The number of server connections.
   package let size: Int?
   package let maxClients: Int?
-  /// Server connections, as a share of the database's connection limit.
+  /// The number of server connections, as a fraction of the database's connection limit.
   package let shareOfConnections: Double?
   package let sources: [Source]
 }
@@ -126,7 +127,8 @@ package struct PoolerDefaults: Sendable {
 struct ProductLimit: Sendable {
   enum Amount: Sendable {
     case value(TextTemplate, upTo: TextTemplate?)
-    /// Looked up by the value of a setting. A pattern can contain `*`; the first match wins.
+    /// An amount that is looked up by the value of a setting. A pattern can contain `*`, and the
+    /// first matching row is used.
     case table(setting: String, rows: [(pattern: String, worst: String, best: String)])
   }
 

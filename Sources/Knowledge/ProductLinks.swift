@@ -4,8 +4,8 @@ import Diagnostics
 struct ProductLinks: Sendable {
   /// The ID of the product that this one inherits from and overrides.
   var base: String?
-  /// The IDs of the database engines that the product runs. Their settings that do not affect the
-  /// analysis are accepted too.
+  /// The IDs of the database engines that the product runs. A spec may also use those engine
+  /// settings that do not affect the analysis.
   var engines: [String] = []
   /// Other products that are selected instead if a store specifies one of the listed settings.
   var variants: [(id: String, settings: [String])] = []
@@ -25,10 +25,12 @@ struct ProductAlias: Sendable {
   let versions: VersionScheme?
 }
 
-/// How the version that accompanies a name maps to the version that the catalog's conditions test.
+/// The mapping from the version given with a product name to the version that the catalog's
+/// conditions test.
 enum VersionScheme: Sendable {
   case same
-  /// Lower numbers are versions of the extension, operator or distribution itself.
+  /// Versions from the given one onward are product versions. Lower numbers are versions of the
+  /// extension, operator or distribution itself.
   case from(Version)
   /// A mapping by release series. For an unlisted series, the product's version is unknown.
   case table([(own: Version, version: String)])
@@ -61,7 +63,7 @@ extension Product {
       self, base: links.base.flatMap(resolve), engines: links.engines.compactMap(resolve))
   }
 
-  /// The errors in what a resolved product says about other products.
+  /// Returns the errors in a resolved product's references to other products.
   func linkProblems(_ find: (String) -> Product?) -> [Diagnostic] {
     var problems =
       ([links.base, links.interface].compactMap(\.self) + links.engines + links.variants.map(\.id))
@@ -79,9 +81,9 @@ extension Product {
     return problems.map { Diagnostic(.error, $0, at: location) }
   }
 
-  /// The product, its base, the base of that, and so on.
+  /// The product, followed by its chain of base products.
   package var lineage: [Product] { [self] + (base?.lineage ?? []) }
 
-  /// Whether a finding may propose it as a replacement for another product.
+  /// Whether a finding may propose this product as a replacement for another product.
   package var isRecommended: Bool { links.isRecommended }
 }

@@ -18,8 +18,8 @@ public struct ProductMention: Sendable {
   }
 
   private static func cutNumber(from text: Substring) -> (Substring, Substring) {
-    // The version is a word that starts with a digit, or otherwise trailing digits, unless they are
-    // part of a short name such as `db2`.
+    // The version is a word that starts with a digit. If there is no such word, the version is the
+    // trailing digits, unless they are part of a short name such as `db2`.
     let start = text.indices.dropFirst().first { index in
       let rest = text[index...].dropFirst().drop { $0 == "v" }
       return (text[index] == " " || text[index] == "-") && rest.first?.isNumber == true

@@ -16,20 +16,21 @@ struct ProductParts: Sendable {
   /// Defaults that replace those of the base product's settings.
   var defaults: [(setting: String, value: String, assumed: String?)] = []
   var dropped = Dropped()
-  /// How many variables its expressions have in scope besides `store`.
+  /// The number of variables other than `store` that are in scope in the product's expressions.
   var globalCount = 0
 
-  /// What a product does not inherit from its base.
+  /// The parts of the base product that are not inherited.
   struct Dropped: Sendable {
     enum Section: String, Sendable, CaseIterable { case support, voters, pitfalls }
 
-    /// Inherited entries that read one of these settings are dropped with it.
+    /// The settings that are not inherited. Inherited entries that read one of them are also
+    /// dropped.
     var settings: [String] = []
     var facts: [ProvidedFact] = []
     var sections: [Section] = []
   }
 
-  /// These parts applied over those of the base product.
+  /// Returns the result of merging these parts into those of the base product.
   func inheriting(from base: ProductParts) -> ProductParts {
     func survives(_ texts: [String?]) -> Bool {
       !texts.contains { text in
@@ -45,7 +46,8 @@ struct ProductParts: Sendable {
     result.pooler = pooler ?? base.pooler
     result.settings = inheritedSettings(base.settings) + settings
     result.tuning = tuning + base.tuning
-    // Later profiles win, but the first matching limit or support entry does.
+    // Later profiles override earlier ones, whereas the first matching limit or support entry is
+    // used.
     result.profiles =
       base.profiles.compactMap { profile in
         let set = profile.set.filter { !dropped.facts.contains($0.fact) }

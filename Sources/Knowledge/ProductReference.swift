@@ -1,4 +1,5 @@
-/// A product as a spec or a command names it, with what the name implies.
+/// A product name from a spec or a command, resolved to the product and to the settings and version
+/// that the name implies.
 package struct ProductReference: Sendable {
   package let product: Product
   /// The settings that the name implies, such as the engine of `aurora-mysql`.
@@ -9,9 +10,11 @@ package struct ProductReference: Sendable {
   private let versionInName: String?
   private let versions: VersionScheme
 
-  /// The product version, given the one that is specified next to the name, if any.
+  /// Returns the product version, taking into account any version that is specified next to the
+  /// name.
   ///
-  /// - Returns: `nil` if there is none, or if it is only the version of an extension or distribution.
+  /// - Returns: `nil` if no version is known, or if the only version is that of an extension or
+  ///   distribution.
   package func version(specified: String?) -> String? {
     if let specified { return versions.version(for: specified) }
     return versionInTag ?? versionInName.flatMap(versions.version(for:))

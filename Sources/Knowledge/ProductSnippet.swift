@@ -3,14 +3,15 @@ import YAMLDocument
 
 /// Configuration, SQL or an API call that makes a change in one product.
 package struct ProductSnippet: Sendable {
-  /// Whether `keys` are the product's settings rather than keys of a spec.
+  /// Whether `keys` contains product settings rather than spec keys.
   package let isForSettings: Bool
-  /// Each is `name`, for any value, or `name: value`.
+  /// The keys to which the snippet applies. Each has the form `name: value`, or `name` to match any
+  /// value.
   let keys: [String]
-  /// The condition, over `store`; `nil` if it always applies.
+  /// The condition, as an expression over `store`, or `nil` if the snippet always applies.
   package let when: Program?
   package let language: String
-  /// `NAME` and `VALUE` stand for the setting and its new value.
+  /// The code, in which `NAME` and `VALUE` are placeholders for the setting and its new value.
   let code: String
   /// Lines to show once, before and after the code for all settings.
   let first, last: String?

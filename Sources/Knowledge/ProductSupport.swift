@@ -5,15 +5,18 @@ public struct ProductSupport: Sendable {
   /// Marks a series whose support ended on an unknown date.
   public static let ended = "ended"
 
-  /// Selects the stores that it applies to; `nil` selects all.
+  /// The condition that selects the stores to which the schedule applies, or `nil` to select all
+  /// stores.
   public let when: Program?
-  /// Oldest first. Each end is a date, a month or `ended`.
+  /// The end of support for each series, oldest series first. Each end is a date, a month or
+  /// `ended`.
   public let ends: [(series: Version, end: String)]
   /// Additional information, such as paid extended support.
   public let note: String?
   public let sources: [Source]
 
-  /// The end of support for a version's series. Versions older than every listed series have ended.
+  /// Returns the end of support for a version's series. Support is considered ended for a version
+  /// that is older than every listed series.
   ///
   /// - Returns: `nil` for any other unlisted series, and for an ambiguous version such as `8` if
   ///   `8.0` and `8.4` are listed.
@@ -27,7 +30,7 @@ public struct ProductSupport: Sendable {
     return version < oldest ? Self.ended : nil
   }
 
-  /// `13 until 2025-11-13, 14 until 2026-11; ended for 11, 12`
+  /// The schedule as text, such as `13 until 2025-11-13, 14 until 2026-11; ended for 11, 12`.
   public var text: String {
     let dated = ends.filter { $0.end != Self.ended }.map { "\($0.series.text) until \($0.end)" }
     let past = ends.filter { $0.end == Self.ended }.map(\.series.text)

@@ -14,13 +14,13 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case isolationLimit = "isolation_limit"
   /// The isolation of a read-only transaction, if it differs.
   case readerIsolation = "reader_isolation"
-  /// The isolation of a read-only transaction on a replica other than the one that writes.
+  /// The isolation of a read-only transaction on a replica other than the one that accepts writes.
   case replicaIsolation = "replica_isolation"
   /// The replication method.
   case replication
   /// When an acknowledged write reaches stable storage.
   case flush
-  /// What is required for a replica to become the leader.
+  /// The condition for a replica to become the leader.
   case failsOver = "fails_over"
   /// As configured, a replica can only be promoted manually.
   case promotedByHand = "promoted_by_hand"
@@ -50,23 +50,23 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case writeQuorum = "write_quorum"
   /// The responses that a read waits for: a number, or `majority`.
   case readQuorum = "read_quorum"
-  /// The round trips between replicas for a write, if more than one.
+  /// The number of round trips between replicas for a write, if it is greater than one.
   case writeRounds = "write_rounds"
-  /// The round trips between replicas for a read, if more than one.
+  /// The number of round trips between replicas for a read, if it is greater than one.
   case readRounds = "read_rounds"
-  /// The replicas of each item, if not every node has one.
+  /// The number of replicas of each item, if items are not replicated to every node.
   case copies
   /// The replicas that a write quorum is drawn from: `all`, or the number in one region.
   case quorumCopies = "quorum_copies"
   /// The replicas that a read quorum is drawn from.
   case readQuorumCopies = "read_quorum_copies"
-  /// How many of an item's own replicas must be reachable for a write; 0 if any node can
-  /// substitute.
+  /// The number of an item's own replicas that must be reachable for a write. It is 0 if any node
+  /// can substitute for a replica.
   case writeNeeds = "write_needs"
   /// How many of an item's own replicas must be reachable for a read.
   case readNeeds = "read_needs"
-  /// The number of nodes that new writes are spread over, where any live node can replace a failed
-  /// one.
+  /// The number of nodes across which new writes are spread, if any live node can replace a failed
+  /// node.
   case placedOver = "placed_over"
   /// The store supports compare-and-set on a single item.
   case compareAndSet = "compare_and_set"
@@ -117,7 +117,8 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case spansZones = "spans_zones"
   /// The store keeps all of a region's replicas in one zone.
   case oneZone = "one_zone"
-  /// An object store has every acknowledged write, however few replicas the nodes keep.
+  /// An object store holds every acknowledged write, regardless of how many replicas the nodes
+  /// keep.
   case keepsRemoteCopy = "keeps_remote_copy"
   /// The leader serves reads under a lease, without contacting other replicas.
   case leaseReads = "lease_reads"
@@ -131,12 +132,12 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case oneRequestTransactions = "one_request_transactions"
   /// A multi-shard transaction can commit on some shards and fail on others.
   case commitsInPart = "commits_in_part"
-  /// The store counts deliveries per message, and redelivers a failed one without blocking the
+  /// The store counts deliveries per message, and redelivers a failed message without blocking the
   /// others.
   case redeliversEach = "redelivers_each"
   /// Reads go to the leader by default, although its response may be stale.
   case leaderReads = "leader_reads"
-  /// A client can make a replica wait until it has a given write.
+  /// A client can make a replica wait until it has received a given write.
   case positions
   /// A message counts as acknowledged as soon as it is delivered.
   case acknowledgesOnDelivery = "acknowledges_on_delivery"

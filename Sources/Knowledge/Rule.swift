@@ -77,7 +77,7 @@ public final class RequirementRule: KnowledgeEntry {
 
 /// One requirement of an operation.
 public enum Need: Hashable, Sendable {
-  /// At least this model, over this scope.
+  /// At least the given consistency model is required over the given scope.
   case consistency(ConsistencyModel, Scope?)
   /// A session guarantee.
   case session(ConsistencyModel)

@@ -9,13 +9,15 @@ public struct Scenario: Sendable {
   public let runs: [ScenarioRun]
   /// The simulation that demonstrates a finding, if any.
   public let counterexample: CounterexampleRun?
-  /// Why no simulation can demonstrate the rules that refer to this scenario, in one sentence.
+  /// A one-sentence explanation of why no simulation can demonstrate the rules that refer to this
+  /// scenario.
   public let cannotShow: String?
 }
 
 /// A simulation in which a fault causes a violation.
 public struct CounterexampleRun: Sendable {
-  /// What is simulated. It is looked up by the name of the finding's subject.
+  /// The part of the system that is simulated, which is looked up by the name of the finding's
+  /// subject.
   public enum Part: String, Sendable, CaseIterable {
     /// A store, or the store that a failure detector monitors.
     case store

@@ -2,8 +2,8 @@
 public struct SettingReaders: Sendable {
   /// For each profile, the ascending indices of the settings that its condition and values read.
   public let ofProfiles: [[Int]]
-  /// The indices of the settings that each rejected configuration reads, followed by those for each
-  /// published defect.
+  /// The indices of the settings that each condition reads. The entries for rejected configurations
+  /// come first, followed by those for published defects.
   public let ofRemarks: [[Int]]
 
   init(

@@ -111,8 +111,8 @@ extension ProductSetting {
   /// Whether the product has a default. If the values are listed, the default must be one of them.
   public var hasDefault: Bool { values.isEmpty || values.contains(defaultValue(in: nil)) }
 
-  /// The values worth trying: the examples, or if there are none, the listed values and the
-  /// defaults.
+  /// The values worth trying. These are the examples or, if there are none, the listed values and
+  /// the defaults.
   public var candidates: [String] {
     guard !isEngine else { return [] }
     let all = examples.isEmpty ? values + defaults.map(\.value) : examples
@@ -120,7 +120,8 @@ extension ProductSetting {
     return all.filter { seen.insert($0).inserted }
   }
 
-  /// A name without case or separators, so that `consistent_read` equals `ConsistentRead`.
+  /// Returns the name without case distinctions or separators, so that `consistent_read` matches
+  /// `ConsistentRead`.
   static func squashed(_ name: String) -> String {
     String(decoding: folded(name).utf8.filter { $0 != UInt8(ascii: ".") }, as: UTF8.self)
   }

@@ -1,4 +1,5 @@
-/// What a rule applies to. Each kind binds a variable of the same name in the rule's expressions.
+/// The kind of entity to which a rule applies. Each kind binds a variable of the same name in the
+/// rule's expressions.
 public enum SubjectKind: String, Sendable, CaseIterable {
   case system, operation, data, store, service, coordination
   case failureDetection = "failure_detection"
@@ -9,6 +10,6 @@ public enum SubjectKind: String, Sendable, CaseIterable {
 public enum AnalysisStage: Int, Sendable, CaseIterable, Comparable {
   case products, requirements, decisions, findings
 
-  /// Earlier stages sort first.
+  /// Returns whether the first stage precedes the second.
   public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }

@@ -13,14 +13,15 @@ package final class Background<Value: Sendable>: Sendable {
 
   private let progress: Mutex<Progress>
 
-  /// - Parameter work: Must not share mutable state with the caller.
+  /// - Parameter work: The work to run. It must not share mutable state with the caller.
   @discardableResult
   package init(_ work: @escaping @Sendable () -> Value) {
     progress = Mutex(.pending(work))
     DispatchQueue.global().async { self.finish() }
   }
 
-  /// Waits for the result. Call it at most once: afterward, this object retains nothing.
+  /// Waits for the result and returns it. Call this method at most once, because the object retains
+  /// nothing afterward.
   package func take() -> Value {
     finish()
     return progress.withLock { progress in

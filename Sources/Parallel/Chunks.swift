@@ -11,7 +11,7 @@ package enum Chunks {
   ///   - count: The maximum number of chunks. It should be large enough to balance the load.
   ///   - smallest: Fewer items than this form one chunk, because a thread would cost more than it
   ///     saves.
-  ///   - work: Must not share mutable state between chunks.
+  ///   - work: The function to run on each chunk. It must not share mutable state between chunks.
   package static func map<Item: Sendable, Result: Sendable>(
     _ items: [Item], count: Int = 32, smallest: Int = 64,
     _ work: @Sendable (ArraySlice<Item>) -> Result

@@ -15,7 +15,7 @@ public struct SharedList<Object: AnyObject & Sendable>: @unchecked Sendable {
 
   @inlinable public var count: Int { objects.count }
 
-  /// Returns an ordinary, retained reference.
+  /// Returns an ordinary retained reference to the object at `index`.
   @inlinable public subscript(index: Int) -> Object { owners[index] }
 
   /// Calls `body` with the object at `index`, without retaining it.

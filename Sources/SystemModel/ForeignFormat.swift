@@ -1,7 +1,8 @@
 import Diagnostics
 import YAMLDocument
 
-/// A YAML file of another well-known kind. It gets one diagnostic instead of one per unknown key.
+/// A YAML file in another well-known format. Such a file produces a single diagnostic instead of
+/// one for each unknown key.
 struct ForeignFormat {
   private let title: String
   private let span: SourceSpan

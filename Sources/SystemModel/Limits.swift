@@ -5,10 +5,11 @@ import Diagnostics
 enum Limits {
   /// The maximum for any count.
   static let count = 1_000_000_000_000_000
-  /// The maximum across all stores, since every node is held in memory.
+  /// The maximum number of nodes across all stores. It is limited because every node is held in
+  /// memory.
   static let nodes = 100_000
-  /// The maximum number of zones plus regions without zones, since round trips are computed for
-  /// every pair.
+  /// The maximum number of zones, counting a region without zones as one. It is limited because
+  /// round trips are computed for every pair.
   static let places = 1_000
   /// The maximum number of entries in one list or map, such as `operations`.
   static let entries = 25_000

@@ -9,8 +9,8 @@ package enum SpecFileRole {
   case part
   case unrelated
 
-  /// Classifies a file. One with errors still counts as part of the spec if it resembles one, so
-  /// that its errors are reported.
+  /// Classifies a file. A file with errors is still treated as part of the spec if it resembles a
+  /// spec, so that its errors are reported.
   package init(_ file: SourceFile) {
     let root = YAMLComposer.compose(file).root
     if let root, ForeignFormat(root) != nil {

@@ -4,7 +4,8 @@ import YAMLDocument
 extension SystemDescription {
   /// Reads a spec.
   ///
-  /// - Returns: The spec, or `nil` if there is any error, and all diagnostics in source order.
+  /// - Returns: The spec and all diagnostics in source order. The spec is `nil` if there is any
+  ///   error.
   /// - Complexity: O(n log n) in the size of the file.
   public static func read(
     _ file: SourceFile, limits: YAMLLimits = .standard

@@ -6,7 +6,7 @@ struct ByteOffsets {
   /// The byte offset of every 64th code point. Empty for ASCII, where indices equal offsets.
   private let checkpoints: [UInt32]
 
-  /// Scans the text once, unless it is ASCII.
+  /// Creates the offset table. The text is scanned once, unless it is ASCII.
   init(_ bytes: UnsafeBufferPointer<UInt8>, _ text: CheckedText) {
     start = text.start
     guard !text.isASCII else {

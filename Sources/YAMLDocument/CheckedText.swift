@@ -11,7 +11,7 @@ struct CheckedText {
   /// Whether the text is only whitespace.
   let isBlank: Bool
 
-  /// Why the bytes are not valid text.
+  /// An error that explains why the bytes are not valid text.
   struct Failure: Error {
     let diagnostic: Diagnostic
   }

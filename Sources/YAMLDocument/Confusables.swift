@@ -59,7 +59,8 @@ package enum Confusables {
   ]
 
   /// Warns about the first few characters that are line breaks for this parser (as in YAML 1.1) but
-  /// not in editors or in YAML 1.2. In a comment, the text after one is unexpectedly parsed.
+  /// not in editors or in YAML 1.2. In a comment, the text after such a character is unexpectedly
+  /// parsed.
   package static func lineBreaks(in file: SourceFile) -> [Diagnostic] {
     var found: [Diagnostic] = []
     file.bytes.withUnsafeBufferPointer { bytes in

@@ -3,8 +3,8 @@ import Synchronization
 
 /// Reads events on a background thread while the caller processes earlier ones.
 ///
-/// This pays off above a few thousand events, because scanning a large file takes as long as
-/// building its nodes.
+/// Prefetching is worthwhile for more than a few thousand events, because scanning a large file
+/// takes as long as building its nodes.
 final class EventPrefetcher: @unchecked Sendable {
   /// The number of events per batch, and the number of batches that can be buffered.
   private static let batchSize = 1024
@@ -17,8 +17,9 @@ final class EventPrefetcher: @unchecked Sendable {
   private let counts = UnsafeMutablePointer<Int>.allocate(capacity: batches)
   private var failure: SyntaxFailure?
   private let filled = DispatchSemaphore(value: 0)
-  /// Created at 0 and then signaled. A semaphore must not be destroyed below its initial value, and
-  /// an abandoned reader still has batches outstanding.
+  /// The semaphore that counts empty batches. It is created with the value 0 and then signaled,
+  /// because a semaphore must not be destroyed below its initial value, and an abandoned reader
+  /// still has batches outstanding.
   private let empty = DispatchSemaphore(value: 0)
   private let finished = DispatchSemaphore(value: 0)
   private let isAbandoned = Atomic(false)
@@ -55,7 +56,7 @@ final class EventPrefetcher: @unchecked Sendable {
     counts.deallocate()
   }
 
-  /// The next event. Must not be called after an error or the end of the stream.
+  /// Returns the next event. Do not call this method after an error or the end of the stream.
   func next() throws(SyntaxFailure) -> Event {
     if position == count {
       if batch >= 0 { empty.signal() }
@@ -135,7 +136,7 @@ struct EventSource: ~Copyable {
     }
   }
 
-  /// The next event. Must not be called after an error or the end of the stream.
+  /// Returns the next event. Do not call this method after an error or the end of the stream.
   mutating func next() throws(SyntaxFailure) -> Event {
     if let prefetcher { return try prefetcher.next() }
     return try direct!.next()

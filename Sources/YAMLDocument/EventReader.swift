@@ -25,7 +25,7 @@ struct EventReader: ~Copyable {
     parser.deallocate()
   }
 
-  /// The next event. Must not be called after an error or the end of the stream.
+  /// Returns the next event. Do not call this method after an error or the end of the stream.
   mutating func next() throws(SyntaxFailure) -> Event {
     var event = yaml_event_t()
     guard yaml_parser_parse(parser, &event) == 1 else { throw failure() }
@@ -58,7 +58,7 @@ struct SyntaxFailure: Error {
 
 /// A parser event. Positions are code point indices.
 ///
-/// Noncopyable for speed: a large file produces half a million events.
+/// The type is noncopyable for performance, because a large file produces half a million events.
 struct Event: ~Copyable {
   enum Kind {
     case documentStart, documentEnd, streamStart, streamEnd

@@ -2,7 +2,7 @@ import Diagnostics
 
 /// Collects the pairs of a map, detects duplicate keys and applies merge keys.
 struct MappingBuilder {
-  /// Up to this many keys, a linear search is faster than hashing.
+  /// The number of keys up to which a linear search is faster than hashing.
   private static let smallCount = 12
 
   private var pairs: [YAMLPair] = []
@@ -25,7 +25,8 @@ struct MappingBuilder {
     return nil
   }
 
-  /// Marks the last pair added, the merge key, to be replaced by the pairs of `sources`.
+  /// Marks the most recently added pair, which is the merge key, for replacement by the pairs of
+  /// `sources`.
   mutating func merge(_ sources: [YAMLNode]) { merge = (pairs.count - 1, sources) }
 
   /// The pairs in file order, with merged pairs at the position of the `<<`.

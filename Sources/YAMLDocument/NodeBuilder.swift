@@ -13,7 +13,7 @@ struct NodeBuilder: ~Copyable {
     var isMissing = false
   }
 
-  /// Parsing cannot continue. The reason is already in the diagnostics.
+  /// An error that stops parsing. The cause has already been added to the diagnostics.
   struct Stop: Error {}
 
   private enum Anchor {
@@ -21,9 +21,11 @@ struct NodeBuilder: ~Copyable {
     case done(BuiltNode)
   }
 
-  /// A file with this many errors is probably the wrong file, and more errors would not help.
+  /// The maximum number of diagnostics. A file with this many errors is probably the wrong file, so
+  /// more errors would not help.
   private static let maximumDiagnostics = 1_000
-  /// With more anchors than this, suggesting a name for each unknown alias would be too slow.
+  /// The maximum number of anchors for spelling suggestions. With more anchors, suggesting a name
+  /// for each unknown alias would be too slow.
   private static let maximumAnchorsCompared = 1_000
 
   private let file: SourceFile
@@ -79,7 +81,8 @@ struct NodeBuilder: ~Copyable {
     }
   }
 
-  /// The only document that has content. Empty documents, as after a final `---`, are ignored.
+  /// Reads the only document that has content. Empty documents, such as one after a final `---`,
+  /// are ignored.
   private mutating func document() throws(Stop) -> YAMLNode? {
     var root: YAMLNode?
     var empty: SourceSpan?
@@ -350,7 +353,8 @@ struct NodeBuilder: ~Copyable {
   }
 }
 
-/// `!!str` for `tag:yaml.org,2002:str`; other tags as libyaml resolved them.
+/// Shortens a tag such as `tag:yaml.org,2002:str` to `!!str`. Other tags are returned as libyaml
+/// resolved them.
 private func shortTag(_ tag: String) -> String {
   let prefix = "tag:yaml.org,2002:"
   return tag.hasPrefix(prefix) ? "!!" + tag.dropFirst(prefix.count) : tag

@@ -21,7 +21,8 @@ struct SyntaxErrorExplainer {
     context = offsets.byte(of: failure.context?.index ?? failure.index, in: bytes)
   }
 
-  /// Falls back to libyaml's own message if there is no better one.
+  /// The diagnostic for the error. It uses libyaml's own message if no better explanation is
+  /// available.
   var diagnostic: Diagnostic {
     switch failure.problem {
     case "mapping values are not allowed in this context": unexpectedColon
@@ -135,7 +136,7 @@ struct SyntaxErrorExplainer {
       "expected '- ' before the next list item", at: token(errorOffset), note: start)
   }
 
-  /// Unexpected text follows a complete value on the same line.
+  /// The diagnostic for unexpected text that follows a complete value on the same line.
   private var afterValue: Diagnostic {
     var before = errorOffset
     while before > 0, text.isBlank(before - 1) { before -= 1 }

@@ -35,7 +35,8 @@ extension YAMLEdit {
       path.reversed().reduce(value) { .map([.init($1, $0)]) }
     }
 
-    /// False for a value that comes from an alias or a merge key, because its text is elsewhere.
+    /// Returns whether the text of `inner` lies within `outer`. The result is `false` for a value
+    /// that comes from an alias or a merge key, because its text is elsewhere.
     private func contains(_ outer: YAMLNode, _ inner: YAMLNode) -> Bool {
       inner.span.start >= outer.span.start && inner.span.end <= outer.span.end
         && bytes[Int(inner.span.start)...].first != UInt8(ascii: "*")

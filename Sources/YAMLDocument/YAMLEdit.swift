@@ -28,7 +28,7 @@ package struct YAMLEdit {
   package private(set) var file: SourceFile
   private var root: YAMLNode
 
-  /// Why an edit failed.
+  /// The reason why an edit failed.
   package enum EditFailure: Error, Hashable, Sendable {
     /// The text is not a YAML map.
     case notAMap
@@ -36,7 +36,7 @@ package struct YAMLEdit {
     case entangled(path: [String])
   }
 
-  /// The file must contain a map.
+  /// Creates an editor for a file, which must contain a map.
   package init(_ file: SourceFile) throws(EditFailure) {
     let (root, problems) = YAMLComposer.compose(file)
     guard let root, problems.isEmpty, root.pairs != nil else { throw .notAMap }

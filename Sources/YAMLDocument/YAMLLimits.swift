@@ -1,12 +1,12 @@
 /// Resource limits that are enforced while a document is parsed.
 public struct YAMLLimits: Sendable {
-  /// The size of the text in bytes.
+  /// The maximum size of the text in bytes.
   public var maximumBytes = 64 << 20
-  /// The nesting depth of lists and maps, with aliases expanded.
+  /// The maximum nesting depth of lists and maps, with aliases expanded.
   public var maximumDepth = 64
-  /// The number of keys, values, lists and maps, with each alias counted once.
+  /// The maximum number of keys, values, lists and maps, with each alias counted once.
   public var maximumNodes = 1_000_000
-  /// The total number of nodes that all aliases expand to.
+  /// The maximum total number of nodes that all aliases expand to.
   public var maximumExpandedNodes = 1_000_000
 
   /// The limits for specs.

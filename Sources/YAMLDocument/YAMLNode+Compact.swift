@@ -113,7 +113,7 @@ private struct CompactReader {
   private mutating func number() -> Int? {
     var number = 0
     var position = offset
-    // No size has more digits than this, and this many cannot overflow.
+    // Limit the scan to 15 bytes. No size has more digits, and this many digits cannot overflow.
     let end = min(offset + 15, bytes.count)
     while position < end, case let digit = bytes[position] &- 0x30, digit <= 9 {
       number = number &* 10 &+ Int(digit)

@@ -1,7 +1,8 @@
 import Diagnostics
 
 extension YAMLNode {
-  /// The node with all spans moved, for a file that is part of a joined `SourceFile`.
+  /// Returns the node with all spans shifted by `offset`, for a file that is part of a joined
+  /// `SourceFile`.
   package func shifted(by offset: Int) -> YAMLNode {
     guard offset != 0 else { return self }
     let moved: Content =

@@ -10,7 +10,7 @@ public struct YAMLNode: Sendable {
     case plain, quoted, block
   }
 
-  /// Lists and maps keep their file order.
+  /// The content of a node. Lists and maps keep their file order.
   public enum Content: Sendable {
     case scalar(String, ScalarStyle)
     case sequence([YAMLNode])
@@ -18,8 +18,8 @@ public struct YAMLNode: Sendable {
   }
 
   public let content: Content
-  /// Byte offsets in the `SourceFile`. Includes a scalar's quotes or a collection's whole content,
-  /// but not the anchor or tag.
+  /// The node's byte range in the `SourceFile`. It includes a scalar's quotes or a collection's
+  /// whole content, but not the anchor or tag.
   public let span: SourceSpan
   /// The explicit tag, if any, in its short form: `!!str`, `!local`.
   public let tag: String?
@@ -41,7 +41,7 @@ public struct YAMLPair: Sendable {
     case compact(CompactNode)
   }
 
-  /// A null node if the value is omitted.
+  /// The value, which is a null node if the file omits it.
   public var value: YAMLNode {
     switch storage {
     case .node(let node): node

@@ -36,9 +36,9 @@ package enum YAMLText {
   /// A scalar that parses back as `text`: plain if that is safe in every style, otherwise quoted.
   package static func scalar(_ text: String) -> String { isPlain(text) ? text : quoted(text) }
 
-  /// Allows words of ASCII letters, digits and some punctuation, separated by single spaces.
-  /// Numbers and booleans need no quotes, because readers that expect a string accept them. Null
-  /// does.
+  /// Returns whether the text can be written without quotes. It must consist of words of ASCII
+  /// letters, digits and some punctuation, separated by single spaces. Numbers and booleans need no
+  /// quotes, because readers that expect a string accept them, but `null` must be quoted.
   private static func isPlain(_ text: String) -> Bool {
     guard let first = text.utf8.first, isLetter(first) || isDigit(first), text.utf8.count <= 200
     else { return false }

@@ -13,7 +13,7 @@ enum Aliases {
     return spaced.lowercased().split { $0 == " " || $0 == "_" || $0 == "-" }.joined(separator: "-")
   }
 
-  /// The word that `text` is an alias of, treating singular and plural as equal.
+  /// Returns the word for which `text` is an alias. Singular and plural forms are treated as equal.
   static func word(sameAs text: String, among words: [String]) -> String? {
     let word = kebabCased(text)
     let singular = word.hasSuffix("s") ? String(word.dropLast()) : word
@@ -22,8 +22,8 @@ enum Aliases {
       where: words.contains)
   }
 
-  /// The key that `text` is an alias of. Sections that declare names have no aliases, because they
-  /// are looked up verbatim.
+  /// Returns the key for which `text` is an alias. Sections that declare names have no aliases,
+  /// because they are looked up verbatim.
   static func key(sameAs text: String, among keys: [String]) -> String? {
     let word = kebabCased(text)
     let joined = word.contains("-") ? [word.replacing("-", with: "_")] : []
@@ -46,7 +46,7 @@ enum Aliases {
     return longer.count == 1 ? longer[0] : nil
   }
 
-  /// Help on how to express an unsupported key in the format.
+  /// Returns advice on how to express the meaning of an unsupported key in the spec format.
   static func advice(for key: String) -> String? { advice[kebabCased(key)] }
 
   /// Inverts a table from a canonical term to its space-separated aliases.

@@ -68,7 +68,7 @@ extension DescriptionReader {
     }
   }
 
-  /// Help that shows how to write the value as a list.
+  /// Returns help text that shows how to write the value as a list.
   func listHelp(_ node: YAMLNode) -> String? {
     if key == "replicas", node.pairs != nil {
       return "write `replicas: [REGION/a, REGION/b]`, or `replicas: [{place: REGION, count: 3}]`"
@@ -87,8 +87,8 @@ extension DescriptionReader {
     }
   }
 
-  /// Help that shows how to write a map whose values have these fields. Pass no fields for scalar
-  /// values.
+  /// Returns help text that shows how to write a map whose values have these fields. Pass no fields
+  /// for scalar values.
   func mapHelp(_ fields: [String]) -> String {
     let shown = fields.prefix(2).map { "\($0): …" }.joined(separator: ", ")
     return "write `\(key): {NAME: \(fields.isEmpty ? "…" : "{\(shown)}")}`"

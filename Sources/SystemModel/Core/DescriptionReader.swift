@@ -5,12 +5,12 @@ import YAMLDocument
 public struct DescriptionReader: Sendable {
   let file: SourceFile
   private(set) var diagnostics: [Diagnostic] = []
-  /// Deduplicates diagnostics, because a YAML alias can repeat the same text and its errors many
-  /// times.
+  /// The problems reported so far. They are used to deduplicate diagnostics, because a YAML alias
+  /// can repeat the same text and its errors many times.
   private var reported: Set<Report> = []
   /// The number of errors dropped after reaching `maximumDiagnostics`.
   private var omittedCount = 0
-  /// Resolved once all names are known.
+  /// The name references, which are resolved once all names are known.
   private(set) var references: [Reference] = []
   /// The key or name whose value is being read.
   private(set) var key = ""
@@ -82,9 +82,11 @@ public struct DescriptionReader: Sendable {
     return true
   }
 
-  /// A file with this many errors is probably not a spec, so further errors would not help.
+  /// The maximum number of diagnostics. A file with this many errors is probably not a spec, so
+  /// further errors would not help.
   private static let maximumDiagnostics = 1_000
-  /// Lower than `maximumDiagnostics`, so that warnings cannot crowd out errors.
+  /// The maximum number of warnings. It is lower than `maximumDiagnostics` so that warnings cannot
+  /// displace errors.
   private static let maximumWarnings = 100
 
   /// The diagnostics in source order, followed by a count of the omitted ones.
@@ -135,7 +137,8 @@ public struct DescriptionReader: Sendable {
   }
 }
 
-/// A stable sort by source position. Diagnostics without a position come last.
+/// Sorts diagnostics by source position, using a stable sort. Diagnostics without a position come
+/// last.
 func sorted(_ diagnostics: [Diagnostic]) -> [Diagnostic] {
   let last = SourceSpan(start: .max, end: .max)
   let order = diagnostics.indices.sorted { left, right in

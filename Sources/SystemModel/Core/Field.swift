@@ -10,8 +10,8 @@ struct Field<Owner: Sendable>: Sendable {
   /// The property's type determines the syntax. `Stated<T>` is required. `Stated<T>?` is unknown
   /// when omitted. An omitted list or map is empty.
   ///
-  /// Specialization is disabled, because a separate copy for each of 250 fields takes the optimizer
-  /// minutes.
+  /// Specialization is disabled, because the optimizer needs minutes to generate a separate copy
+  /// for each of 250 fields.
   @_semantics("optimize.sil.specialize.generic.never")
   init<Storage: FieldStorage>(
     _ key: String, _ path: any WritableKeyPath<Owner, Storage> & Sendable,

@@ -2,7 +2,7 @@
 public struct FieldDescriptor: Sendable {
   /// The key in the file.
   public let key: String
-  /// The type of its values in expressions.
+  /// The type of the field's values in expressions.
   public let type: FieldType
   /// The field's syntax in the file.
   public let syntax: Syntax
@@ -25,7 +25,7 @@ public enum Bounds: Sendable, Equatable {
   /// A minimum value, or a minimum number of entries for a list or map. For a string, only 1 is
   /// supported, meaning non-empty.
   case atLeast(Int)
-  /// From 1 to the given maximum.
+  /// An integer from 1 to the given maximum.
   case count(upTo: Int)
   /// A closed range.
   case between(Double, Double)

@@ -5,7 +5,7 @@ public indirect enum FieldValue: Sendable {
   case number(Double)
   case text(String)
   case duration(Duration)
-  /// Per second.
+  /// A rate per second.
   case rate(Double)
   /// Bytes, or bytes per second if the field is a bandwidth.
   case bytes(Double)
@@ -14,7 +14,7 @@ public indirect enum FieldValue: Sendable {
   /// A name that the spec declares.
   case name(String)
   case list([Stated<FieldValue>])
-  /// In file order.
+  /// A map whose entries are in file order.
   case map([(name: String, value: Stated<FieldValue>)])
   case record(RecordView)
 }

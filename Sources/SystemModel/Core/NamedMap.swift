@@ -27,7 +27,8 @@ public struct NamedMap<Value: Sendable>: Sendable, RandomAccessCollection {
   public let entries: [Named<Value>]
   /// The span of the map; `nil` if the spec omits it.
   public let span: SourceSpan?
-  /// Built only for larger maps, because a linear search is faster for a few entries.
+  /// The position of each entry by name. It is built only for larger maps, because a linear search
+  /// is faster for a few entries.
   private let positions: [String: Int]?
 
   /// A map that the spec omits.
@@ -37,7 +38,8 @@ public struct NamedMap<Value: Sendable>: Sendable, RandomAccessCollection {
     positions = nil
   }
 
-  /// YAML guarantees unique names. If there are duplicates anyway, lookup finds the first.
+  /// Creates a map from entries. YAML guarantees that names are unique, but if there are
+  /// duplicates, a lookup returns the first.
   public init(_ entries: [Named<Value>], at span: SourceSpan) {
     self.entries = entries
     self.span = span

@@ -32,7 +32,7 @@ extension Record {
 
   /// The fields that the spec sets, in declaration order.
   ///
-  /// Faster than calling `field(_:)` for each field.
+  /// This is faster than calling `field(_:)` for each field.
   public var statedFields: [StatedField] {
     var stated: [StatedField] = []
     Self.schema.access.forEach { index, field in
@@ -133,7 +133,7 @@ public final class RecordSchema<Owner: Sendable>: Sendable {
   // an array costs more than reading most values.
   let descriptors: [FieldDescriptor]
   let access: SharedList<FieldAccess<Owner>>
-  /// A bit for each required field.
+  /// A bit mask with one bit set for each required field.
   let required: UInt64
   /// The keys that a file can use, in declaration order.
   let keys: [String]

@@ -5,7 +5,8 @@ import YAMLDocument
 extension YAMLNode {
   /// The items of a list. A single item may be written without brackets.
   ///
-  /// - Returns: `nil` for a number, which is a count rather than an item.
+  /// - Returns: `nil` if the node is a number, because a number is treated as a count rather than
+  ///   an item.
   func entries(of element: Syntax) -> [YAMLNode]? {
     switch content {
     case .sequence(let nodes): return nodes
@@ -16,8 +17,8 @@ extension YAMLNode {
     }
   }
 
-  /// Named entries, written as a map or as a list of names, of maps with `name`, or of single-key
-  /// maps.
+  /// The node's named entries. They can be written as a map, a list of names, a list of maps with a
+  /// `name` key, or a list of single-key maps.
   var named: [YAMLPair]? {
     guard let items else { return isNull ? [] : pairs }
     var seen: Set<String> = []

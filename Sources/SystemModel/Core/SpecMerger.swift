@@ -6,7 +6,7 @@ import YAMLDocument
 /// Sections are merged by key and top-level lists are concatenated. An entry of a section, such as
 /// one operation, must be declared in one file only.
 struct SpecMerger {
-  /// The joined files.
+  /// The concatenation of all source files of the spec.
   let file: SourceFile
   private(set) var problems: [Diagnostic] = []
 

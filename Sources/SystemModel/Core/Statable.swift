@@ -16,6 +16,6 @@ public protocol Statable: Sendable {
 }
 
 extension Statable {
-  /// Most values have no magnitude.
+  /// The default implementation returns `nil`, because most values have no magnitude.
   public var magnitude: Double? { nil }
 }

@@ -21,8 +21,8 @@ public struct Stated<Value: Sendable>: Sendable {
     value[keyPath: path]
   }
 
-  /// A placeholder for a required value that has not been read yet. A spec that still has one after
-  /// reading is rejected.
+  /// A placeholder for a required value that has not been read yet. The spec is rejected if a
+  /// placeholder remains after reading.
   static func missing(_ value: Value) -> Stated {
     Stated(value, at: SourceSpan(start: 0, end: 0))
   }

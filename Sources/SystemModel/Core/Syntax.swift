@@ -11,7 +11,7 @@ public indirect enum Syntax: Sendable {
   case quantity(QuantityKind, positive: Bool)
   /// A name that the spec declares.
   case name(NameTarget)
-  /// Year, month, day: `2026-12-31`.
+  /// A date in year-month-day order, such as `2026-12-31`.
   case date
   /// A list, with exactly `count` entries if that is given.
   case list(Syntax, count: Int?)
@@ -25,7 +25,7 @@ public indirect enum Syntax: Sendable {
   case settings
   /// A fixed integer, used for the format version.
   case constant(Int)
-  /// Any of these.
+  /// Any of the given syntaxes.
   case either([Syntax])
 
   var isList: Bool { if case .list = self { true } else { false } }

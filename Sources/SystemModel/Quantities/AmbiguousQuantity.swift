@@ -1,12 +1,14 @@
-/// A quantity that can be read in two ways, such as `2.500/s`, with help on writing each of them.
+/// A quantity that can be read in two ways, such as `2.500/s`, with help text that shows how to
+/// write each interpretation.
 struct AmbiguousQuantity {
   let help: String
   /// The assumed interpretation, if the text is not a valid quantity as written.
   private(set) var assumedText: String?
 
-  /// Fails if the text is unambiguous or has no valid interpretation.
+  /// Returns `nil` if the text is unambiguous or has no valid interpretation.
   ///
-  /// - Parameter key: The field's key. 0.5% is plausible for packet loss, but not for availability.
+  /// - Parameter key: The field's key, which determines the plausible values. For example, 0.5% is
+  ///   plausible for packet loss but not for availability.
   init?(of text: String, as kind: QuantityKind, under key: String) {
     guard let typed = InformalNumber(text) else { return nil }
     let (number, rest) = (typed.number, typed.rest)

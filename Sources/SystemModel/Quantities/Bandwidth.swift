@@ -22,6 +22,6 @@ public struct Bandwidth: Quantity {
 }
 
 extension Bandwidth: CustomStringConvertible {
-  /// Formatted for display: `1.25 GB/s`.
+  /// The bandwidth formatted for display, such as `1.25 GB/s`.
   public var description: String { "\(perSecond)/s" }
 }

@@ -2,7 +2,7 @@
 public struct ByteCount: Quantity {
   public static var kind: QuantityKind { .size }
 
-  /// Whole bytes; at most 2^63 − 1.
+  /// The number of bytes, at most 2^63 − 1.
   public let bytes: UInt64
 
   public init(bytes: UInt64) { self.bytes = min(bytes, UInt64(Int64.max)) }
@@ -28,7 +28,7 @@ public struct ByteCount: Quantity {
     return UInt64(bytes)
   }
 
-  /// Smallest first.
+  /// The units, smallest first.
   static let units: [(symbol: String, bytes: UInt64)] = [
     ("B", 1), ("KB", 1_000), ("KiB", 1 << 10), ("MB", 1_000_000), ("MiB", 1 << 20),
     ("GB", 1_000_000_000), ("GiB", 1 << 30), ("TB", 1_000_000_000_000), ("TiB", 1 << 40),
@@ -52,6 +52,6 @@ public struct ByteCount: Quantity {
 }
 
 extension ByteCount: CustomStringConvertible {
-  /// Formatted for display: `800 GiB`.
+  /// The size formatted for display, such as `800 GiB`.
   public var description: String { "\(best.number.groupedText) \(best.unit)" }
 }

@@ -1,9 +1,9 @@
 /// An exact, non-negative decimal number of up to 18 digits: `coefficient / 10^scale`.
 public struct DecimalNumber: Hashable, Sendable {
-  /// The most digits that always fit in 64 bits.
+  /// The maximum number of digits that always fits in 64 bits.
   static let maximumDigits = 18
 
-  /// The digits, without the point; less than 10^18.
+  /// The digits without the decimal point, as an integer less than 10^18.
   public let coefficient: UInt64
   /// The number of decimal places, `0...18`, not counting trailing zeros.
   public let scale: Int
@@ -27,7 +27,7 @@ public struct DecimalNumber: Hashable, Sendable {
     self.scale = scale
   }
 
-  /// The nearest double: both operands of the division are exact below 16 digits.
+  /// The nearest `Double`. Both operands of the division are exact for fewer than 16 digits.
   public var double: Double { Double(coefficient) / powerOfTen(scale) }
 
   /// The number divided by 100, to the nearest double.
@@ -152,12 +152,12 @@ private func isDigit(_ byte: UInt8) -> Bool {
   byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9")
 }
 
-/// Exact up to 10^22.
+/// Returns a power of ten. The result is exact up to 10^22.
 private func powerOfTen(_ power: Int) -> Double {
   (0..<power).reduce(1.0) { product, _ in product * 10 }
 }
 
-/// - Precondition: `0...18`.
+/// - Precondition: `power` is in `0...18`.
 private func wholePowerOfTen(_ power: Int) -> UInt64 {
   (0..<power).reduce(1) { product, _ in product * 10 }
 }

@@ -24,6 +24,6 @@ public struct Drift: Quantity {
 }
 
 extension Drift: CustomStringConvertible {
-  /// Formatted for display: `200 ppm`.
+  /// The drift formatted for display, such as `200 ppm`.
   public var description: String { "\(partsPerMillion.groupedText) ppm" }
 }

@@ -11,7 +11,8 @@ extension Duration {
     let fields = text.split(separator: " ")
     guard fields.count == 5, fields[3] == "*" else { return nil }
     func isOne(_ index: Int) -> Bool { UInt8(fields[index]) != nil }
-    /// The step of `*` or `*/15`, if it divides the next larger unit evenly.
+    /// Returns the step of a field such as `*` or `*/15`, if the step divides the next larger unit
+    /// evenly.
     func step(_ index: Int, of whole: Int) -> Int? {
       let field = fields[index]
       let step = field == "*" ? 1 : field.hasPrefix("*/") ? Int(field.dropFirst(2)) : nil

@@ -19,7 +19,8 @@ extension Duration: Quantity {
     return duration
   }
 
-  /// Exact to the attosecond if that fits in 128 bits, otherwise to the nanosecond.
+  /// Creates a duration that is exact to the attosecond if the value fits in 128 bits, and to the
+  /// nanosecond otherwise.
   private init?(_ number: DecimalNumber, _ unit: TimeUnit) {
     let nanosecond: UInt128 = 1_000_000_000
     var attoseconds = number.multiplied(by: UInt128(unit.nanoseconds) * nanosecond)
@@ -33,12 +34,12 @@ extension Duration: Quantity {
     self.init(secondsComponent: seconds, attosecondsComponent: Int64(rest))
   }
 
-  /// In seconds, to the nearest double.
+  /// The duration in seconds, as the nearest `Double`.
   public var inSeconds: Double {
     Double(components.seconds) + Double(components.attoseconds) / 1e18
   }
 
-  /// In milliseconds, to the nearest double.
+  /// The duration in milliseconds, as the nearest `Double`.
   public var inMilliseconds: Double {
     Double(components.seconds) * 1e3 + Double(components.attoseconds) / 1e15
   }
@@ -51,7 +52,7 @@ extension Duration: Quantity {
     return "\(number.plainText)\(unit)"
   }
 
-  /// Formatted for display: `76 ms`.
+  /// The duration formatted for display, such as `76 ms`.
   public var text: String {
     if self < .zero { return "-\((.zero - self).text)" }
     let (number, unit) = bestUnit
@@ -77,7 +78,8 @@ extension Duration: Quantity {
         return (number, unit.symbol)
       }
     }
-    // More precise or longer than any realistic input: round down to the available digits.
+    // The value is more precise or longer than any realistic input, so round it down to the
+    // available digits.
     if let number = DecimalNumber(total, dividedBy: 1_000_000_000, places: 9) {
       return (number, "ns")
     }

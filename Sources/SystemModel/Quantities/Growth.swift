@@ -49,6 +49,6 @@ public struct Growth: Quantity {
 }
 
 extension Growth: CustomStringConvertible {
-  /// Formatted for display: `2x/year`.
+  /// The growth rate formatted for display, such as `2x/year`.
   public var description: String { "\(factor.groupedText)x/\(period.rawValue)" }
 }

@@ -1,11 +1,11 @@
 /// An informally written number and the text after it: `1 000`, `2,500`, `.5`, `1e4`, `~200`.
 struct InformalNumber {
-  /// Normalized to spec notation.
+  /// The number, normalized to spec notation.
   let number: String
   let rest: String
 
   init?(_ written: String) {
-    // No valid quantity is longer, and the input could be megabytes.
+    // Limit the length, because no valid quantity is longer and the input could be megabytes long.
     guard written.utf8.count <= 100 else { return nil }
     var text = written.map { "\u{A0}\u{202F}\u{2009}".contains($0) ? " " : $0 }[...]
     text = text.drop { "~<=≤≈ ".contains($0) }

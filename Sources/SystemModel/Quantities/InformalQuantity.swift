@@ -24,7 +24,8 @@ extension Quantity {
 }
 
 extension Duration {
-  /// Also accepts compound durations, ISO 8601 and clock notation: `1h30m`, `PT30S`, `00:05:00`.
+  /// Parses an informal duration, including compound, ISO 8601 and clock notation such as `1h30m`,
+  /// `PT30S` and `00:05:00`.
   public static func typed(_ text: String) -> Duration? {
     guard text.utf8.count <= 100 else { return nil }
     var rest = periods[text.lowercased()] ?? spelled(iso: text) ?? spelled(clock: text) ?? text
@@ -60,7 +61,8 @@ extension Duration {
       + (parts.dropFirst().first?.lowercased() ?? "")
   }
 
-  /// Converts `01:05:00` to `01h05m00s`. With one colon, the units would be ambiguous.
+  /// Converts `01:05:00` to `01h05m00s`. Text with only one colon is rejected, because its units
+  /// would be ambiguous.
   private static func spelled(clock text: String) -> String? {
     let parts = text.split(separator: ":", omittingEmptySubsequences: false)
     guard parts.count == 3, parts[0].allSatisfy(InformalNumber.isDigit) else { return nil }
@@ -82,7 +84,7 @@ extension Duration {
 }
 
 extension Amount {
-  /// The unit determines the kind of quantity.
+  /// Parses informal notation. The unit determines the kind of quantity.
   static func typed(_ text: String) -> Amount? {
     guard let typed = InformalNumber(text) else { return nil }
     if case (let number, "") = typed.multiplied { return try? parse(number) }
@@ -98,7 +100,7 @@ extension InformalNumber {
     TimeUnit(word)?.symbol ?? QuantityKind.spelledOut[word.lowercased()]
   }
 
-  /// `10K requests per second`, `5krps`.
+  /// The spec notation for a rate such as `10K requests per second` or `5krps`.
   fileprivate var rate: String? {
     let (number, rest) = multiplied
     // In `5kreqs/s`, the `k` is a multiplier and not part of the noun.
@@ -137,7 +139,7 @@ extension InformalNumber {
     }
   }
 
-  /// `10Gi`, `500 gb`, `2 terabytes`.
+  /// The spec notation for a size such as `10Gi`, `500 gb` or `2 terabytes`.
   fileprivate var size: String? { Self.size(rest).map { number + $0 } }
 
   private static func size(_ unit: String) -> String? {
@@ -158,7 +160,7 @@ extension InformalNumber {
     unit.count == 2 && unit.last == "b" && unit.first?.isUppercase == true
   }
 
-  /// `0.999`, `99.9 percent`, `4 nines`.
+  /// The spec notation for a percentage such as `0.999`, `99.9 percent` or `4 nines`.
   fileprivate var percentage: String? {
     switch rest {
     case "": number.hasPrefix("0.") || number == "0" ? Self.shifted(number, by: 2) + "%" : nil
@@ -172,7 +174,7 @@ extension InformalNumber {
     }
   }
 
-  /// `2x per year`, `20%/month`.
+  /// The spec notation for a growth rate such as `2x per year` or `20%/month`.
   fileprivate var growth: String? {
     let words = Self.words(rest)
     guard words.count == 3, words[1] == "per" else { return nil }
@@ -182,7 +184,7 @@ extension InformalNumber {
     return "\(((100 + percent) * 1e6).rounded() / 1e8)x/\(period)"
   }
 
-  /// `10Gbps`, `1 Gbit/s`, `100 Mi/s`.
+  /// The spec notation for a bandwidth such as `10Gbps`, `1 Gbit/s` or `100 Mi/s`.
   fileprivate var bandwidth: String? {
     let bits = ["bps", "bit/s", "b/s"].first { rest.dropFirst() == $0 }
     if let bits, bits != "b/s" || rest.first?.isUppercase == true, let count = Double(number),

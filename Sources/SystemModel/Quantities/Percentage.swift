@@ -2,16 +2,16 @@
 public struct Percentage: Quantity {
   public static var kind: QuantityKind { .percentage }
 
-  /// In the range `0...100`.
+  /// The percentage, in the range `0...100`.
   public let percent: DecimalNumber
 
-  /// `0...1`, to the nearest double: 0.9995 for 99.95%.
+  /// The value as the nearest `Double` in `0...1`, such as 0.9995 for 99.95%.
   public var fraction: Double { percent.hundredth }
 
   /// `1 - fraction` to the nearest double: 0.0005 for 99.95%.
   ///
-  /// The subtraction is done in decimal, because floating point would lose the digits in which
-  /// availabilities differ.
+  /// The subtraction is done in decimal, because floating point would lose the low-order digits
+  /// that distinguish one availability from another.
   public var complement: Double { percent.complementFraction }
 
   /// Parses a percentage such as `99.95%`.
@@ -28,6 +28,6 @@ public struct Percentage: Quantity {
 }
 
 extension Percentage: CustomStringConvertible {
-  /// Formatted for display: `99.95%`.
+  /// The percentage formatted for display, such as `99.95%`.
   public var description: String { "\(percent.groupedText)%" }
 }

@@ -41,6 +41,6 @@ public struct Rate: Quantity {
 }
 
 extension Rate: CustomStringConvertible {
-  /// Formatted for display: `2,500/s`.
+  /// The rate formatted for display, such as `2,500/s`.
   public var description: String { "\(count.groupedText)/\(unit.symbol)" }
 }

@@ -1,4 +1,4 @@
-/// Why a string is not a valid quantity, and how to write one.
+/// An error that explains why a string is not a valid quantity and how to write one.
 public struct UnitError: Error, Hashable, Sendable, CustomStringConvertible {
   public enum Problem: Hashable, Sendable {
     /// The text does not start with a plain decimal number.

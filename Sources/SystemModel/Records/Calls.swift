@@ -5,7 +5,7 @@ import YAMLDocument
 
 /// The called services, written as a list or as a single name.
 public struct Calls: Statable {
-  /// In file order.
+  /// The services, in file order.
   public let services: [Stated<ServiceName>]
 
   public static var syntax: Syntax {

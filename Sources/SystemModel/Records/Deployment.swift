@@ -80,7 +80,7 @@ package struct Deployment: Record {
   }
 }
 
-/// What runs a component.
+/// The kind of platform that runs a component.
 enum Platform: String, Vocabulary {
   case cluster
   case singleHost = "single-host"

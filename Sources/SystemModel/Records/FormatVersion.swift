@@ -2,7 +2,7 @@ import YAMLDocument
 
 /// The format version that a spec is written in.
 public struct FormatVersion: Hashable, Sendable {
-  /// Only version 1 is supported.
+  /// The version number. Only version 1 is supported.
   public let number: Int
 
   /// The version that this program supports.

@@ -39,7 +39,7 @@ public enum Replication: String, Vocabulary {
   case sync, quorum, raft, paxos, bft
 }
 
-/// How many replicas reads and writes wait for.
+/// The number of replicas that reads and writes wait for.
 public struct Quorum: Record {
   public var read: Stated<Int>?
   public var write: Stated<Int>?
@@ -61,7 +61,7 @@ public enum FlushPolicy: String, Vocabulary {
   case never = "none"
 }
 
-/// What is required for another replica to become the leader.
+/// The condition for another replica to become the leader.
 public enum FailoverCondition: String, Vocabulary {
   case majority
   case anyReplica = "any-replica"

@@ -1,18 +1,18 @@
 import Diagnostics
 import YAMLDocument
 
-/// The number of instances of a service: fixed, or the range of an autoscaler.
+/// The number of instances of a service, which is either a fixed count or an autoscaling range.
 package struct Instances: Sendable {
   package let min: Int?
-  /// `nil` if the service scales without a known bound.
+  /// The maximum number of instances, or `nil` if the service scales without a known bound.
   package let max: Int?
   package let span: SourceSpan
   let keySpan: SourceSpan
 
   package var isAutoscaled: Bool { max == nil || min != max }
 
-  /// The number of instances at peak: the maximum, or else the minimum if it is above one. A
-  /// minimum of one gives no information about the peak.
+  /// The number of instances at peak load. This is the maximum or, if there is none, a minimum
+  /// greater than one. A minimum of one gives no information about the peak.
   var atPeak: Stated<Int>? {
     (max ?? min.flatMap { $0 > 1 ? $0 : nil }).map { Stated($0, at: span, key: keySpan) }
   }
@@ -55,7 +55,7 @@ struct InstanceRange: Record {
   }
 }
 
-/// The extra instances of a rolling deployment.
+/// The additional instances that run during a rolling deployment.
 package enum Surge: Statable {
   case count(Int)
   case share(Percentage)

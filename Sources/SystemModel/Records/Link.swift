@@ -66,7 +66,7 @@ public enum RoundTripTime: Statable {
   case median(Stated<Duration>)
   case percentiles(Percentiles)
 
-  /// `nil` if the percentiles do not include p50.
+  /// The median round-trip time, or `nil` if the percentiles do not include p50.
   public var median: Stated<Duration>? {
     switch self {
     case .median(let duration): duration

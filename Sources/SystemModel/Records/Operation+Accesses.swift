@@ -1,4 +1,5 @@
-/// What an operation accesses, directly or in its steps, in file order and without duplicates.
+/// The data and services that an operation accesses, directly or in its steps. Each list is in file
+/// order and has no duplicates.
 extension Operation {
   public var allReads: [Stated<DataName>] {
     unique(reads.items + steps.flatMap(\.reads.items) + (polls.map { [$0.value.data] } ?? []))

@@ -3,7 +3,7 @@
 
 import YAMLDocument
 
-/// Something that the system does for a client.
+/// An action that the system performs for a client.
 public struct Operation: Record {
   public var service: Stated<ServiceName>?
   public var reads: StatedList<DataName> = .init()
@@ -218,12 +218,12 @@ public enum OrderingSource: String, Vocabulary {
   case timeOrderedID = "time-ordered-id"
 }
 
-/// What the `duration` of a consumer covers.
+/// The unit of work that a consumer's `duration` covers.
 package enum DurationScope: String, Vocabulary {
   case message, batch
 }
 
-/// What an operation reports if one of its writes or calls fails.
+/// The result that an operation reports if one of its writes or calls fails.
 package enum ErrorHandling: String, Vocabulary {
   case fail, ignore
 }

@@ -3,7 +3,8 @@
 
 import YAMLDocument
 
-/// The operational properties that services and stores share. Many outages originate here.
+/// The operational properties that services and stores share. Many outages originate in these
+/// properties.
 public struct OperationalProfile: Record {
   public var dependsOn: StatedList<ComponentName> = .init()
   public var recoversWith: StatedList<ComponentName> = .init()
@@ -82,8 +83,8 @@ public struct HealthCheck: Record {
       "Time after a start during which failed checks do not count, such as a startup probe's.")
   }
 
-  /// Reads the fields. A check that queries a dependency is deep, and a liveness probe that does so
-  /// still restarts the instance.
+  /// Reads the fields. A check that queries a dependency is classified as deep. A liveness probe
+  /// that queries a dependency still restarts the instance on failure.
   public static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> HealthCheck? {
     guard var check = readFields(node, by: &reader) else { return nil }
     guard let first = check.checks.items.first, check.depth?.value != .endToEnd else {
@@ -97,19 +98,19 @@ public struct HealthCheck: Record {
   }
 }
 
-/// What a health check tests.
+/// The depth of a health check.
 public enum CheckDepth: String, Vocabulary {
   case unchecked = "none"
   case liveness, shallow, deep
   case endToEnd = "end-to-end"
 }
 
-/// What happens to an instance that fails its health check.
+/// The action taken when an instance fails its health check.
 package enum CheckConsequence: String, Vocabulary {
   case restart, remove
 }
 
-/// Who performs a health check.
+/// The party that performs a health check.
 public enum CheckViewpoint: String, Vocabulary {
   case itself, peers, clients
 }
@@ -158,7 +159,7 @@ public struct Queue: Record {
   }
 }
 
-/// What happens when a queue is full.
+/// The behavior of a queue when it is full.
 public enum Overflow: String, Vocabulary {
   case shed, block, drop, grow
 }

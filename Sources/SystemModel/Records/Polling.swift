@@ -20,7 +20,7 @@ package enum PollingCursor: String, Vocabulary {
   case commitOrder = "commit-order"
 }
 
-/// What starts a scheduled operation.
+/// The source that triggers a scheduled operation.
 package enum ScheduleScope: String, Vocabulary {
   case oneInstance = "one-instance"
   case everyInstance = "every-instance"

@@ -1,6 +1,7 @@
 import YAMLDocument
 
-/// The pools that one process keeps for one store, written as one size or as a list.
+/// The sizes of the connection pools that one process keeps for one store, written as a single size
+/// or as a list.
 package struct PoolSizes: Statable {
   package let sizes: [Int]
 

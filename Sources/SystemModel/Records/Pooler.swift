@@ -22,7 +22,8 @@ package struct Pooler: Record {
 
   package static var syntax: Syntax { .either([.record(Self.self), .text]) }
 
-  /// A single word is a mode, or else a product: `pooler: pgbouncer`.
+  /// Reads a pooler. A single word is treated as a mode if it resembles one, and otherwise as a
+  /// product, as in `pooler: pgbouncer`.
   package static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> Pooler? {
     guard let word = node.scalarText, !node.isNull, node.plainBool == nil, node.plainInteger == nil,
       Spelling.nearest(to: word.lowercased(), among: PoolingMode.words) == nil,

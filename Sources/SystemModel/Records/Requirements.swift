@@ -1,7 +1,7 @@
 // swift-format-ignore-file: AllPublicDeclarationsHaveDocumentation
 // Each property is documented in its `Field` declaration.
 
-/// What an operation must guarantee.
+/// The guarantees that an operation must provide.
 public struct Requirements: Record {
   public var consistency: Stated<ModelName>?
   public var staleness: Stated<Staleness>?
@@ -79,7 +79,7 @@ public enum Atomicity: String, Vocabulary {
   case notRequired = "none"
 }
 
-/// What an operation does during a network partition.
+/// The required behavior of an operation during a network partition.
 public enum RequiredPartitionBehavior: String, Vocabulary {
   case refuse
   case `continue`

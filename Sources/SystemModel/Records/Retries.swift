@@ -26,7 +26,7 @@ public struct Retries: Record {
 
   public static var syntax: Syntax { .either([.integer, .record(Self.self)]) }
 
-  /// A plain number counts the retries after the first attempt.
+  /// Reads a retry policy. A plain number specifies the number of retries after the first attempt.
   public static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> Retries? {
     guard let text = node.scalarText, !node.isNull else { return readFields(node, by: &reader) }
     let attempts: Bound

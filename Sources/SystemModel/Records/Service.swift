@@ -95,7 +95,7 @@ public struct Service: Record {
     }
   }
 
-  /// Whether it can run as several instances; `nil` if the spec does not say.
+  /// Whether the service can run as several instances; `nil` if the spec does not say.
   package var hasSeveralInstances: Bool? {
     instanceRange.map { $0.max != 1 } ?? (runsIn.count > 1 ? true : nil)
   }

@@ -54,7 +54,7 @@ public struct Step: Record {
   }
 }
 
-/// What an operation does when a call times out and its outcome is unknown.
+/// The action that an operation takes when a call times out and its outcome is unknown.
 package enum TimeoutHandling: String, Vocabulary {
   case retry, undo, reconcile
 }

@@ -87,7 +87,8 @@ public enum StoreScope: String, Vocabulary {
   case region, zone
 }
 
-/// The values of `per`: those of `StoreScope`, plus `instance` and `process` of a service.
+/// The allowed values of `per`. These are the `StoreScope` values, plus `instance` and `process`
+/// for a store that belongs to each instance or process of a service.
 package enum DeploymentUnit: String, Vocabulary {
   case region, zone, instance, process
 
@@ -105,7 +106,7 @@ package enum SlotState: String, Vocabulary {
   case active, inactive
 }
 
-/// What a store is used for.
+/// The purpose of a store.
 public enum StoreRole: String, Vocabulary {
   case sourceOfTruth = "source-of-truth"
   case cache

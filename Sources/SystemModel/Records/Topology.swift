@@ -51,7 +51,7 @@ public struct Region: Record {
     Field("location", \.location, "Geographic coordinates of the region.")
   }
 
-  /// Empty if the spec lists no zones.
+  /// The names of the region's zones, or an empty array if the spec lists none.
   public var zoneNames: [String] { zones?.value.names.map(\.value) ?? [] }
 }
 
@@ -105,7 +105,7 @@ public enum FaultModel: String, Vocabulary {
   case omission, byzantine
 }
 
-/// Who operates the nodes.
+/// The parties that operate the nodes.
 public enum Trust: String, Vocabulary {
   case singleOrganization = "single-organization"
   case multiOrganization = "multi-organization"

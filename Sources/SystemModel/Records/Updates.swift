@@ -3,7 +3,7 @@ package enum UpdateKind: String, Vocabulary {
   case increment, decrement, append, overwrite, upsert
 }
 
-/// The values of `guard`: those of `WriteGuard`, and `version`.
+/// The allowed values of `guard`, which are the `WriteGuard` values plus `version`.
 ///
 /// A version check is a conditional write, so rules and library clients see it as
 /// `compare-and-set`. Only the model checker distinguishes the two.

@@ -6,7 +6,7 @@ import YAMLDocument
 
 /// The zones of a region. Their names are unique.
 public struct Zones: Statable {
-  /// In file order.
+  /// The zone names, in file order.
   public let names: [Stated<String>]
 
   public static var syntax: Syntax { .list(.text, count: nil) }

@@ -3,7 +3,7 @@ import YAMLDocument
 
 /// The names that a file declares, including those of invalid entries.
 struct DeclaredNames {
-  /// In file order.
+  /// The names in each section, in file order.
   private var names: [NameSection: [String]] = [:]
   private var sets: [NameSection: Set<String>] = [:]
   private var zones: [String: [String]] = [:]
@@ -30,10 +30,10 @@ struct DeclaredNames {
     sets[section]?.contains(name) ?? false
   }
 
-  /// The names of some sections, in the order of the file.
+  /// Returns the names in the given sections, in file order.
   func names(in sections: [NameSection]) -> [String] { sections.flatMap { names[$0] ?? [] } }
 
-  /// The zones of a region, in the order of the file.
+  /// Returns the zones of a region, in file order.
   func zones(of region: String) -> [String] { zones[region] ?? [] }
 
   private func scalar(_ node: YAMLNode) -> String? {

@@ -1,11 +1,13 @@
 import Diagnostics
 import YAMLDocument
 
-/// Checks the keys that link operations, locks and derived data, and the keys that depend on others.
+/// Validates the keys that link operations, locks and derived data, and the keys that depend on
+/// other keys.
 struct LinkChecks {
   private let description: SystemDescription
   private let root: YAMLNode
-  /// Comparisons left for spelling suggestions, so that a large spec with many errors stays fast.
+  /// The remaining number of comparisons for spelling suggestions. The limit keeps validation fast
+  /// for a large spec with many errors.
   private var budget = 100_000
 
   static func check(

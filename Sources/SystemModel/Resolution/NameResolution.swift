@@ -3,8 +3,8 @@ import Diagnostics
 /// Checks that every name referenced in a file is declared.
 struct NameResolution {
   private let names: DeclaredNames
-  /// Comparisons left for spelling suggestions, so that a large file with many bad names stays
-  /// fast.
+  /// The remaining number of comparisons for spelling suggestions. The limit keeps validation fast
+  /// for a large file with many invalid names.
   private var budget = 100_000
   private var suggestions: [String: String] = [:]
   private var known: [NameTarget: [String]] = [:]

@@ -37,8 +37,8 @@ struct StepChecks {
     of steps: StatedList<Step>, _ positions: [String: Int]
   ) -> [[Int]] {
     var cycles: [[Int]] = []
-    // The start of the walk that visited each step. A step has at most one `undo`, so one pass
-    // is enough.
+    // For each step, record the starting index of the traversal that visited it. A step has at most
+    // one `undo`, so one pass is enough.
     var visitedFrom = [Int?](repeating: nil, count: steps.count)
     for start in steps.indices {
       var path: [Int] = []

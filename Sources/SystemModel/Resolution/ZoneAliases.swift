@@ -4,7 +4,7 @@ import YAMLDocument
 /// `us-east-1/a` and `us-central1/a`.
 struct ZoneAliases: Sendable {
   private var regions: Set<String> = []
-  /// The declared zones that each alias can mean.
+  /// The declared zones that each alias can refer to.
   private var places: [String: [Place]] = [:]
 
   init() {}
@@ -23,7 +23,8 @@ struct ZoneAliases: Sendable {
     }
   }
 
-  /// `nil` if the text is not an alias, or could mean several zones.
+  /// Returns the zone that an alias refers to, or `nil` if the text is not an alias or matches
+  /// several zones.
   func place(_ text: String) -> Place? {
     guard !text.utf8.contains(UInt8(ascii: "/")), !regions.contains(text) else { return nil }
     if let matches = places[text] { return matches.count == 1 ? matches[0] : nil }

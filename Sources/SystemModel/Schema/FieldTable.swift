@@ -14,7 +14,8 @@ public struct FieldRow: Hashable, Sendable {
 extension Schema {
   /// Every field with its path, in declaration order.
   ///
-  /// A record that appears under several paths is expanded under the first; the others refer to it.
+  /// A record that appears under several paths is expanded under the first path. The other paths
+  /// refer to the first.
   public static func fieldTable() -> [FieldRow] {
     var table = FieldTable()
     table.add(SystemDescription.self, under: "")

@@ -44,7 +44,7 @@ extension Record {
   fileprivate static var schemaObject: JSONObject {
     let stated = fields.filter { !$0.isDerived }
     let required = stated.filter(\.isRequired).map { JSONValue.string($0.key) }
-    // Without a required field the value may be left empty, which YAML reads as null.
+    // If the record has no required fields, its value may be left empty, which YAML parses as null.
     var object: JSONObject = [
       "type": required.isEmpty ? ["object", "null"] : "object", "additionalProperties": false,
     ]
@@ -81,7 +81,7 @@ extension Syntax {
   /// The schema of a nested value, without bounds.
   private var schema: JSONValue { .object(schemaObject(within: .any)) }
 
-  /// The schema of a value within bounds.
+  /// Returns the schema of a value that is constrained to the given bounds.
   fileprivate func schemaObject(within bounds: Bounds) -> JSONObject {
     switch self {
     case .boolean: return ["type": "boolean"]

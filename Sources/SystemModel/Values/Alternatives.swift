@@ -1,13 +1,13 @@
 import YAMLDocument
 
-/// How much acknowledged data a disaster may lose (the recovery point objective).
+/// The amount of acknowledged data that may be lost in a disaster (the recovery point objective).
 public enum DataLoss: Hashable, Sendable {
   /// No acknowledged write may be lost.
   case nothing
   /// Writes acknowledged within this period before the disaster may be lost.
   case atMost(Duration)
 
-  /// Zero for `nothing`.
+  /// The period for which writes may be lost, which is zero for `nothing`.
   public var duration: Duration { if case .atMost(let duration) = self { duration } else { .zero } }
 }
 
@@ -16,7 +16,7 @@ public enum Staleness: Hashable, Sendable {
   case any
   case atMost(Duration)
 
-  /// `Duration.endless` for `any`.
+  /// The maximum age, which is `Duration.endless` for `any`.
   public var duration: Duration {
     if case .atMost(let duration) = self { duration } else { .endless }
   }
@@ -36,7 +36,7 @@ public enum Bound: Hashable, Sendable {
   case unbounded
   case atMost(Int)
 
-  /// `Int64.max` if unbounded.
+  /// The count, or `Int64.max` if it is unbounded.
   public var count: Int64 { if case .atMost(let count) = self { Int64(count) } else { .max } }
 }
 
@@ -44,7 +44,7 @@ public enum Bound: Hashable, Sendable {
 public enum Safeguard: Hashable, Sendable {
   case absent
   case present
-  /// Present, with the user's description.
+  /// The mechanism is present, and the user has described it.
   case described(String)
 
   public var isPresent: Bool { self != .absent }
@@ -97,7 +97,7 @@ extension Bound: Statable {
 
 /// The capacity of a queue.
 public struct QueueBound: Hashable, Sendable {
-  /// Written as `none` if the queue is unbounded.
+  /// The capacity, which is written as `none` if the queue is unbounded.
   public let bound: Bound
 }
 
@@ -138,7 +138,7 @@ extension Safeguard: Statable {
 
 /// A timeout, or `none`.
 package struct TimeLimit: Statable {
-  /// `Duration.endless` for `none`.
+  /// The timeout, which is `Duration.endless` for `none`.
   package let duration: Duration
 
   package static var syntax: Syntax { .either([Duration.syntax, .words(["none"])]) }

@@ -2,14 +2,14 @@ import YAMLDocument
 
 /// A date in the Gregorian calendar: `2026-12-31`.
 public struct CalendarDate: Hashable, Sendable {
-  /// `0...9999`.
+  /// The year, in the range `0...9999`.
   public let year: Int
-  /// `1...12`.
+  /// The month, in the range `1...12`.
   public let month: Int
-  /// From 1 to the length of the month.
+  /// The day, from 1 to the length of the month.
   public let day: Int
 
-  /// Fails if the date does not exist.
+  /// Creates a date, or returns `nil` if the date does not exist.
   public init?(year: Int, month: Int, day: Int) {
     guard (0...9999).contains(year), (1...12).contains(month),
       (1...Self.days(of: month, in: year)).contains(day)
@@ -53,7 +53,7 @@ extension CalendarDate: Comparable {
 }
 
 extension CalendarDate: CustomStringConvertible {
-  /// Year, month, day: `2026-12-31`.
+  /// The date in year-month-day order, such as `2026-12-31`.
   public var description: String {
     func padded(_ number: Int, _ width: Int) -> String {
       let digits = String(number)
@@ -67,7 +67,7 @@ extension CalendarDate: CustomStringConvertible {
 extension CalendarDate: Statable {
   public static var syntax: Syntax { .date }
   public static var type: FieldType { .text }
-  /// Strings in this format sort chronologically.
+  /// The date as a string. Strings in this format sort chronologically.
   public var reflected: FieldValue { .text(description) }
 
   public static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> CalendarDate? {

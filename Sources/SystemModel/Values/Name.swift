@@ -1,6 +1,6 @@
 import YAMLDocument
 
-/// What a name in the spec can refer to.
+/// The kind of entry that a name in the spec can refer to.
 public enum NameTarget: String, Hashable, Sendable, CaseIterable {
   case data, store, service, region, place
   /// A store or a service.

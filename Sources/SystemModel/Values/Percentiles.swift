@@ -4,16 +4,16 @@ import YAMLDocument
 public struct Percentiles: Sendable {
   /// The duration at one percentile.
   public struct Entry: Sendable {
-    /// 99.9 for `p99.9`; greater than 0 and at most 100.
+    /// The percentile, such as 99.9 for `p99.9`. It is greater than 0 and at most 100.
     public let percent: Percentage
-    /// Greater than zero.
+    /// The duration, which is greater than zero.
     public let duration: Stated<Duration>
 
-    /// As in the file: `p99.9`.
+    /// The key as written in the file, such as `p99.9`.
     public var key: String { "p\(percent.percent.plainText)" }
   }
 
-  /// Sorted by ascending percentile.
+  /// The entries, sorted by ascending percentile.
   public let entries: [Entry]
 
   /// The duration at a percentile (99 for `p99`), if it is specified.

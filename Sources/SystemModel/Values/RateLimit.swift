@@ -21,7 +21,7 @@ package struct RateLimit: Statable {
 }
 
 extension Rate {
-  /// The length in seconds of the period that the rate was written for.
+  /// The length of the rate's time unit, in seconds.
   package var window: Double { unit.seconds }
   package var windowSymbol: String { unit.symbol }
 }

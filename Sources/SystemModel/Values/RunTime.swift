@@ -1,6 +1,7 @@
 import YAMLDocument
 
-/// How long one execution takes: percentiles, or one duration that is both p50 and p99.
+/// The duration of one execution, written as percentiles or as a single duration that is used for
+/// both p50 and p99.
 package struct RunTime: Statable {
   package let percentiles: Percentiles
 

@@ -17,7 +17,7 @@ extension Bool: Statable {
     return nil
   }
 
-  /// Help for words that other tools accept as booleans.
+  /// Returns help text for words that other tools accept as booleans.
   private static func help(for node: YAMLNode) -> String? {
     guard case .scalar(let text, let style) = node.content, !node.isNull else { return nil }
     switch text.lowercased() {
@@ -95,7 +95,7 @@ extension String: Statable {
   public static var syntax: Syntax { .text }
   public static var type: FieldType { .text }
   public var reflected: FieldValue { .text(self) }
-  /// Bounds only check whether a string is empty.
+  /// The value to check against bounds. For a string, bounds test only whether it is empty.
   public var magnitude: Double? { isEmpty ? 0 : 1 }
 
   /// Reads any scalar as its text: `16` is "16", `no` is "no".

@@ -3,7 +3,7 @@ import YAMLDocument
 
 /// A product's settings, named as in its documentation.
 public struct Settings: Sendable {
-  /// In file order; nested maps are flattened.
+  /// The settings in file order, with nested maps flattened.
   public let entries: [Setting]
   /// Indices into `entries` by normalized name.
   private let positions: [String: Int]
@@ -87,7 +87,7 @@ public indirect enum SettingValue: Sendable, Equatable {
     }
   }
 
-  /// As written, without quotes.
+  /// The value as written, without quotes.
   fileprivate var text: String {
     switch self {
     case .bool(let value): "\(value)"
@@ -180,7 +180,7 @@ extension Settings: Statable {
     if case .mapping(let pairs) = node.content {
       flatten(pairs, under: name, into: &entries, by: &reader)
     } else if case .sequence(let nodes) = node.content, nodes.contains(where: \.holdsMapping) {
-      // Lists of maps, such as the members of a replica set, flatten by position.
+      // Flatten a list of maps, such as the members of a replica set, by using each index as a key.
       for (index, node) in nodes.enumerated() {
         append(
           node, "\(name).\(index)", short: "\(name).\(index)", at: nameSpan, to: &entries,

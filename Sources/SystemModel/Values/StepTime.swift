@@ -1,6 +1,7 @@
 import YAMLDocument
 
-/// How long a step takes: one duration, or percentiles. Rules see the longest.
+/// The duration of a step, written as a single duration or as percentiles. Rules use the longest
+/// duration.
 package struct StepTime: Statable {
   package let longest: Duration
   package let percentiles: Percentiles?
@@ -20,7 +21,7 @@ package struct StepTime: Statable {
 }
 
 extension Step {
-  /// The time that the step takes; the longest percentile if it has several.
+  /// The duration of the step. If several percentiles are specified, this is the longest duration.
   public var duration: Stated<Duration>? {
     get { runTime.map { Stated($0.value.longest, at: $0.span, key: $0.keySpan) } }
     set {

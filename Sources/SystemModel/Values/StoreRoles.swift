@@ -1,11 +1,12 @@
 import YAMLDocument
 
-/// What a store is used for: one role, or a list of roles.
+/// The purpose of a store, written as one role or a list of roles.
 package struct StoreRoles: Statable {
-  /// Never empty.
+  /// The roles. The list is never empty.
   package let all: [StoreRole]
 
-  /// The role that rules see. A store that is also a cache must still keep its other contents.
+  /// The role that rules use. Any other role takes precedence over `cache`, because a store that is
+  /// also a cache must still keep its other contents.
   package var main: StoreRole {
     all.contains(.sourceOfTruth) ? .sourceOfTruth : all.first { $0 != .cache } ?? .cache
   }
@@ -24,7 +25,8 @@ package struct StoreRoles: Statable {
 }
 
 extension Store {
-  /// What the store is used for. If it has several roles, this is the first that is not `cache`.
+  /// The purpose of the store. If the store has several roles, this is `source-of-truth` if it is
+  /// listed, and otherwise the first role that is not `cache`.
   public var role: Stated<StoreRole>? {
     get { roles.map { Stated($0.value.main, at: $0.span, key: $0.keySpan) } }
     set {
