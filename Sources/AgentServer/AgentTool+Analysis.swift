@@ -148,7 +148,8 @@ extension Workspace {
     }
   }
 
-  /// The handbook's pitfalls for the techniques that the recommendations mention.
+  /// Returns the pitfalls that the handbook lists for the techniques mentioned in the
+  /// recommendations.
   fileprivate func fixPitfalls(of advice: [String]) -> JSONValue {
     let articles = Handbook(knowledge).articles(in: advice.joined(separator: ". ")).prefix(4)
     return .object(JSONObject(articles.map { (key: $0.id, value: .texts($0.traps)) }))

@@ -2,7 +2,7 @@ import JSONDocument
 import SystemModel
 import DSDesignKit
 
-/// The tools that help to write a spec.
+/// The tools that help an agent write a spec.
 extension AgentTool {
   static let format = AgentTool(
     name: "format",

@@ -36,7 +36,8 @@ extension AgentTool {
       paths: paths, variables: variables, options: try workspace.options(for: paths[0]))
     let detail: ReportOptions.Detail = arguments.argument("detail") == "full" ? .full : .short
     let report = try scan.report(.markdown, options: ReportOptions(detail: detail))
-    // Each section is truncated on its own, so a long list of findings cannot hide the coverage.
+    // Split the report into sections that are truncated separately, so that a long list of findings
+    // cannot push out the coverage section.
     let sections = report.split(separator: "\n## ").map(String.init)
     return ToolResult(
       guide:

@@ -4,7 +4,7 @@ import Reporting
 import Verification
 
 extension AgentTool {
-  /// Causes and checks beyond these limits are counted but not listed.
+  /// The maximum numbers of causes and checks to list. The rest are only counted.
   private static let causeLimit = 8
   private static let checkLimit = 60
 

@@ -25,10 +25,10 @@ struct AgentTool: Sendable {
   let name: String
   let purpose: String
   let parameters: [Parameter]
-  /// Called only with arguments that have passed validation.
+  /// The tool's implementation, which is called only with validated arguments.
   let run: @Sendable (_ arguments: JSONValue, Workspace) throws -> ToolResult
 
-  /// Listed in the order in which an agent typically uses them.
+  /// All tools, in the order in which an agent typically uses them.
   static let all = [
     scan, format, validate, analyze, details, verify, diff, product, simulate, calculate, query,
     explain,
@@ -59,7 +59,8 @@ struct AgentTool: Sendable {
     }
   }
 
-  /// Treats null as omitted, because some models fill in every parameter.
+  /// Validates the arguments. A null argument is treated as omitted, because some language models
+  /// supply every parameter.
   private func check(_ arguments: JSONValue) throws(ToolError) {
     guard arguments == .null || Parameter.Kind.settings.accepts(of: arguments) else {
       throw ToolError("the arguments must be an object")
@@ -119,8 +120,8 @@ extension AgentTool.Parameter {
 }
 
 extension AgentTool.Parameter.Kind {
-  /// Accepts a number where a string is expected, because versions and finding numbers arrive as
-  /// both.
+  /// Returns whether a value is valid for this kind of parameter. A number is accepted in place of
+  /// a string, because clients send versions and finding numbers in either form.
   fileprivate func accepts(of value: JSONValue) -> Bool {
     switch (self, value) {
     case (.text, _): value.string != nil || value.number != nil

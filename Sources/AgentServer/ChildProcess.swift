@@ -12,10 +12,11 @@ struct ChildProcess {
   let output: String
   let errors: String
 
-  /// Runs a command to its end. The server enforces the time limit, on the whole process group.
+  /// Runs a command and waits for it to exit. The server enforces the time limit on the whole
+  /// process group.
   ///
-  /// - Parameter input: The child must read all of it before it writes much output, or both
-  ///   processes block.
+  /// - Parameter input: The text to send to the child's standard input. The child must read all of
+  ///   it before writing much output, or both processes block.
   init(_ program: String, _ arguments: [String], input: String) throws(ToolError) {
     guard let source = Spawn.pipe(), let output = Spawn.pipe(), let errors = Spawn.pipe() else {
       throw ToolError("cannot create a pipe: \(Terminal.errorText())")

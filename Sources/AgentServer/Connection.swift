@@ -19,13 +19,14 @@ package struct Connection {
   private var partialLine: [UInt8] = []
   private var isOpen = true
 
-  /// - Parameter timeLimit: How long a call may run, not counting its wait for earlier calls.
+  /// - Parameter timeLimit: The maximum run time of a call, excluding time spent waiting for
+  ///   earlier calls.
   package init(_ server: MCPServer, timeLimit: Duration) {
     self.server = server
     self.timeLimit = timeLimit
   }
 
-  /// Returns when the input has ended and every call has finished.
+  /// Handles messages until the input has ended and every call has finished.
   package mutating func serve() {
     while isOpen || running != nil {
       var watched = [isOpen ? 0 : -1, running?.worker.output ?? -1].map {

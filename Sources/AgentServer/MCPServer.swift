@@ -25,13 +25,13 @@ package struct MCPServer {
   private let tools = AgentTool.all
   let workspace: Workspace
 
-  /// Serves the files under `folder`, which becomes the current directory.
+  /// Creates a server for the files under `folder`, and makes `folder` the current directory.
   package init(folder: String, knowledgeFolders: [String]) throws(DiagnosticError) {
     workspace = try Workspace(folder: folder, knowledgeFolders: knowledgeFolders)
   }
 
   private static let revision = "2026-07-28"
-  /// The newest first.
+  /// The protocol revisions supported in the `initialize` handshake, newest first.
   private static let handshakeRevisions = ["2025-11-25", "2025-06-18"]
   private static let metaPrefix = "io.modelcontextprotocol/"
 
@@ -90,7 +90,8 @@ package struct MCPServer {
     value.string != nil || value.number.map { $0 == $0.rounded() } == true
   }
 
-  /// The schemas do not allow a null id, so an id that could not be read is omitted.
+  /// Returns an error response. If the request ID could not be read, it is omitted, because the MCP
+  /// schemas do not allow a null ID.
   private func reply(_ id: JSONValue?, _ error: RPCError) -> String {
     var message: JSONObject = ["jsonrpc": "2.0"]
     if let id { message["id"] = id }

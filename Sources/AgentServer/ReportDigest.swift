@@ -12,7 +12,8 @@ struct ReportDigest {
 
   var findings: [JSONValue] { report.at("findings").items }
 
-  /// The findings that are not grouped under another, each with its number in the full list.
+  /// The top-level findings, which are not grouped under another finding, each with its number in
+  /// the full list.
   private var problems: [(Int, JSONValue)] {
     zip(1..., findings).filter { $0.1.at("told_with") == .null }
   }
@@ -91,7 +92,8 @@ struct ReportDigest {
     "\(number). (\(statusText(finding))) \(finding.at("message").plainText) [\(locationText(finding))]"
   }
 
-  /// The findings grouped under `finding`. Those from the same rule omit the repeated message.
+  /// Returns the findings grouped under `finding`. The message is omitted for findings from the
+  /// same rule, to avoid repeating it.
   private func groupedFindings(with finding: JSONValue) -> [String] {
     zip(1..., findings).filter { $0.1.at("told_with") == finding.at("fingerprint") }.map {
       $1.at("rule") == finding.at("rule") ? "\($0). \(locationText($1))" : line($1, number: $0)
@@ -209,7 +211,7 @@ struct ReportDigest {
     ])
   }
 
-  /// Everything that the report says about one entry in the spec.
+  /// Returns all information in the report about one entry in the spec.
   func all(about subject: String) throws(ToolError) -> JSONObject {
     func isAbout(_ entry: JSONValue) -> Bool {
       ["subject", "name", "store", "data", "operation"].contains { entry.at($0).string == subject }

@@ -16,8 +16,9 @@ struct NextCall {
 
 /// A tool's result, as JSON and as equivalent text.
 ///
-/// Everything that can quote a file goes in `data`, and nothing else does, so that a spec cannot
-/// pose as the server when an agent reads the result.
+/// The `data` property is reserved for content that may quote a file, and all such content goes
+/// there. This prevents text in a spec from impersonating the server when an agent reads the
+/// result.
 struct ToolResult {
   /// Text written by the server itself.
   var guide: String?
@@ -51,7 +52,8 @@ struct ToolResult {
     ])
   }
 
-  /// Every line of data is indented, so that none can be mistaken for the end of the data.
+  /// The result as text. Every line of `data` is indented, so that no line can be mistaken for the
+  /// end of the data section.
   private var text: String {
     var lines = guide.map { [$0] } ?? []
     if !data.members.isEmpty {

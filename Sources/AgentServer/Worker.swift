@@ -9,14 +9,14 @@ import SystemIO
 #endif
 
 /// A child process that runs one tool call, so that the server can stop the call at any point and
-/// survives a crash in it.
+/// keep running if the call crashes.
 ///
-/// The worker reads the call's parameters as one line of JSON, and writes the result as JSON. It
-/// leads a process group, which includes the commands that the tool runs.
+/// The worker reads the call's parameters as one line of JSON, and writes the result as JSON. It is
+/// the leader of a process group that includes the commands that the tool runs.
 package struct Worker {
   private let process: pid_t
-  /// The worker's standard input. It stays open during the call, because the worker exits when it
-  /// is closed.
+  /// The worker's standard input. It must stay open during the call, because closing it makes the
+  /// worker exit.
   private let input: Int32
   let output: Int32
   private var received: [UInt8] = []
@@ -74,7 +74,8 @@ package struct Worker {
     close(output)
   }
 
-  /// The worker's side: runs the call on standard input in the current directory.
+  /// The entry point of the worker process. Reads a call from standard input and runs it in the
+  /// current directory.
   package static func run(knowledgeFolders: [String]) {
     let request = SourceFile(name: "<call>", text: readLine() ?? "")
     Spawn.thread {

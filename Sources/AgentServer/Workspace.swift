@@ -14,7 +14,7 @@ import Diagnostics
 struct Workspace {
   /// A command's input file.
   struct Input {
-    /// Relative to the workspace, or `-`.
+    /// The path relative to the workspace, or `-` for standard input.
     let path: String
     /// The contents of standard input if `path` is `-`.
     var text: String?
@@ -24,7 +24,7 @@ struct Workspace {
   let knowledge: KnowledgeBase
   /// `--knowledge` options for the commands that accept them.
   let knowledgeOptions: [String]
-  /// The resolved path, with a trailing slash.
+  /// The resolved path of the workspace, with a trailing slash.
   private let root: String
   /// The dsdesign executable.
   let program: String
@@ -40,7 +40,7 @@ struct Workspace {
       throw DiagnosticError("cannot serve the directory: \(Terminal.errorText())", file: folder)
     }
     self.root = root == "/" ? root : root + "/"
-    // A command may exit before it has read its input.
+    // Ignore SIGPIPE, because a command may exit before it has read its input.
     signal(SIGPIPE, SIG_IGN)
   }
 
@@ -55,8 +55,8 @@ struct Workspace {
     }
   }
 
-  /// Missing files and files outside the workspace get the same error, so that it does not reveal
-  /// what exists elsewhere.
+  /// Returns `path` relative to the workspace. Missing files and files outside the workspace
+  /// produce the same error, so that the error does not reveal which files exist elsewhere.
   func confined(_ path: String, allowsFolder: Bool = false) throws(ToolError) -> String {
     var status = stat()
     guard !path.utf8.contains(0), let whole = Repository.resolved(path),
@@ -71,8 +71,8 @@ struct Workspace {
     return relative.utf8.first == UInt8(ascii: "-") ? "./" + relative : relative
   }
 
-  /// The options for a file or folder, with the rule control from its `.dsdesign.yaml`. A
-  /// configuration file outside the workspace is not read.
+  /// Returns the analysis options for a file or folder, including the rule settings from its
+  /// `.dsdesign.yaml`. A configuration file outside the workspace is not read.
   func options(for path: String) throws(DiagnosticError) -> AnalysisOptions {
     var options = AnalysisOptions(today: ReportDate.today())
     if let file = try ProjectConfiguration.nearestFile(to: path), (try? confined(file)) != nil {

@@ -2,8 +2,8 @@ import Analysis
 import Diagnostics
 import Reporting
 
-/// Renders each open finding as `file:line:column: severity rule message`, the form that editors
-/// and problem matchers read.
+/// Renders each open finding as `file:line:column: severity rule message`, a format that editors
+/// and problem matchers can parse.
 package struct ConciseReport {
   private let analysis: Analysis
   private let triage: Triage

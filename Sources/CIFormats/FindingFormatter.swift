@@ -15,7 +15,7 @@ struct FindingFormatter {
     presenter = FindingPresenter(report)
   }
 
-  /// The name of the problem and how it arises, as plain text.
+  /// Returns the name of the problem and an explanation of its cause, as plain text.
   func message(_ finding: Finding) -> String {
     let presented = presenter.present(finding)
     let mark = finding.isPresumed ? " (to verify)" : ""
@@ -49,7 +49,7 @@ struct FindingFormatter {
   }
 
   /// Replaces braces with parentheses. SARIF requires braces to be doubled, and some viewers
-  /// display both.
+  /// display the doubled braces literally.
   static func value(_ text: String) -> String {
     MarkdownText.clean(text).replacing("{", with: "(").replacing("}", with: ")")
   }
@@ -80,7 +80,7 @@ extension FindingCounts {
 }
 
 extension Finding {
-  /// Whether the finding can fail a run without `--count-presumed`. This includes a finding that is
-  /// presumed because of a misspelled setting, so that a typo cannot make the run pass.
+  /// Whether the finding can fail a run without `--count-presumed`. A finding that is unconfirmed
+  /// because of a misspelled setting also counts, so that a typo cannot make the run pass.
   package var countsForGate: Bool { presumption.map { !$0.ignoredSettings.isEmpty } ?? true }
 }

@@ -23,7 +23,7 @@ package struct GitHubAnnotations {
     counts = report.counts
   }
 
-  /// One command per line, most severe first, followed by a summary line.
+  /// Returns one workflow command per line, most severe first, followed by a summary line.
   package func text() -> String {
     let open = triage.open.map { analysis.findings[$0] }
     let known = zip(analysis.findings, triage.statuses).filter { $0.1 == .known }.map(\.0)

@@ -17,8 +17,8 @@ package struct JUnitReport {
   private let findingCounts: FindingCounts
 
   /// - Parameters:
-  ///   - threshold: Findings below this severity pass, with their text as output. If `nil`, none
-  ///     pass.
+  ///   - threshold: The lowest severity that fails a test. Less severe findings pass, and their
+  ///     text becomes the test's output. If the value is `nil`, no finding passes.
   ///   - countsPresumed: Whether presumed findings fail instead of being skipped.
   package init(
     _ report: Report, triage: Triage, threshold: Severity?, countsPresumed: Bool = false,
@@ -72,7 +72,8 @@ package struct JUnitReport {
       "tests=\"\(sum { $0.cases.count })\" failures=\"\(sum { $0.count(.fails) })\" errors=\"0\" skipped=\"\(sum { $0.count(.skipped) })\" time=\"0\""
   }
 
-  /// One suite per subject kind, in a fixed order. Subjects are in spec order.
+  /// Returns one test suite for each subject kind, in a fixed order. Subjects appear in the same
+  /// order as in the spec.
   private func suites() -> [Suite] {
     var found: [String: [Int]] = [:]
     for (index, finding) in analysis.findings.enumerated() {
@@ -102,7 +103,8 @@ package struct JUnitReport {
         outcome: outcome,
         xml: element(finding.subject, finding.rule.id, finding.location, body))
     }
-    // Some tools show the attribute, while GitLab shows the element's content.
+    // Write the reason twice, because some tools show the attribute but GitLab shows the element's
+    // content.
     func skipped(_ reason: String) -> Case {
       let text = XML.text("\(reason)\n\(details(finding))")
       return test(.skipped, "<skipped message=\(XML.quoted(reason))>\(text)</skipped>")

@@ -4,7 +4,8 @@ import Diagnostics
 package struct RepositoryPaths: ExpressibleByDictionaryLiteral {
   private let paths: [String: String]
 
-  /// - Parameter paths: Paths by file name. A file that is not listed keeps its name.
+  /// - Parameter paths: The repository-relative paths, keyed by file name. For a file that is not
+  ///   listed, the name is used as the path.
   package init(_ paths: [String: String]) { self.paths = paths }
 
   package init(dictionaryLiteral paths: (String, String)...) {

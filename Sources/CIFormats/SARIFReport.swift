@@ -107,8 +107,8 @@ package struct SARIFReport {
     return .object(result)
   }
 
-  /// - Parameter lines: The lines of the related locations. GitHub shows only those that the
-  ///   message links to.
+  /// - Parameter lines: The line numbers of the related locations. GitHub shows a related location
+  ///   only if the message links to it.
   private func message(_ finding: Finding, linking lines: [Int]) -> JSONValue {
     var seen: Set<Int> = []
     let links = zip(1..., lines).filter { seen.insert($0.1).inserted }.map {

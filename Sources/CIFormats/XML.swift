@@ -14,7 +14,8 @@ enum XML {
       case "<": result += "&lt;".unicodeScalars
       case ">": result += "&gt;".unicodeScalars
       case "\"" where isAttribute: result += "&quot;".unicodeScalars
-      // A parser would normalize these to spaces or a single line break.
+      // Escape these characters, because an XML parser would normalize them to spaces or a single
+      // line break.
       case "\t" where isAttribute, "\n" where isAttribute, "\r":
         result += "&#\(scalar.value);".unicodeScalars
       default: result.append(isAllowed(scalar) ? scalar : "\u{FFFD}")
@@ -23,7 +24,8 @@ enum XML {
     return String(result)
   }
 
-  /// The `Char` production of XML 1.0 (§2.2), minus characters that could control a terminal.
+  /// Returns whether a scalar matches the `Char` production of XML 1.0 (§2.2), excluding characters
+  /// that could control a terminal.
   private static func isAllowed(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case 0x7F...0x9F, 0x202A...0x202E, 0x2066...0x2069: false

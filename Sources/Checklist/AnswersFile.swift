@@ -8,9 +8,9 @@ import YAMLDocument
 /// Users also edit it manually, so a change rewrites only the affected values. Comments, key order
 /// and unknown keys are preserved.
 package struct AnswersFile: Sendable {
-  /// `nil` if the file does not exist yet.
+  /// The file's contents, or `nil` if the file does not exist yet.
   package let file: SourceFile?
-  /// Keyed by item ID.
+  /// The answers, keyed by item ID.
   package let answers: [String: GivenAnswer]
 
   /// Represents a file that does not exist yet.
@@ -63,7 +63,7 @@ package struct AnswersFile: Sendable {
 package enum AnswerChange: Hashable, Sendable {
   /// Sets the answer, with its date and the facts that it is based on.
   case answer(item: String, ChecklistAnswer, on: CalendarDate?, AnswerBasis)
-  /// Sets the note. In this case and the next two, `nil` removes the value.
+  /// Sets the note. For `note`, `owner` and `due`, a `nil` value removes the field.
   case note(item: String, String?)
   case owner(item: String, String?)
   case due(item: String, CalendarDate?)

@@ -17,17 +17,17 @@ package struct ChecklistState: Sendable {
     package var answer: ChecklistAnswer? { given?.answer }
     /// Whether the underlying facts have changed since the answer was given.
     package var isStale: Bool { !changes.isEmpty }
-    /// Whether the item does not apply to this system and the team has not answered it anyway.
+    /// Whether the item is unanswered and does not apply to this system.
     package var isImplicitlyNotApplicable: Bool { answer == nil && prepared.isNotApplicable }
     /// Whether the item needs an answer, because it has none or its answer is stale.
     package var isOpen: Bool { answer == nil ? !prepared.isNotApplicable : isStale }
-    /// Whether the answer is no or partly.
+    /// Whether the answer is "no" or "partly".
     package var isNegative: Bool { answer == .no || answer == .partly }
-    /// Whether the team answered yes although the spec shows no.
+    /// Whether the team answered "yes" although the spec indicates "no".
     package var isContradicted: Bool { answer == .yes && prepared.answer == .no }
   }
 
-  /// In checklist order.
+  /// The entries, in checklist order.
   package internal(set) var entries: [Entry]
   /// The date that due dates are compared with; if `nil`, nothing is overdue.
   package let today: CalendarDate?
@@ -43,7 +43,7 @@ package struct ChecklistState: Sendable {
     return Entry(prepared: item, given: given, changes: basis?.changes(to: item.basis) ?? [])
   }
 
-  /// Whether a gap is still open after its due date.
+  /// Returns whether an item is past its due date and is not answered "yes" or "not applicable".
   package func isOverdue(_ entry: Entry) -> Bool {
     guard let due = entry.given?.due, let today, entry.answer != .yes,
       entry.answer != .notApplicable
@@ -60,13 +60,13 @@ package struct ChecklistState: Sendable {
 /// A condition on an item that can fail a run.
 package enum ChecklistGate: String, Sendable, CaseIterable {
   case unanswered
-  /// The answer is no or partly.
+  /// The answer is "no" or "partly".
   case negative
   /// The underlying facts have changed since the answer was given.
   case stale
   /// The due date has passed.
   case overdue
-  /// The answer is yes although the spec shows no.
+  /// The answer is "yes" although the spec indicates "no".
   case contradicted
 
   package func holds(_ entry: ChecklistState.Entry, in state: ChecklistState) -> Bool {

@@ -4,10 +4,10 @@ import SystemModel
 
 /// The team's entry for one checklist item.
 package struct GivenAnswer: Hashable, Sendable {
-  /// `nil` if the entry has only a note, an owner or a due date so far.
+  /// The answer, or `nil` if the entry has only a note, an owner or a due date so far.
   package var answer: ChecklistAnswer?
   package var note: String?
-  /// The person responsible for closing the gap or keeping it closed.
+  /// The person responsible for meeting this checklist item or ensuring that it stays met.
   package var owner: String?
   package var due: CalendarDate?
   /// The date of the answer.
@@ -24,7 +24,8 @@ package struct GivenAnswer: Hashable, Sendable {
 package enum AnswerBasis: Hashable, Sendable {
   /// Every fact, sorted by path.
   case facts([FactValue])
-  /// Used when there are too many facts to list: their count and a hash of their paths and values.
+  /// The number of facts and a hash of their paths and values, used when there are too many facts
+  /// to list.
   case fingerprint(String)
 
   /// The maximum number of facts to list for one item.
@@ -34,9 +35,10 @@ package enum AnswerBasis: Hashable, Sendable {
     self = facts.count <= Self.limit ? .facts(facts) : .fingerprint(Self.fingerprint(facts))
   }
 
-  /// `1204 facts, fingerprint 9f3a…`. The same facts give the same text on every machine.
+  /// Returns a summary such as `1204 facts, fingerprint 9f3a…`. The same facts produce the same
+  /// text on every machine.
   static func fingerprint(_ facts: [FactValue]) -> String {
-    // 64-bit FNV-1a: detects accidental changes, not tampering.
+    // Use a 64-bit FNV-1a hash, which detects accidental changes but not tampering.
     var hash: UInt64 = 0xcbf2_9ce4_8422_2325
     for fact in facts {
       for byte in "\(fact.path)=\(fact.value)\n".utf8 {
@@ -78,10 +80,11 @@ package enum AnswerBasis: Hashable, Sendable {
 
 /// A fact that has changed since an answer was given.
 package struct FactChange: Hashable, Sendable {
-  /// For example, `stores.orders-db.failover.fencing`; `nil` if only a fingerprint was stored.
+  /// The fact's path, such as `stores.orders-db.failover.fencing`, or `nil` if only a fingerprint
+  /// was stored.
   package let path: String?
-  /// `nil` if the answer did not depend on this fact when it was given.
+  /// The old value, or `nil` if the answer did not originally depend on this fact.
   package let before: String?
-  /// `nil` if the answer no longer depends on this fact.
+  /// The current value, or `nil` if the answer no longer depends on this fact.
   package let now: String?
 }

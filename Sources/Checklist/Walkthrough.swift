@@ -3,14 +3,15 @@ import SystemModel
 
 /// The state of an interactive pass through the checklist.
 ///
-/// It does no I/O. The caller asks for a step's change, saves it, and then takes the step.
+/// This type performs no I/O. For each step, the caller gets the change from `change(for:)`, saves
+/// it, and then calls `take(_:saved:)`.
 package struct Walkthrough: Sendable {
   /// A user action on the current item.
   package enum Step: Hashable, Sendable {
     /// Answers the item and moves on.
     case answer(ChecklistAnswer)
-    /// Sets the note and stays on the item. In this case and the next two, an empty value removes
-    /// it.
+    /// Sets the note and stays on the item. For `note`, `owner` and `due`, an empty value removes
+    /// the field.
     case note(String)
     case owner(String)
     case due(CalendarDate?)
@@ -40,7 +41,7 @@ package struct Walkthrough: Sendable {
     position = first ?? next(after: -1)
   }
 
-  /// `nil` when the pass is finished.
+  /// The current item, or `nil` if the walkthrough is finished.
   package var current: ChecklistState.Entry? { position.map { state.entries[$0] } }
 
   /// The number of items left after the current one.

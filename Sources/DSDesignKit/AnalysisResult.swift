@@ -12,7 +12,7 @@ import Parallel
 public struct AnalysisResult: Sendable {
   /// Facts, requirements, decisions, estimates and findings.
   public let analysis: Analysis
-  /// Every check of the model checker, with its result and bound.
+  /// All of the model checker's checks, each with its result and search bound.
   package let verification: VerificationReport
   /// Problems in the spec that did not prevent the analysis.
   public let warnings: [Diagnostic]
@@ -36,7 +36,8 @@ public struct AnalysisResult: Sendable {
     try reportPieces(format, options: options, triage: Triage(findings)).joined()
   }
 
-  /// The report in consecutive pieces, so that a large one need not be copied into one string.
+  /// Returns the report as a sequence of chunks, so that a large report does not have to be copied
+  /// into a single string.
   package func reportPieces(
     _ format: ReportFormat, options: ReportOptions, triage: Triage
   ) throws -> any Sequence<String> {
@@ -89,7 +90,7 @@ public struct AnalysisResult: Sendable {
     let seconds = options.evidenceBudget?.inSeconds
     switch options.evidence {
     case .none: return EvidenceReport()
-    // The short report shows only its first findings and changes, so only they are simulated.
+    // The short report shows only the top findings and changes, so simulate only those.
     case .quick where format == .markdown && options.detail == .short:
       return EvidencePlanner(analysis, depth: .quick, seconds: seconds)
         .summary(2 * FindingSummary.limit)

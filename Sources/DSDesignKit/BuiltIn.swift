@@ -9,8 +9,9 @@ import Parallel
 
 /// The knowledge and templates embedded in the binary.
 package enum BuiltIn {
-  /// Uses the form that was parsed at build time, because `rules test` has already validated the
-  /// files. With `withExamples`, the files are parsed and validated again.
+  /// Returns the built-in knowledge files. By default, this uses the form that was parsed at build
+  /// time, because `rules test` has already validated the files. If `withExamples` is true, the
+  /// files are parsed and validated again.
   package static func knowledge(withExamples: Bool = false) -> [KnowledgeSource] {
     EmbeddedFiles.below("knowledge").map { file in
       KnowledgeSource(
@@ -31,7 +32,7 @@ package enum BuiltIn {
   static let coreKnowledge = KnowledgeFiles(
     knowledge().filter { $0.productName == nil && !$0.isChecklist }, schema: FactTypes.schema)
 
-  /// Starts loading `coreKnowledge` on another core, so that it overlaps with reading the spec.
+  /// Starts loading `coreKnowledge` on another core, so that it loads while the spec is being read.
   package static func prefetchKnowledge() { Background { coreKnowledge.load() } }
 
   /// The template for the full report.

@@ -1,8 +1,8 @@
 import Diagnostics
 import YAMLDocument
 
-/// Adds the meanings of the allowed values to errors about enumerated keys. The texts are the same
-/// ones that editors show.
+/// Adds descriptions of the allowed values to errors about keys that take an enumerated value.
+/// Editors show the same descriptions.
 enum ChoiceMeanings {
   /// Returns the diagnostics with an explanation of each suggested value. The first diagnostic that
   /// lists a key's allowed values explains all of them.

@@ -4,7 +4,8 @@ import Knowledge
 import SystemIO
 import YAMLDocument
 
-/// Decodes `.dsdesign.yaml`. Anything unrecognized is an error, because it could disable a gate.
+/// Decodes `.dsdesign.yaml`. Any unrecognized key or value is an error, because ignoring it could
+/// disable a check that should fail the run.
 struct ConfigurationReader {
   private static let keys = [
     "select", "ignore", "severity", "spec", "knowledge", "format", "detail", "evidence", "seed",
@@ -13,7 +14,7 @@ struct ConfigurationReader {
   private static let severities = Severity.allCases.reversed().map(\.rawValue)
 
   private let file: SourceFile
-  /// The folder that relative paths start from.
+  /// The folder against which relative paths are resolved.
   private let folder: String
   private var result = ProjectConfiguration()
   private var problems: [Diagnostic] = []

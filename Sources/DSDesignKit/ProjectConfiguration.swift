@@ -3,13 +3,14 @@ import Diagnostics
 import Knowledge
 import SystemIO
 
-/// The contents of a `.dsdesign.yaml` file: rule control, and defaults for command-line options.
+/// The contents of a `.dsdesign.yaml` file, which configures rules and provides defaults for
+/// command-line options.
 public struct ProjectConfiguration: Sendable {
   /// The value for `AnalysisOptions.rules`.
   public var rules = RuleControl()
   /// The folders of additional knowledge.
   public var knowledge: [String] = []
-  /// The files and folders of the spec, for commands that are given none.
+  /// The files and folders of the spec to use when a command is run without paths.
   package var spec: [String] = []
   package var format: ReportFormat?
   package var detail: ReportOptions.Detail?
@@ -22,7 +23,7 @@ public struct ProjectConfiguration: Sendable {
   package var isOpenOnly = false
   /// The folder that contains the configuration file.
   private var folder = "."
-  /// The file's `ignore` entries, without those of the command line.
+  /// The `ignore` entries from the configuration file, excluding those from the command line.
   private var ignoreEntries: [String] = []
 
   private static let fileNames = [".dsdesign.yaml", ".dsdesign.yml"]
@@ -69,14 +70,14 @@ public struct ProjectConfiguration: Sendable {
     }
   }
 
-  /// Applies `--select` and `--ignore`. A selection replaces the configured one, and overrides
-  /// configured ignores of the same names.
+  /// Applies `--select` and `--ignore`. The `--select` names replace the configured selection and
+  /// override any configured `ignore` entries with the same names.
   package mutating func override(select: [String], ignore: [String]) {
     if !select.isEmpty { rules.select = select }
     rules.ignore = rules.ignore.filter { !select.contains($0) } + ignore
   }
 
-  /// The result with a warning for each `ignore` entry that matches no finding.
+  /// Returns the result with a warning added for each `ignore` entry that matches no finding.
   ///
   /// The check applies only to the configuration's own spec. If several specs share a
   /// configuration, one spec need not use every entry.

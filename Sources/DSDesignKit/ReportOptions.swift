@@ -17,7 +17,7 @@ public enum ReportFormat: String, CaseIterable, Sendable {
   }
 }
 
-/// What a report includes.
+/// Options that control the contents of a report.
 public struct ReportOptions: Sendable {
   /// The length of the Markdown report.
   public enum Detail: String, CaseIterable, Sendable { case short, full }
@@ -27,15 +27,16 @@ public struct ReportOptions: Sendable {
 
   public var detail: Detail
   public var evidence: Evidence
-  /// A limit on simulation work, as the time that it takes on one typical core.
+  /// A limit on simulation work, expressed as run time on one typical core.
   public var evidenceBudget: Duration?
-  /// Paths from the repository root, by source file name, for SARIF and the other CI formats.
+  /// The repository-relative path of each source file, keyed by file name. SARIF and the other CI
+  /// formats use these paths.
   public var repositoryPaths: [String: String] = [:]
-  /// The lowest severity that is a JUnit failure.
+  /// The lowest severity that is reported as a JUnit failure.
   public var failureThreshold: Severity?
-  /// Whether a presumed finding can be a JUnit failure.
+  /// Whether an unconfirmed finding can be reported as a JUnit failure.
   public var countsPresumed = false
-  /// Whether SARIF omits accepted and known findings.
+  /// Whether SARIF output omits accepted findings and findings that are already in the baseline.
   public var isOpenOnly = false
   package var baselineName: String?
   package var diagramStyle = SequenceDiagram.Style.mermaid

@@ -4,7 +4,7 @@ import Knowledge
 import Markup
 import Reporting
 
-/// The Markdown report of a scan: the findings, and then what was and was not checked.
+/// The Markdown report of a scan, which lists the findings and then describes the scan's coverage.
 struct ScanReport {
   private let report: Report
   private let summary: ScanSummary

@@ -4,7 +4,7 @@ import HTMLPages
 import JSONDocument
 import Reporting
 
-/// The findings in a set of deployment files, and what was read to get them.
+/// The findings for a set of deployment files, and a summary of the files that were read.
 package struct ScanResult: Sendable {
   package let result: AnalysisResult
   package let summary: ScanSummary

@@ -5,7 +5,8 @@ import Knowledge
 import SystemIO
 
 extension Session {
-  /// Analyzes the deployment files in some folders and files. `-` is standard input.
+  /// Analyzes the deployment files at the given folder and file paths. The path `-` means standard
+  /// input.
   ///
   /// The scan reads only the files under `paths`, the files in the same folder as a file in
   /// `paths`, and the files in `variables.files`.
@@ -60,7 +61,8 @@ extension Session {
       knowledge: try knowledge(products: []))
   }
 
-  /// Runs the rules, and keeps the findings that follow from the files alone.
+  /// Runs the rules, and keeps only the findings that can be established from the deployment files
+  /// alone.
   package func scan(_ model: DeploymentModel, options: AnalysisOptions = .init())
     throws(DiagnosticError) -> ScanResult
   {

@@ -39,7 +39,8 @@ public struct Session: Sendable {
     _ sources: [SourceFile], options: AnalysisOptions, withChecklist: Bool
   ) throws(DiagnosticError) -> AnalysisResult {
     BuiltIn.prefetchKnowledge()
-    // Loading the knowledge builds the record schemas in declaration order, so start at the end.
+    // The knowledge base loads in the background and builds the record schemas in declaration
+    // order, so this thread starts with the schemas that are declared last.
     _ = (Operation.fields, DataItem.fields)
     let file = try joined(sources)
     let (spec, warnings) = try read(file)
@@ -49,8 +50,8 @@ public struct Session: Sendable {
 
   /// Analyzes a spec that is already decoded.
   ///
-  /// - Parameter file: The file, or the joined files, that the spans of the spec refer to. Its
-  ///   ignore comments apply.
+  /// - Parameter file: The file, or the joined files, that the spans of the spec refer to. The
+  ///   ignore comments in this file are applied.
   package func analyze(
     _ spec: SystemDescription, in file: SourceFile, options: AnalysisOptions,
     warnings: [Diagnostic] = [], withChecklist: Bool = false

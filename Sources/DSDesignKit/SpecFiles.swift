@@ -26,7 +26,8 @@ package enum SpecFiles {
     return files
   }
 
-  /// The folder of the spec that consists of this file and others; `nil` if there is none.
+  /// Returns the folder of the multi-file spec that contains `file`, or `nil` if there is no such
+  /// spec.
   package static func splitSpec(containing file: String) -> String? {
     let folder = Files.folder(of: file)
     let name = String(folder.split(separator: "/").last ?? "")

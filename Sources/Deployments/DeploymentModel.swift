@@ -66,9 +66,9 @@ package struct DeploymentModel: Sendable {
 
 /// What a scan read, what it skipped and why.
 package struct ScanSummary: Sendable {
-  /// The paths of each format, sorted.
+  /// The sorted paths of the files that were read, grouped by format.
   package let read: [(format: String, paths: [String])]
-  /// The paths for each reason, sorted.
+  /// The sorted paths that were skipped, grouped by reason.
   package let skipped: [(reason: String, paths: [String])]
   /// The keys and settings of each store whose values could not be resolved.
   package let unresolved: [(name: String, keys: [String])]

@@ -5,7 +5,7 @@ import Markup
 /// A reference is a short ID (`F3`, `D1`), `section 4`, `finding 2`, a rule ID in a code span, or the title of a
 /// section or finding in italics or bold. A reference without a target stays text.
 struct CrossReferences {
-  /// The prefix of the name of a mark that becomes an element ID.
+  /// The prefix that identifies a mark whose name becomes an element ID.
   static let targetPrefix = "target "
 
   /// The element ID for each short ID and for each numbered heading.
@@ -113,8 +113,8 @@ struct CrossReferences {
       return .heading(level: level, linking(text, in: context))
     case .paragraph(let text): return .paragraph(linking(text, in: context))
     case .list(let start, let items):
-      // A summary lists the first findings in order, so each list item refers to the card with the
-      // same index.
+      // A summary lists the top findings in order, so each list item refers to the finding card
+      // with the same index.
       let linked = items.enumerated().map { index, item in
         let inner = Context(own: context.own, card: PageParts.FindingTag.id(index))
         return item.map { linking($0, in: inner) }

@@ -29,7 +29,7 @@ struct FindingsOverview {
   private var rows: [[[Inline]]] {
     var lines = 0
     return findings.indices.map(row).prefix { cells in
-      // One more line covers the last partial line, and another the row's padding.
+      // Add one line for the final partial line of text and one for the row's padding.
       lines += (cells.map(\.plain.count).max() ?? 0) / Self.capacity.characters + 2
       return lines <= Self.capacity.lines
     }

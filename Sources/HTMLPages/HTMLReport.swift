@@ -10,9 +10,9 @@ import DesignReview
 /// The page is generated from the Markdown report. Charts and controls replace the placeholders in
 /// its template.
 package struct HTMLReport {
-  /// The assets that turn a document into a page.
+  /// The template, style sheet and script used to build a page.
   package struct Files: Sendable {
-    /// Mustache source. The built-in template is `templates/report/page.mustache`.
+    /// The Mustache source of the page. The built-in template is `templates/report/page.mustache`.
     package let page: String
     package let style: String
     /// The JavaScript that filters findings.
@@ -87,7 +87,8 @@ package struct HTMLReport {
     return page.render(view)
   }
 
-  /// The document's title, prefixed with the system's name unless it already contains it.
+  /// Returns the document's title, prefixed with the system name if the title does not already
+  /// contain that name.
   private func title(_ heading: String) -> String {
     let name = MarkdownText.clean(report.analysis.description.system.value.name.value)
     return heading.contains(name) ? heading : "\(name): \(heading)"

@@ -48,7 +48,7 @@ struct PageTable {
   let header: [String]
   let rows: [[String]]
 
-  /// A long table is truncated and followed by the number of omitted rows.
+  /// The table as HTML. A long table is truncated and followed by the number of omitted rows.
   var html: String {
     let shown = rows.prefix(MarkdownReport.rowLimit)
     var markup = HTMLBuilder()

@@ -7,7 +7,7 @@ extension BlockDocument {
   /// The heading of the chapter that comes first and is not collapsed.
   static let findingsTitle = "Findings"
 
-  /// Puts the map next to the verdict, and the findings ahead of the first chapter.
+  /// Moves the topology map next to the verdict, and moves the findings before the first chapter.
   mutating func bringFindingsFirst(_ parts: PageParts) {
     var findings: [Block] = []
     var others: [Block] = []
@@ -35,7 +35,7 @@ extension BlockDocument {
     blocks = lead + [.figure(Review.overview)] + findings + rest
   }
 
-  /// Quotes the spec in each finding, after the paragraph that follows its heading.
+  /// Inserts an excerpt of the spec into each finding, after the finding's first paragraph.
   mutating func quoteSources(_ parts: PageParts) {
     var excerpt: String?
     blocks = blocks.flatMap { block -> [Block] in

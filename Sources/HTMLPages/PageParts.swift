@@ -9,7 +9,7 @@ import Reporting
 
 /// The content that a page adds to its Markdown document, keyed by mark name (`PageMark`).
 package struct PageParts {
-  /// The HTML of charts and controls. Each replaces a mark that is alone on its line.
+  /// The HTML of the charts and controls. Each entry replaces a mark that is alone on its line.
   package var figures: [String: String] = [:]
   /// The tags for the sections and table rows of findings.
   package var findings: [String: FindingTag] = [:]
@@ -18,7 +18,7 @@ package struct PageParts {
 
   /// The attributes that a page uses to style, filter and link to a finding.
   package struct FindingTag {
-    /// The finding's place in the report, starting at 0.
+    /// The zero-based position of the finding in the report.
     let index: Int
     /// The rule IDs and plain-text titles by which the document refers to the finding.
     let rules: [String]
@@ -82,7 +82,7 @@ package struct PageParts {
       figures[PageAnchor.trace(index).text] = finding.evidence?.trace.map {
         SequenceFigure(trace: $0, index: index).figure.html
       }
-      // Deployment files can hold secrets, so only a spec is quoted.
+      // Show excerpts only from a spec, because deployment files can contain secrets.
       guard report.hasSpec else { continue }
       figures[tag.excerpt] = SourceExcerpt.html(finding.places.map(\.location))
     }
@@ -97,8 +97,8 @@ package struct PageParts {
   }
 }
 
-/// Maps a finding to operations: its subject if that is an operation, otherwise the users of its
-/// subject.
+/// Maps a finding to the operations that it affects. If the finding's subject is an operation, that
+/// operation is affected. Otherwise, the operations that use the subject are affected.
 struct FindingOperationIndex {
   private let places: [String: Int]
   private static let users = ["operations", "callers", "readers", "writers"]
@@ -133,7 +133,8 @@ struct FindingOperationIndex {
     }
   }
 
-  /// A subject that is not tied to any store or service affects the whole system.
+  /// Returns the operations that use the given stores and services. Returns `nil` if `parts` is
+  /// empty, because a subject with no store or service affects the whole system.
   private func concerned(_ parts: [Record]) -> [String]? {
     parts.isEmpty ? nil : parts.flatMap { names(Self.users, of: $0) }
   }
@@ -150,7 +151,8 @@ struct FindingOperationIndex {
   }
 }
 
-/// The controls that filter findings. They need the script, so they stay hidden until it runs.
+/// The controls that filter findings. They require JavaScript, so they are hidden until the page's
+/// script runs.
 struct FindingFilter {
   let severities: [Severity]
   let operations: [String]

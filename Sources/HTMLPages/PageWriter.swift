@@ -158,8 +158,8 @@ package struct PageWriter {
   }
 
   private mutating func writeCode(_ language: String, _ text: String) {
-    // The page draws its own diagrams, so collapse the source, which is only for use in other
-    // tools.
+    // The page draws its own diagrams, so collapse the Mermaid source, which is included only for
+    // use in other tools.
     let isDiagram = language == "mermaid"
     if isDiagram {
       markup.open("details", ["class": "diagram-source"])
@@ -201,7 +201,7 @@ package struct PageWriter {
     }
     markup.addMarkup("\n")
     markup.open("tbody")
-    // The row header is the first column, unless that holds a severity or a number.
+    // The first column is the row header, unless it contains a severity or a number.
     let subject = header.first.map { $0.isEmpty || $0.plain == "severity" } == true ? 1 : 0
     for row in rows { writeRow(row, header.map(\.plain), subject: subject) }
     markup.close("tbody")

@@ -1,8 +1,8 @@
 import Diagnostics
 import Markup
 
-/// An excerpt of the spec that shows the lines that a finding refers to, preceded by the keys that
-/// enclose them.
+/// An excerpt of the spec that shows the lines relevant to a finding, preceded by their parent
+/// keys.
 struct SourceExcerpt {
   let location: SourceLocation
 
@@ -38,7 +38,7 @@ struct SourceExcerpt {
     return markup.text
   }
 
-  /// The lines that start the blocks around a line, outermost first.
+  /// Returns the first line of each block that encloses `line`, outermost first.
   private func enclosingLines(of line: Int) -> [Int] {
     var lines: [Int] = []
     var depth = indentation(of: line) ?? 0

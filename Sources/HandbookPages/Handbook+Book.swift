@@ -15,8 +15,9 @@ extension Handbook {
 
   private static let title = "The dsdesign handbook"
 
-  /// The articles, followed by the terms that they use. Rules, decisions and products are available
-  /// only through `explain ID`: there are many, and each matters only when a report mentions it.
+  /// The parts of the handbook: the articles, followed by the terms that they use. Rules, decisions
+  /// and products are available only through `explain ID`, because there are many of them and each
+  /// is relevant only when a report mentions it.
   private var parts: [(title: String, pages: [Page])] {
     var parts: [(title: String, pages: [Page])] = knowledge.chapters.map { chapter in
       let pages = chapter.articles.map { article -> Page in

@@ -1,9 +1,10 @@
 import Consistency
 import Knowledge
 
-/// The table of contents, and search for words that are not page IDs.
+/// Builds the table of contents, and searches for words that are not page IDs.
 extension Handbook {
-  /// The articles by chapter, then the other IDs by kind.
+  /// The table of contents, which lists the articles by chapter and then the other page IDs by
+  /// kind.
   package var contents: String {
     let chapters = knowledge.chapters.map { chapter -> String in
       let ids = chapter.articles.map { "`\($0.id)`" }.joined(separator: ", ")
@@ -14,7 +15,8 @@ extension Handbook {
     return "# Handbook\n\n\(usage)\n\n\(chapters)\n## Reference\n\n\(reference)"
   }
 
-  /// There are hundreds of rules, so only their categories are listed.
+  /// The reference section of the table of contents. It lists rule categories instead of individual
+  /// rules, because there are hundreds of rules.
   private var reference: String {
     let kinds: [(title: String, ids: [String])] = [
       ("Terms", knowledge.terms.map(\.id)),
@@ -33,8 +35,8 @@ extension Handbook {
     }.joined(separator: "\n")
   }
 
-  /// The IDs of up to four pages about a word. Prefers IDs that contain the word or have it as
-  /// their acronym, and falls back on pages that mention it.
+  /// Returns the IDs of up to four pages about a word. IDs that contain the word, or whose initials
+  /// spell it, are preferred. If there are none, pages that mention the word are returned.
   func pages(about word: String) -> [String] {
     let word = word.lowercased()
     guard word.count > 1 else { return [] }

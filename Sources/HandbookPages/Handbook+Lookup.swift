@@ -41,8 +41,8 @@ extension Handbook {
     return found?.id ?? entryID(key) ?? onlyTopic(in: question)
   }
 
-  /// The page for a query that consists only of that page's names, such as "two-phase commit
-  /// (2PC)".
+  /// Returns the ID of an article if the query consists only of names for that article, as in
+  /// "two-phase commit (2PC)".
   private func onlyTopic(in words: String) -> String? {
     let found = ArticleMentions(knowledge.articles, by: { $0.names }).all(in: words)
     let named = found.map { String(words[$0.range]) }.joined(separator: " ")
@@ -58,8 +58,8 @@ extension Handbook {
       "\n## Options that a review considers\n\n\(lines)\nRun `dsdesign explain \(topic.id) --full` for the pros and cons of each.\n"
   }
 
-  /// Up to four suggestions for a query that has no page, most likely first: a similarly spelled
-  /// name, topics that the query names, and pages that mention it.
+  /// Returns up to four suggestions for a query that matches no page. In order of likelihood, they
+  /// are a similarly spelled name, topics named in the query, and pages that mention the query.
   package func suggestions(for words: String) -> [String] {
     let articles = knowledge.articles
     let names = articles.flatMap { [$0.id] + $0.words + $0.linked }

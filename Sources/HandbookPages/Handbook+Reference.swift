@@ -70,10 +70,11 @@ extension Handbook {
     "`\(anomaly.id)` (\(anomaly.code)): \(anomaly.example(for: "`profile`"))"
   }
 
-  /// Also used on the page of a finding category with the same name.
+  /// Returns the description of an anomaly. The description also appears on the page of the finding
+  /// category with the same name.
   package func body(_ anomaly: Anomaly) -> String {
     let prevented = ConsistencyModel.all.filter { $0.prevents(anomaly) }
-    // List only the weakest models that prevent the anomaly. The stronger ones imply them.
+    // List only the weakest models that prevent the anomaly, since the stronger models imply them.
     let weakest = prevented.filter { model in
       !prevented.contains { $0 != model && model.implies($0) }
     }

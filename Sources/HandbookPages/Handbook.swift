@@ -8,7 +8,7 @@ import Reporting
 /// Renders the knowledge base as pages for `dsdesign explain ID`.
 package struct Handbook {
   package let knowledge: KnowledgeBase
-  /// Keyed by the `HandbookWords.key` of each of the article's names.
+  /// The articles, keyed by the `HandbookTokenizer.key` of each of their names.
   let articlesByName: [String: Article]
   private let mentions: ArticleMentions
 
@@ -28,8 +28,8 @@ package struct Handbook {
     FactTypes.listing().flatMap(\.facts).filter { ["int", "double"].contains($0.type) }
       .compactMap { $0.name.split(separator: ".").last.map(String.init) })
 
-  /// Renders a template without a spec. If it has several cases, uses the default (the last one)
-  /// and any unconditional additions.
+  /// Renders a template without a spec. If the template has several cases, the result contains the
+  /// default (last) case and any unconditional additions.
   package static func readable(_ template: TextTemplate) -> String {
     guard let usual = template.cases.last(where: { !$0.isAddition }) else {
       return HandbookText(names: template.names) { numbers.contains($0) }.words(template.source)
@@ -51,7 +51,8 @@ package struct Handbook {
     source.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
-  /// Formats a template to follow "when": no initial capital and no final period.
+  /// Formats a template as a clause that can follow "when", without an initial capital or a final
+  /// period.
   private static func condition(_ template: TextTemplate) -> String {
     let text = String(readable(template).trimmingSuffix("."))
     return text.hasPrefix("*")
@@ -120,8 +121,8 @@ package struct Handbook {
       + topics(about: rule.subject, citing: rule.sources)
   }
 
-  /// The decision topics for a subject kind that cite any of these sources, most shared sources
-  /// first.
+  /// Returns the decision topics for a subject kind that cite any of `sources`. Topics that cite
+  /// the most of these sources come first.
   private func topics(about kind: SubjectKind, citing sources: [Source]) -> [String] {
     let works = Set(sources.map(\.cite))
     let shared = knowledge.decisions.filter { $0.subject == kind }.map { topic in
@@ -287,8 +288,8 @@ package struct Handbook {
     }
   }
 
-  /// A condition as a code block, preceded by the `let` definitions that it or the conditions in
-  /// `texts` use.
+  /// Formats a condition as a code block, preceded by the `let` definitions used by that condition
+  /// or by the conditions in `texts`.
   private func fenced(_ condition: Program, with texts: TextTemplate? = nil) -> String {
     let conditions = [condition] + (texts?.cases.compactMap(\.when) ?? [])
     let read = conditions.map(\.source).joined(separator: "\n")

@@ -43,13 +43,13 @@ struct HandbookText {
     "the", "a", "an", "its", "their", "your", "each", "every", "one", "another", "any", "no",
   ]
 
-  /// Adjectives that can stand between a determiner and a placeholder.
+  /// Adjectives that can appear between a determiner and a placeholder.
   private static let modifiers: Set<String> = [
     "same", "own", "new", "old", "single", "only", "full", "whole", "second", "remaining",
   ]
 
-  /// Drops a placeholder's determiner if the template has its own: "each *the store* node" becomes
-  /// "each *store* node", and "the *the lock* lock" becomes "the *lock*".
+  /// Removes a placeholder's determiner if the template already supplies one. For example, "each
+  /// *the store* node" becomes "each *store* node", and "the *the lock* lock" becomes "the *lock*".
   private static func withoutDoubleDeterminers(_ text: String) -> String {
     let all: [String] = text.split(separator: " ", omittingEmptySubsequences: false)
       .map { String($0) }
@@ -108,7 +108,8 @@ struct HandbookText {
     return (a[..<start] + (middle.isEmpty ? [] : [middle]) + a.suffix(end)).joined(separator: " ")
   }
 
-  /// If the versions differ by only a word or two, joins the alternatives in place with "or".
+  /// Combines the write and read versions of a text. If they differ by only one or two words, the
+  /// differing words are joined with "or".
   private static func either(_ write: String, _ read: String) -> String {
     if write == read { return write }
     let (a, b) = (write.split(separator: " "), read.split(separator: " "))
@@ -128,7 +129,7 @@ struct HandbookText {
   }
 }
 
-/// The source of an expression. It is split only outside quotes and brackets.
+/// The source text of an expression, with helpers that split it only outside quotes and brackets.
 private struct ExpressionText {
   let source: Substring
 
@@ -165,7 +166,7 @@ private struct ExpressionText {
     return nil
   }
 
-  /// `condition ? yes : no`
+  /// The parts of a conditional expression of the form `condition ? yes : no`.
   var choice: (condition: Substring, yes: ExpressionText, no: ExpressionText)? {
     guard let mark = first(where: "?") else { return nil }
     var open = 1
@@ -231,7 +232,7 @@ private struct ExpressionText {
 /// Converts the expressions of one template to phrases.
 private struct Phrase {
   let isNumber: (String) -> Bool
-  /// `nil` if the text is the same for writes and reads.
+  /// Whether to render the text for writes or for reads, or `nil` if the two are the same.
   let isWrite: Bool?
   /// The numeric expressions seen so far, which are shown as n, m, k and so on.
   private var numbers: [Substring] = []
@@ -269,9 +270,10 @@ private struct Phrase {
     return text.choice.map { list(Self.defaultBranch($0, isWrite)) } ?? text.source
   }
 
-  /// Picks the branch to show. This is normally the last one. The first is used if the condition
-  /// only tests that a value is present, or if that branch is the empty text for a zero or empty
-  /// value. A test of `operation.is_write` follows `isWrite`, unless the text for reads is empty.
+  /// Returns the branch of a conditional to display, which is normally the last branch. The first
+  /// branch is used if the condition only tests that a value is present, or if that branch produces
+  /// an empty string for a zero or empty value. For a test of `operation.is_write`, `isWrite`
+  /// selects the branch, unless the text for reads is empty.
   private static func defaultBranch(
     _ choice: (condition: Substring, yes: ExpressionText, no: ExpressionText), _ isWrite: Bool?
   ) -> ExpressionText {
@@ -311,7 +313,8 @@ private struct Phrase {
 
 /// Generic noun phrases for facts, used when there is no spec.
 private enum Noun {
-  /// Names a list after the field that it is mapped to, or after its last field before any filter.
+  /// Returns a noun phrase for a list expression, based on the field that the list is mapped to or
+  /// on the last field before any filter.
   static func of(_ expression: Substring) -> String {
     if expression.hasPrefix("times(") { return "a given time" }
     if let mapped = mapped(expression) { return mapped }
@@ -332,7 +335,8 @@ private enum Noun {
     return nouns[fields.suffix(2).joined(separator: ".")] ?? nouns[last] ?? "its \(spaced(last))"
   }
 
-  /// Names `x.map(p, p.to)` after its last field, if `targets` has a phrase for it.
+  /// Returns the phrase in `targets` for the last field of an expression such as `x.map(p, p.to)`,
+  /// or `nil` if there is none.
   private static func mapped(_ expression: Substring) -> String? {
     guard let map = expression.ranges(of: ".map(").last else { return nil }
     let field = expression[map.upperBound...].split(separator: ".").last?.prefix { $0.isLetter }

@@ -2,14 +2,15 @@
 package enum Block: Equatable {
   case heading(level: Int, [Inline])
   case paragraph([Inline])
-  /// Numbered from `start`, or bulleted if it is `nil`.
+  /// A list that is numbered from `start`, or bulleted if `start` is `nil`.
   case list(start: Int?, items: [[Block]])
-  /// Every row has as many cells as the header.
+  /// A table in which every row has as many cells as the header.
   case table(header: [[Inline]], rows: [[[Inline]]])
   case code(language: String, text: String)
   case quote([Block])
   case rule
-  /// A `PageMarker` on its own line. It is a placeholder for content that only HTML output has.
+  /// A `PageMarker` on its own line, which is a placeholder for content that appears only in HTML
+  /// output.
   case figure(String)
 }
 

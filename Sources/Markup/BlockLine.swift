@@ -22,7 +22,8 @@ enum BlockLine {
 
   static func isQuote(_ line: Substring) -> Bool { trimmed(line).first == ">" }
 
-  /// At least three of `-`, `*` or `_`, and nothing else.
+  /// Returns whether the line is a horizontal rule: three or more of the same character (`-`, `*`
+  /// or `_`) and no other text.
   static func isRule(_ line: Substring) -> Bool {
     let text = line.filter { $0 != " " }
     guard text.count > 2, let first = text.first, "-*_".contains(first) else { return false }
@@ -44,9 +45,9 @@ enum BlockLine {
   struct Marker {
     /// The offset of the item's content from the start of the line.
     let width: Int
-    /// `nil` for a bullet.
+    /// The item's number, or `nil` for a bullet.
     let number: Int?
-    /// `-`, `*`, `+`, or the delimiter after the number.
+    /// The bullet character (`-`, `*` or `+`), or the delimiter after the number.
     let sign: Character
 
     func isSameKind(as other: Marker) -> Bool { sign == other.sign }

@@ -9,7 +9,7 @@ package struct BlockReader {
   private var position = 0
   private var document = BlockDocument()
 
-  /// Lists and block quotes nested deeper than this are parsed as text.
+  /// The maximum nesting depth of lists and block quotes. Deeper levels are parsed as text.
   private static let maximumDepth = 8
 
   private init(_ lines: [Substring], depth: Int) {

@@ -1,4 +1,4 @@
-/// Matches runs of asterisks into emphasis during parsing, following CommonMark's delimiter rules.
+/// Pairs runs of asterisks to form emphasis during parsing, following CommonMark's delimiter rules.
 struct EmphasisStack {
   /// The content after a run of asterisks that is still open. The bottom frame holds top-level
   /// text.
@@ -8,7 +8,8 @@ struct EmphasisStack {
   }
 
   private var frames = [Frame(stars: 0)]
-  /// Deeper nesting is treated as text, which bounds the recursion in the writers.
+  /// The maximum nesting depth of emphasis. Deeper levels are treated as text, which limits
+  /// recursion when the document is rendered.
   private static let maximumDepth = 12
 
   mutating func add(_ inline: Inline) {

@@ -19,7 +19,8 @@ enum HTMLText {
     return String(result)
   }
 
-  /// Fast path: most text is plain ASCII without markup and needs no escaping.
+  /// Returns whether a byte may need escaping. This check provides a fast path, because most text
+  /// is plain ASCII without markup.
   private static func needsEscaping(_ byte: UInt8) -> Bool {
     switch byte {
     case 0x22, 0x26, 0x27, 0x3C, 0x3E: true  // "&'<>
@@ -42,7 +43,8 @@ package struct HTMLBuilder {
   /// Appends trusted markup without escaping it.
   package mutating func addMarkup(_ markup: String) { text += markup }
 
-  /// - Parameter attributes: Values are escaped. An attribute whose value is `nil` is omitted.
+  /// - Parameter attributes: The element's attributes. Their values are escaped. An attribute whose
+  ///   value is `nil` is omitted.
   package mutating func open(_ name: String, _ attributes: KeyValuePairs<String, String?> = [:]) {
     text += "<\(name)"
     for (key, value) in attributes {

@@ -139,7 +139,8 @@ package struct InlineReader {
       length: close + 1 - position)
   }
 
-  /// The next `wanted`, unless one of `stops` comes first.
+  /// Returns the index of the next occurrence of `wanted`, or `nil` if there is none or a scalar in
+  /// `stops` comes first.
   private func find(_ wanted: Unicode.Scalar, stops: Set<Unicode.Scalar>) -> Int? {
     var end = position + 1
     while end < scalars.count, scalars[end] != wanted {

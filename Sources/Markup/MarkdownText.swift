@@ -17,7 +17,7 @@ package enum MarkdownText {
 
   private static func isMarkup(_ byte: UInt8) -> Bool {
     switch byte {
-    // #&*<>[\]_`|~
+    // The characters #&*<>[\]_`|~
     case 0x23, 0x26, 0x2A, 0x3C, 0x3E, 0x5B, 0x5C, 0x5D, 0x5F, 0x60, 0x7C, 0x7E: true
     default: false
     }
@@ -55,7 +55,8 @@ package enum MarkdownText {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Puts Markdown from the knowledge base on one line. Markup is kept, but HTML tags are escaped.
+  /// Converts Markdown from the knowledge base to a single line. Markup is kept, but HTML tags are
+  /// escaped.
   package static func fragment(_ markdown: String) -> String {
     let markdown = clean(markdown)
     guard containsByte(UInt8(ascii: "<"), markdown) else { return markdown }
@@ -92,7 +93,8 @@ package enum MarkdownText {
     guard let first = text.first, first.isUppercase else { return text }
     let second = text.dropFirst().first
     guard second == nil || second == " " || second!.isLowercase else { return text }
-    // Among single-letter words, lowercase only the article "A", not "I".
+    // The article "A" is the only single-letter word to lowercase. Words such as "I" stay
+    // uppercase.
     if second == " ", first != "A" { return text }
     if properNames.contains(where: text.hasPrefix) { return text }
     return first.lowercased() + text.dropFirst()

@@ -5,7 +5,7 @@ import Parallel
 package struct ReportTemplate: Sendable {
   private let parsed: Once<Result<MustacheTemplate, any Error>>
 
-  /// The text is not parsed until it is needed.
+  /// Creates a template. The text is parsed on first use.
   package init(_ text: String) { parsed = Once { Result { try MustacheTemplate(string: text) } } }
 
   /// Starts parsing the text on another core.

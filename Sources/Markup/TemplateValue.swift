@@ -2,9 +2,9 @@ import Mustache
 
 /// A value in a template: text, a list, or named parts.
 ///
-/// A single type implements all the protocols that Mustache checks for. Mustache inspects other
-/// types by reflection (strings character by character) and runs its conformance checks once for
-/// each type. Both took longer than writing the report.
+/// For performance, this single type implements all the protocols that Mustache checks for.
+/// Mustache inspects other types by reflection (strings one character at a time) and runs its
+/// conformance checks once per type. Both steps took longer than generating the report itself.
 package enum TemplateValue: Sendable {
   case text(String)
   case parts(TemplateParts)
@@ -12,7 +12,7 @@ package enum TemplateValue: Sendable {
 }
 
 extension TemplateValue: MustacheParent {
-  /// Only `.parts` has children.
+  /// Returns the named child of a `.parts` value. Other values have no children.
   package func child(named name: String) -> Any? {
     if case .parts(let parts) = self { parts[name] } else { nil }
   }
@@ -26,9 +26,10 @@ extension TemplateValue: MustacheSequence {
 }
 
 extension TemplateValue: MustacheCustomRenderable {
-  /// Only `.text` can be interpolated. Other values render as an empty string.
+  /// The string to interpolate. Values other than `.text` render as an empty string.
   package var renderText: String { if case .text(let text) = self { text } else { "" } }
-  /// Always false, because an absent part has no `TemplateValue` at all.
+  /// Always `false`, because a missing value is omitted rather than represented as a
+  /// `TemplateValue`.
   package var isNull: Bool { false }
 }
 
@@ -42,7 +43,8 @@ package struct TemplateParts: ExpressibleByDictionaryLiteral, Sendable {
 
   package init(_ texts: [String: String]) { values = texts.mapValues(TemplateValue.text) }
 
-  /// Numbers the items, so that the list also reads well as plain text. `nil` if there are none.
+  /// Creates a numbered list, so that the items are also readable as plain text. Returns `nil` if
+  /// there are no items.
   package init?(numbering items: [String]) {
     guard !items.isEmpty else { return nil }
     self = [

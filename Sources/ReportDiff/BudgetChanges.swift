@@ -8,22 +8,25 @@ struct BudgetChange {
   let kind: String
   let subject: String
   let scenario: String
-  /// The utilization, which is infinite if the demand is unbounded. `nil` if it is not checked.
+  /// The utilization before and after the change. Each value is infinite if demand is unbounded,
+  /// and `nil` if the budget is not checked.
   let before: Double?
   let after: Double?
 
   var isTighter: Bool { (after ?? 0) > (before ?? 0) }
-  /// Whether it got tighter and has little or no headroom left.
+  /// Whether utilization has increased and the budget has little or no headroom left.
   var isSerious: Bool { isTighter && after ?? 0 >= Budget.tightFrom }
 
-  /// The changes, tightest first. Empty if either report has no budgets section.
+  /// Returns the changes, highest utilization first. The result is empty if either report has no
+  /// budgets section.
   static func changes(_ old: JSONValue, _ new: JSONValue) -> [BudgetChange] {
     guard let oldRows = old["budgets"]?.items, let newRows = new["budgets"]?.items else {
       return []
     }
     let (before, after) = (utilizations(oldRows), utilizations(newRows))
     let changes = Set(before.keys).union(after.keys).compactMap { key -> BudgetChange? in
-      // A degraded scenario is listed only if it is tighter than the peak.
+      // A report lists a degraded scenario only if it needs more attention than the peak scenario,
+      // so fall back to the peak value.
       let peak = [key[0], key[1], Budget.Scenario.peak.rawValue]
       let (was, now) = (before[key] ?? before[peak], after[key] ?? after[peak])
       guard text(was) != text(now) else { return nil }
@@ -36,7 +39,7 @@ struct BudgetChange {
     }
   }
 
-  /// Omits budgets whose demand is entirely unspecified.
+  /// Returns the utilization of each budget, omitting budgets whose demand is entirely unspecified.
   private static func utilizations(_ rows: [JSONValue]) -> [[String]: Double] {
     var utilizations: [[String]: Double] = [:]
     for row in rows {
@@ -57,7 +60,7 @@ struct BudgetChange {
       + (scenario == Budget.Scenario.peak.rawValue ? "" : " (\(MarkdownText.inline(scenario)))")
   }
 
-  /// One line for up to three changes; none if there are no changes.
+  /// Returns a single line that lists up to three changes, or no lines if `changes` is empty.
   static func lines(_ title: String, _ changes: [BudgetChange]) -> [String] {
     guard !changes.isEmpty else { return [] }
     let listed = changes.prefix(3).map { "\($0.name) \(text($0.before)) → \(text($0.after))" }

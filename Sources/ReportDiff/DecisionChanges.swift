@@ -5,16 +5,16 @@ package struct DecisionChange: Hashable {
   /// The recommended option and the option in use.
   package struct Answer: Hashable {
     let choice: String
-    /// `nil` if not specified.
+    /// The option in use, or `nil` if it is not specified.
     package let current: String?
   }
 
   package let topic: String
-  /// The subjects that have this same change.
+  /// The subjects that this change applies to.
   var subjects: [String]
-  /// `nil` if the topic did not apply to the old design.
+  /// The old answer, or `nil` if the topic did not apply to the old design.
   package let before: Answer?
-  /// `nil` if the topic does not apply to the new design.
+  /// The new answer, or `nil` if the topic does not apply to the new design.
   package let after: Answer?
 
   /// The changes in the order of the new report, with removed decisions last. Identical changes are

@@ -26,8 +26,8 @@ package struct DesignDiff {
 
   /// - Parameters:
   ///   - categories: The finding categories, which identify the findings that concern guarantees.
-  ///   - suppressed: The fingerprints of findings that the new design has but does not report. They
-  ///     are not called resolved.
+  ///   - suppressed: The fingerprints of findings that the new design has but does not report.
+  ///     These findings do not count as resolved.
   package init(
     from old: RecordedReport, to new: RecordedReport, categories: [FindingCategory] = [],
     suppressed: Set<String> = []
@@ -88,7 +88,7 @@ package struct DesignDiff {
       pairs, old.document["numbers"] ?? .null, new.document["numbers"] ?? .null)
   }
 
-  /// The highest severity among stated findings, by subject and category.
+  /// Returns the highest severity among confirmed findings, keyed by subject and category.
   private static func worst(_ findings: [RecordedFinding]) -> [[String]: Severity] {
     let stated = findings.filter { !$0.isPresumed }
     return Dictionary(
@@ -102,21 +102,22 @@ package struct DesignDiff {
     }
   }
 
-  /// Whether any operation gets a weaker guarantee than before, directly or according to a finding.
+  /// Whether any operation has a weaker guarantee than before, as shown by a direct comparison or
+  /// by a finding.
   ///
-  /// A change to incomparable consistency models counts only if the operation loses a model that it
-  /// needs. Removing an operation does not count.
+  /// If the old and new consistency models are incomparable, the change counts only if the
+  /// operation loses a model that it requires. Removing an operation does not count.
   package var isWeaker: Bool {
     !weakening.isEmpty || guarantees.contains { $0.direction == .weaker }
   }
 
-  /// The changed label that may explain why a finding is no longer reported. Such a finding does
-  /// not count as resolved.
+  /// Returns the changed `stage`, `role` or `class` that may explain why a finding is no longer
+  /// reported. Such a finding does not count as resolved.
   func changedLabel(behind finding: RecordedFinding) -> String? {
     labels.last { $0.affects(finding) }?.fact
   }
 
-  /// Whether a new finding is what remains after a partial fix.
+  /// Returns whether a new finding is left over from a partial fix of an earlier finding.
   func isRemainder(_ finding: RecordedFinding) -> Bool { remainders.contains(finding.fingerprint) }
 
   package var isEmpty: Bool {

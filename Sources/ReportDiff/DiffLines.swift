@@ -93,8 +93,9 @@ struct DiffLines {
     return line("**Now accepted**", (diff.findings.new + changed).filter(\.isAccepted))
   }
 
-  /// Findings that are no longer reported or are less severe. A presumed finding that disappears
-  /// counts as answered, not fixed. A finding that becomes presumed is not fixed either.
+  /// The lines for findings that are no longer reported or are less severe. An unconfirmed finding
+  /// that disappears counts as answered rather than fixed. A finding that becomes unconfirmed does
+  /// not count as fixed either.
   private var cleared: [String] {
     let changed = diff.findings.changed
     let byLabel = groups(diff.findings.cleared) { [diff.changedLabel(behind: $0) ?? ""] }
@@ -164,7 +165,8 @@ struct DiffLines {
 
   // MARK: Numbers and decisions
 
-  /// One line per subject. If p99 changed, p50 and p99.9 are omitted, because SLOs use p99.
+  /// The changes to estimates, with one line per subject. If p99 changed, p50 and p99.9 are
+  /// omitted, because SLOs use p99.
   private var numbers: (missed: [String], others: [String]) {
     func isMissed(_ change: NumberChange) -> Bool {
       change.meets == .init(before: true, after: false)

@@ -3,14 +3,16 @@ import Knowledge
 import Markup
 import Reporting
 
-/// Renders a design diff as a pull request comment: a verdict and a few lines, worst first.
+/// Renders a design diff as a pull request comment, with a verdict followed by a short list of
+/// changes, worst first.
 package struct DiffMarkdown {
   private let diff: DesignDiff
 
-  /// Together with the heading and the verdict, this makes ten lines.
+  /// The maximum number of list items. Together with the heading and the verdict, they take ten
+  /// lines.
   private static let lineLimit = 8
-  /// GitHub rejects comments longer than 65,536 characters. This leaves a margin for text that the
-  /// posting tool adds.
+  /// The maximum size of a comment. GitHub rejects comments longer than 65,536 characters, and this
+  /// limit leaves room for text added by the tool that posts the comment.
   private static let byteLimit = 64_000
 
   package init(_ diff: DesignDiff) { self.diff = diff }

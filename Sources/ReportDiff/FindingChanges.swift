@@ -3,7 +3,8 @@ import Reporting
 
 /// How the findings of two designs differ.
 package struct FindingChanges {
-  /// A finding in both designs whose severity, basis or acceptance changed.
+  /// A finding that appears in both designs, but with a different severity, confirmation status or
+  /// acceptance status.
   struct Change {
     let old: RecordedFinding
     let new: RecordedFinding
@@ -38,7 +39,7 @@ package struct FindingChanges {
     cleared = old.indices.filter { !isMatched[$0] }.map { old[$0] }
   }
 
-  /// Findings that are new, more severe, no longer accepted, or stated instead of presumed.
+  /// The findings that are new, more severe, no longer accepted, or newly confirmed.
   var worse: [RecordedFinding] {
     let changed = changed.filter {
       $0.new.severity > $0.old.severity || ($0.old.isAccepted && !$0.new.isAccepted)

@@ -8,15 +8,17 @@ struct GuaranteeChange: Hashable {
     case weaker, stronger, incomparable
   }
 
-  /// The operations that have this same change.
+  /// The operations that this change applies to.
   var operations: [String]
-  /// What changed: `gives`, `needs`, `consistency`, `survives`, or the outcome of a failure.
+  /// The aspect that changed: `gives`, `needs`, `consistency`, `survives`, or the outcome of a
+  /// failure.
   let aspect: String
   let before: String
   let after: String
-  /// `nil` if the guarantee provided did not change.
+  /// The direction of the change, or `nil` if the provided guarantee did not change.
   let direction: Direction?
-  /// What was lost and gained, if `before` and `after` do not make that clear.
+  /// A description of the guarantees lost and gained, if `before` and `after` do not make them
+  /// clear.
   let note: String?
   /// The store, if the change concerns one store's durability.
   var store: String?
@@ -79,7 +81,7 @@ struct GuaranteeComparison {
     let gained = before.missing(from: after).map(\.id)
     let note =
       "neither implies the other: \(Phrasing.joined(lost)) is lost, \(Phrasing.joined(gained)) is gained"
-    // Losing a required model that was provided before counts as weaker.
+    // The guarantee is weaker if a required model was provided before but is no longer provided.
     let needed = (Self.models(self.new.required) ?? .none).models
     let isMissed = needed.contains { before.implies($0) && !after.implies($0) }
     return (isMissed ? .weaker : .incomparable, note)
@@ -102,8 +104,9 @@ struct GuaranteeComparison {
 
   // MARK: Failures
 
-  /// Compares only the kinds of failure that both designs have. For example, a single-region system
-  /// has no link to lose.
+  /// The change in the failures that the operation survives. Only kinds of failure that apply to
+  /// both designs are compared. For example, a single-region system has no inter-region link that
+  /// could fail.
   private var survivalChange: GuaranteeChange? {
     let oldKinds = Set(old.losses.map(\.kind))
     let common = Set(new.losses.map(\.kind)).intersection(oldKinds)
@@ -111,8 +114,8 @@ struct GuaranteeComparison {
     let after = new.survives.filter(common.contains)
     guard before != after else { return nil }
     let lost = before.filter { !after.contains($0) }
-    // Each kind of failure is a separate guarantee, so a gain in one does not offset a loss in
-    // another.
+    // Each kind of failure is a separate guarantee, so surviving a new kind does not make up for no
+    // longer surviving another.
     return GuaranteeChange(
       new.name, GuaranteeChange.survives, Self.kinds(before), Self.kinds(after),
       lost.isEmpty ? .stronger : .weaker)
@@ -133,8 +136,8 @@ struct GuaranteeComparison {
     }
   }
 
-  /// Availability and durability are separate guarantees, so a gain in one does not offset a loss
-  /// in the other.
+  /// Compares two outcomes of a failure. Availability and durability are separate guarantees, so
+  /// improving one does not make up for weakening the other.
   private static func compare(_ old: RecordedFailure, _ new: RecordedFailure)
     -> (GuaranteeChange.Direction, String?)
   {
@@ -154,7 +157,8 @@ struct GuaranteeComparison {
     }
   }
 
-  /// Returns 1 for each regression and -1 for each improvement.
+  /// Compares availability during a failure. The result contains 1 for each regression and -1 for
+  /// each improvement.
   private static func compareService(_ old: RecordedFailure, _ new: RecordedFailure) -> [Int] {
     guard old.state == new.state else { return [sign(rank(old.state), rank(new.state))] }
     // An empty list means all regions.
@@ -174,6 +178,7 @@ struct GuaranteeComparison {
     ["goes-on", "ageing", "pauses", "unknown"].firstIndex(of: state) ?? 4
   }
 
-  /// Unreplicated and unflushed writes are different sets of writes, so they rank equally.
+  /// Ranks data loss by severity. Losing unreplicated writes and losing unflushed writes have the
+  /// same rank, because they affect different sets of writes.
   private static func dataLossRank(_ loses: String) -> Int { loses == "every-copy" ? 2 : 1 }
 }

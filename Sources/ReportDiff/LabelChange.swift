@@ -1,13 +1,15 @@
 import JSONDocument
 import Reporting
 
-/// A changed `stage`, `role` or `class`. It can remove a finding without fixing anything.
+/// A change to a `stage`, `role` or `class` value. Such a change can remove a finding without
+/// fixing the problem.
 struct LabelChange {
   let fact: String
-  /// The subjects whose findings it can affect; `nil` for all.
+  /// The subjects whose findings this change can affect, or `nil` if it can affect any subject.
   private let subjects: Set<String>?
 
-  /// Empty if either report was written by a version that did not record labels.
+  /// Returns the labels whose values changed. The result is empty if either report was written by a
+  /// version that did not record labels.
   static func changes(_ old: [JSONValue], _ new: [JSONValue]) -> [LabelChange] {
     let values = Dictionary(
       new.map { ($0["fact"]?.text ?? "", $0["value"]?.text ?? "") },

@@ -4,9 +4,9 @@ import Reporting
 
 /// A number that differs between two designs at the displayed precision.
 struct NumberChange: Hashable {
-  /// The subjects that have this same change.
+  /// The subjects that this change applies to.
   var subjects: [String]
-  /// Its key in the JSON report.
+  /// The number's key in the JSON report.
   let key: String
   /// The display name.
   let title: String
@@ -37,7 +37,8 @@ struct NumberChange: Hashable {
   var beforeText: String { text(before) }
   var afterText: String { text(after) }
 
-  /// Reports encode unlimited retries as `null`. Older reports use one million.
+  /// Formats a value for display. Reports encode unlimited retries as `null`, or as one million in
+  /// older versions.
   private func text(_ value: Double?) -> String {
     let isUnbounded = key == "worst_factor" && value ?? .infinity >= RetryNumbers.endless
     return isUnbounded ? "unbounded" : unit.text(value)

@@ -92,7 +92,7 @@ struct RecordedFailure: Hashable {
     loses = value["loses"]?.text
   }
 
-  /// For example, `zone us-east/a`.
+  /// A short description of the failure, such as `zone us-east/a`.
   var title: String { kind == "power" ? "all power" : "\(kind) \(name)" }
 
   /// The outcome, as display text. `DiffLines` relies on the data loss clause starting with ",

@@ -4,10 +4,11 @@ import JSONDocument
 import Knowledge
 
 /// Compares the durability of stores. A setting can weaken durability without changing any failure
-/// outcome, if those failures already lost writes.
+/// outcome, if those failures already caused data loss in the old design.
 enum StoreChanges {
-  /// Compares only stores with the same product and replica count, because failure outcomes show
-  /// the effect of changing those. Skips stores that can be rebuilt from another store.
+  /// Returns the durability changes of stores whose product and replica count are unchanged. The
+  /// effects of changing the product or replica count appear in the failure outcomes instead.
+  /// Stores that can be rebuilt from another store are skipped.
   static func changes(_ old: [JSONValue], _ new: [JSONValue]) -> [GuaranteeChange] {
     let before = Dictionary(
       old.map { ($0["name"]?.text, $0) }, uniquingKeysWith: { first, _ in first })
@@ -35,8 +36,8 @@ enum StoreChanges {
 
   private static let safest = "only the loss of every replica that acknowledged them"
 
-  /// The value of a fact. `node-loss` counts as `no` for a single replica, because no setting can
-  /// protect it against the loss of its node.
+  /// Returns the value of a fact. For a store with a single replica, `node-loss` is treated as
+  /// `no`, because no setting can protect such a store against the loss of its node.
   private static func word(_ fact: ProvidedFact, of store: JSONValue) -> String? {
     let word = store[fact.rawValue]?.text
     return word == "node-loss" && store["copies"] == .int(1) ? "no" : word

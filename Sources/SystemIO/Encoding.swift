@@ -3,7 +3,8 @@ enum Encoding {
   case utf8
   case utf16(isBigEndian: Bool, hasMark: Bool)
 
-  /// UTF-16 if the bytes start with its byte order mark or with two ASCII characters in UTF-16.
+  /// Detects the encoding. It is UTF-16 if the bytes start with a UTF-16 byte order mark or with
+  /// two ASCII characters encoded as UTF-16, and UTF-8 otherwise.
   init(of bytes: [UInt8]) {
     self = .utf8
     guard bytes.count >= 4, bytes.count.isMultiple(of: 2) else { return }
@@ -25,7 +26,7 @@ enum Encoding {
     return Array(String(decoding: units, as: UTF16.self).utf8)
   }
 
-  /// Converts UTF-8 to the bytes to store.
+  /// Converts UTF-8 bytes to this encoding.
   func encode(_ bytes: [UInt8]) -> [UInt8] {
     guard case .utf16(let isBigEndian, let hasMark) = self else { return bytes }
     let text = (hasMark ? "\u{FEFF}" : "") + String(decoding: bytes, as: UTF8.self)

@@ -5,7 +5,8 @@
 #endif
 
 extension Files {
-  /// Whether there is a file, a directory or a symbolic link, even a broken one.
+  /// Returns whether a file, directory or symbolic link exists at `path`, even if the link is
+  /// broken.
   package static func exists(_ path: String) -> Bool {
     var status = stat()
     return lstat(path, &status) == 0
@@ -16,7 +17,7 @@ extension Files {
     return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
   }
 
-  /// Whether two paths name one directory entry, which need not exist.
+  /// Returns whether two paths refer to the same directory entry. The entry does not need to exist.
   package static func isSame(_ first: String, _ second: String) -> Bool {
     first.split(separator: "/").last == second.split(separator: "/").last
       && Repository.resolved(folder(of: first)) == Repository.resolved(folder(of: second))
@@ -38,8 +39,8 @@ extension Files {
 }
 
 extension Repository {
-  /// Whether a path, with its links resolved, is in the repository that contains `folder`. Without
-  /// a repository, it must be in `folder`.
+  /// Returns whether `path`, after resolving symbolic links, is inside the repository that contains
+  /// `folder`. If `folder` is not in a repository, the path must be inside `folder`.
   package static func contains(_ path: String, near folder: String) -> Bool {
     guard let target = resolved(path), let start = resolved(folder) else { return false }
     var root = start

@@ -23,7 +23,8 @@ extension Files {
         "the output would overwrite the input '\(input)'", file: path,
         help: "choose another output file")
     }
-    // Check the mode explicitly: both a rename and the root user would bypass a read-only mode.
+    // Check the mode explicitly, because neither `rename` nor the root user respects a file's
+    // read-only mode.
     if status.st_mode & 0o222 == 0 {
       throw DiagnosticError(
         "the file is read-only", file: path, help: "choose another file or make this one writable")
@@ -48,8 +49,8 @@ extension Files {
 
   /// Replaces files that were read for update, and keeps their encodings.
   ///
-  /// - Throws: Also if a file changed after it was read. All files are checked before the first is
-  ///   written.
+  /// - Throws: An error if a file cannot be written or has changed since it was read. All files are
+  ///   checked before any is written.
   package static func update(_ files: [(old: SourceFile, new: SourceFile)]) throws(DiagnosticError)
   {
     var contents: [[UInt8]] = []
@@ -89,8 +90,8 @@ extension Files {
   /// Writes a temporary file in the target's directory and renames it over the target.
   ///
   /// - Parameters:
-  ///   - name: The temporary file's name. An existing file with this name is a leftover and is
-  ///     removed.
+  ///   - name: The temporary file's name. An existing file with this name is assumed to be left
+  ///     over from an earlier run and is removed.
   ///   - isFlushed: Whether to fsync the new contents before the rename.
   package static func replace(
     _ path: String, with pieces: some Sequence<String>, through name: String,
@@ -124,7 +125,8 @@ extension Files {
     }
   }
 
-  /// Writes and closes the descriptor. A negative descriptor means that `open` has just failed.
+  /// Writes the chunks to the descriptor and closes it. A negative descriptor means that `open` has
+  /// just failed.
   private static func write(
     _ chunks: some Sequence<[UInt8]>, into descriptor: Int32, named path: String,
     isFlushed: Bool = false
@@ -158,7 +160,7 @@ extension Files {
   package static func target(of path: String) -> String {
     var path = path
     var buffer = [CChar](repeating: 0, count: 4096)
-    // A symbolic link loop fails later, in `open`.
+    // Limit the number of links followed. A symbolic link loop is reported later, by `open`.
     for _ in 0..<40 {
       let count = readlink(path, &buffer, buffer.count)
       guard count > 0 else { break }

@@ -17,13 +17,13 @@ package enum Files {
     var noun: String { self == .spec ? "spec" : "report" }
   }
 
-  /// The spec that commands read if none is given.
+  /// The path of the spec that commands read by default.
   package static let defaultSpecPath = "system.yaml"
 
   /// Reads a file, or standard input for `-`. UTF-16 is converted to UTF-8.
   ///
-  /// - Parameter forUpdate: The command maintains this file and may write it back. Any other file
-  ///   is protected from being overwritten once it has been read.
+  /// - Parameter forUpdate: Whether the command may write this file back. If `false`, the file is
+  ///   protected from being overwritten once it has been read.
   package static func read(
     _ path: String, kind: Kind = .spec, forUpdate: Bool = false
   ) throws(DiagnosticError) -> SourceFile {

@@ -6,9 +6,9 @@ import Diagnostics
   import Darwin
 #endif
 
-/// The files under some paths, and read access that is confined to those paths.
+/// Lists the files under a set of paths, and restricts read access to those paths.
 package struct FolderListing {
-  /// The reason that a file is not read, as a phrase.
+  /// An error with a short phrase that explains why a file was not read.
   package struct Refusal: Error {
     package let reason: String
   }
@@ -17,7 +17,8 @@ package struct FolderListing {
   package static let maximumDepth = 64
   package static let maximumFiles = 1_000_000
 
-  /// Dependencies, build output and tool state, which are skipped silently.
+  /// The directories that are skipped silently because they contain dependencies, build output or
+  /// tool state.
   private static let ignored: Set = [
     ".git", ".hg", ".svn", ".terraform", ".terragrunt-cache", ".serverless", ".aws-sam", ".build",
     ".cache",
@@ -26,7 +27,8 @@ package struct FolderListing {
   private static let tests: Set = ["test", "tests", "testdata", "fixtures", "e2e", "__tests__"]
   private static let outside = "a link that leads out of the scanned folder"
 
-  /// Sorted by folder, and starting with the given paths. Standard input is `<stdin>`.
+  /// The listed files, sorted by folder. Each path starts with one of the paths that were passed
+  /// in, and standard input appears as `<stdin>`.
   package private(set) var paths: [String] = []
   package private(set) var skipped: [(path: String, reason: String)] = []
   /// The real paths of the folders that may be read, each with a trailing slash.
@@ -98,7 +100,7 @@ package struct FolderListing {
       } else if kind == S_IFLNK, !isInside(path) {
         skipped.append((path, Self.outside))
       } else if kind == S_IFREG || kind == S_IFLNK && name.hasSuffix(".tf") {
-        // Symbolic links are normally listed only under their targets' names. Links to `.tf` files
+        // A symbolic link is normally omitted, and only its target is listed. Links to `.tf` files
         // are kept, because a Terraform module needs all of its files.
         paths.append(path)
       }

@@ -14,18 +14,20 @@ enum Pager {
     return isOff || !Terminal.isForeground(1) ? nil : command
   }
 
-  /// Returns when the user quits the pager.
+  /// Shows the bytes in a pager and waits for the user to quit it.
   ///
   /// - Returns: Whether the pager ran. If it did not, the caller must print the text.
   static func show(_ bytes: [UInt8]) -> Bool {
     guard let command, let pipe = Spawn.pipe() else { return false }
-    // As in git: less passes color through, and leaves the text on the screen when it exits.
+    // Use the same defaults as Git, so that `less` preserves color and leaves the text on the
+    // screen when it exits.
     let defaults = ["LESS": "FRX", "LV": "-c"].filter { Terminal.environment($0.key) == nil }
     let process = Spawn.start(
       ["/bin/sh", "-c", command], descriptors: [pipe.reading],
       environment: Spawn.environment + defaults.map { "\($0.key)=\($0.value)" })
     close(pipe.reading)
-    // Leave Ctrl-C to the pager. Quitting the pager early must not change the exit code.
+    // Ignore these signals so that the pager handles Ctrl-C, and so that quitting the pager early
+    // does not change the exit code.
     for number in [SIGINT, SIGQUIT, SIGPIPE] { signal(number, SIG_IGN) }
     _ = Files.writeAll(bytes, to: pipe.writing)
     close(pipe.writing)

@@ -47,7 +47,7 @@ package struct ProgressLine {
 
   /// Erases the line, so that other output can be written.
   ///
-  /// - Parameter isFinal: Whether the line must not appear again.
+  /// - Parameter isFinal: Whether to stop showing the line permanently.
   static func erase(isFinal: Bool) {
     state.withLock { state in
       if isFinal { state.isRunning = false }

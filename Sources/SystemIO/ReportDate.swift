@@ -9,7 +9,8 @@ import Diagnostics
 
 /// Dates in the YYYY-MM-DD format that accepted risks use.
 package enum ReportDate {
-  /// A date given on the command line, or today.
+  /// Validates and returns the date from the command line, or returns today's date if `text` is
+  /// `nil`.
   package static func date(_ text: String?) throws(DiagnosticError) -> String {
     guard let text else { return today() }
     guard CalendarDate(text) != nil else {

@@ -24,7 +24,8 @@ package enum Spawn {
   }
 
   /// - Parameters:
-  ///   - descriptors: The child's standard input, output and error. It inherits those not listed.
+  ///   - descriptors: The child's standard input, output and error. The child inherits any that are
+  ///     omitted.
   ///   - leadsGroup: Whether the child gets its own process group.
   /// - Returns: `nil` if the program cannot be started.
   package static func start(

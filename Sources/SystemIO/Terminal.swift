@@ -7,17 +7,17 @@ import Markup
   import Darwin
 #endif
 
-/// Standard output and standard error.
+/// Writes to standard output and standard error.
 ///
-/// A pipe or file gets the text unchanged. A terminal also gets word wrapping, color, progress and
-/// a pager.
+/// Text is written unchanged to a pipe or file. On a terminal, output also uses word wrapping,
+/// color, a progress indicator and a pager.
 package enum Terminal {
   /// When to use color.
   package enum Color: String, CaseIterable, Sendable {
     case auto, always, never
   }
 
-  /// Set once by the command that has a `--color` option.
+  /// The color mode, which is set once by commands that have a `--color` option.
   package nonisolated(unsafe) static var color = Color.auto
 
   package static func usesColor(_ descriptor: Int32) -> Bool {
@@ -30,7 +30,7 @@ package enum Terminal {
     }
   }
 
-  /// Whether the descriptor is an interactive terminal other than a dumb one.
+  /// Returns whether the descriptor is an interactive terminal and `TERM` is not `dumb`.
   package static func isTTY(_ descriptor: Int32) -> Bool {
     isatty(descriptor) == 1 && environment("TERM") != "dumb"
   }
@@ -81,10 +81,12 @@ package enum Terminal {
   /// The buffered terminal output, in order; `nil` if output is unbuffered.
   private nonisolated(unsafe) static var held: [(descriptor: Int32, bytes: [UInt8])]?
 
-  /// Turns on progress and paging for a command, which must end with `exit`.
+  /// Enables the progress indicator and paging for a command. The command must finish by calling
+  /// `exit`.
   package static func begin(arguments: [String]) {
     if isTTY(1), !arguments.prefix(while: { $0 != "--" }).contains("--no-pager") { held = [] }
-    // A status line would overwrite a spec that the user is typing.
+    // Do not show progress while the user types a spec, because the status line would overwrite the
+    // input.
     guard !arguments.contains("-") || isatty(0) == 0 else { return }
     ProgressLine.start(sanitized(arguments.first { !$0.hasPrefix("-") } ?? "dsdesign"))
   }
@@ -117,7 +119,8 @@ package enum Terminal {
       held?.append((descriptor, bytes))
       return
     }
-    // Once there is output, another program such as a pager may be drawing on the terminal.
+    // Erase the status line. After the first write to standard output, it stays hidden because
+    // another program, such as a pager, may be drawing on the terminal.
     ProgressLine.erase(isFinal: descriptor == 1)
     if Files.writeAll(bytes, to: descriptor) { return }
     if errno == EPIPE { endProcess(0) }
@@ -137,7 +140,8 @@ extension Terminal {
   /// The width of the terminal on standard output, or `columns` if there is none.
   package static func width(default columns: Int) -> Int { size(of: 1)?.columns ?? columns }
 
-  /// `nil` if the descriptor is not a terminal, or its size is unknown.
+  /// Returns the terminal's size, or `nil` if the descriptor is not a terminal or the size is
+  /// unknown.
   package static func size(of descriptor: Int32) -> (columns: Int, rows: Int)? {
     var size = winsize()
     guard ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0, size.ws_row > 0 else {

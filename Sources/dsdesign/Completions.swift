@@ -16,7 +16,7 @@ import DSDesignKit
 extension CompletionKind {
   static let specs = CompletionKind.file(extensions: ["yaml", "yml"])
 
-  /// A spec or a JSON report.
+  /// Completes the path of a spec or a JSON report.
   static let designs = CompletionKind.file(extensions: ["yaml", "yml", "json"])
 
   /// Topics, rule ids and everything else that `explain` accepts.
@@ -28,7 +28,8 @@ extension CompletionKind {
     knowledge(words).products.map(\.id).sorted().matching(for: prefix)
   }
 
-  /// `name=` for each of the product's settings, or `name=value` if its values are enumerable.
+  /// Completes `name=` for each of the product's settings, or `name=value` if the setting has a
+  /// fixed set of values.
   static let settings = CompletionKind.custom { words, _, prefix in
     let knowledge = knowledge(words)
     guard let product = words.lazy.compactMap({ knowledge.product(named: $0) }).first else {
@@ -45,15 +46,16 @@ extension CompletionKind {
     (["minimal"] + BuiltIn.starters.map(\.name)).matching(for: prefix)
   }
 
-  /// Fact names, prefixed with their record.
+  /// Completes fact names, each prefixed with the name of its record.
   static let facts = CompletionKind.custom { _, _, prefix in
     FactTypes.listing(BuiltIn.facts).flatMap(\.facts).map(\.name).matching(for: prefix)
   }
 
-  /// Expression prefixes for the spec on the command line, such as `operations['place-order']`.
+  /// Completes the start of an expression, such as `operations['place-order']`, using the spec
+  /// named on the command line.
   static let expressions = CompletionKind.custom { words, index, prefix in
     let names = (readSpec(words, before: index).map(names) ?? []).matching(for: prefix)
-    // Bash parses candidates as shell words, which strips their quotes.
+    // Escape the quotes for Bash, which parses candidates as shell words and would strip them.
     return CompletionShell.requesting == .bash
       ? names.map { $0.replacing("'", with: "\\'") } : names
   }
@@ -110,7 +112,8 @@ extension CompletionKind {
 extension [String] {
   /// The candidates that start with `prefix`, without duplicates.
   fileprivate func matching(for prefix: String) -> [String] {
-    // A quote may be shell quoting or part of the expression.
+    // Match the prefix with and without quotes, because a quote may be shell quoting or part of the
+    // expression.
     let typed = prefix.unquoted
     var seen: Set<String> = []
     return filter { ($0.hasPrefix(typed) || $0.hasPrefix(prefix)) && seen.insert($0).inserted }
@@ -143,8 +146,9 @@ extension String {
 
 /// Post-processes the completion scripts that ArgumentParser generates.
 enum CompletionScript {
-  /// The fish script declares the `--version` flag even for a command that has a `--version`
-  /// option, as `products show` does. Fish then offers no completions for that command.
+  /// Removes a conflicting declaration from the fish script. The script declares the `--version`
+  /// flag even for a command that has a `--version` option, such as `products show`, and fish then
+  /// offers no completions for that command.
   static func patched(_ script: String) -> String {
     guard script.contains("'version='") else { return script }
     return script.split(separator: "\n", omittingEmptySubsequences: false).map { line in

@@ -21,8 +21,8 @@ struct DSDesign: ParsableCommand {
       Exit codes: 0 clean · 1 findings at or above --fail-on, or a check failed · 2 could not run.
       """,
     version: Session.version,
-    // Each command sets `commandName`: deriving the names from the types takes a third of a short
-    // command's run time.
+    // Each command sets `commandName` explicitly, because deriving the names from the types takes a
+    // third of a short command's run time.
     subcommands: [
       Scan.self, Analyze.self, FixCommand.self, Verify.self, ReviewCommand.self,
       ChecklistCommand.self,
@@ -35,12 +35,12 @@ struct DSDesign: ParsableCommand {
   @Flag(help: "Do not show long output in a pager.")
   var noPager = false
 
-  /// Runs the command. Usage errors exit with 2, like unreadable input.
+  /// Runs the command. Usage errors and unreadable input both produce exit code 2.
   static func main() {
     prefault_static_data()
     malloc_grow_in_large_steps()
     malloc_use_huge_pages()
-    // Each worker thread has a heap of its own.
+    // Enable huge pages on the worker threads too, because each thread has its own heap.
     for _ in 0..<2 { Background { malloc_use_huge_pages() } }
     Terminal.begin(arguments: Array(CommandLine.arguments.dropFirst()))
     // Load the knowledge on other cores during the few milliseconds of argument parsing.

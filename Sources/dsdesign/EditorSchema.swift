@@ -51,8 +51,8 @@ struct EditorSchema {
     return schema
   }
 
-  /// If the field accepts a scalar as shorthand for a record, returns the values of that record's
-  /// main field.
+  /// Returns the allowed values of a field and their descriptions. If the field accepts a scalar as
+  /// shorthand for a record, the values are those of the record's main field.
   private func enumValues(of key: String, in record: String) -> [(word: String, meaning: String)] {
     let field = SystemModel.Schema.record(named: record)?.fields.first { $0.key == key }
     let syntax =

@@ -4,7 +4,8 @@ import DSDesignKit
 import Reporting
 import SystemIO
 
-/// The options of the commands that report findings: format, output, rule control and gate.
+/// The options shared by commands that report findings. They control the format, the output, the
+/// rules to apply, and the findings that fail a run.
 struct ReportArguments: ParsableArguments {
   @Option(
     help:
@@ -92,7 +93,8 @@ struct ReportRun {
   let output: String?
   let gate: Gate
 
-  /// Prints the warnings, writes the report, and exits with 1 if the gate fails or 0 otherwise.
+  /// Prints the warnings and writes the report. Exits with code 1 if the findings fail the run, and
+  /// with code 0 otherwise.
   ///
   /// - Parameter render: A custom renderer to use instead of the result's own.
   func finish(
@@ -123,7 +125,8 @@ struct ReportRun {
     if format == .concise || format == .gitlab {
       Terminal.printError(result.counts.sentence(with: triage) + "\n")
     }
-    // Exit without freeing the result: that would take a tenth of a large analysis's run time.
+    // Exit without deallocating the result, because deallocation would take a tenth of the run time
+    // of a large analysis.
     withExtendedLifetime(result) { Terminal.exit(gate.isFailed(analysis, triage) ? 1 : 0) }
   }
 }

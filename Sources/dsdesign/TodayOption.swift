@@ -1,8 +1,8 @@
 import ArgumentParser
 
-/// What a command uses the date for.
+/// The purpose for which a command uses the `--today` date.
 protocol DateUse {
-  /// The start of the option's help.
+  /// The beginning of the option's help text.
   static var purpose: String { get }
 }
 

@@ -2,8 +2,8 @@ import ArgumentParser
 import Diagnostics
 
 extension DSDesign {
-  /// An error with a suggestion if the first argument is neither a command nor an option; otherwise
-  /// `nil`.
+  /// Returns an error with a suggestion if the first argument is neither a command nor an option,
+  /// and `nil` otherwise.
   static func unknownCommand(in arguments: [String]) -> DiagnosticError? {
     let names = configuration.subcommands.flatMap { command in
       [command.configuration.commandName].compactMap(\.self) + command.configuration.aliases

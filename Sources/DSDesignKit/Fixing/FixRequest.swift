@@ -5,14 +5,14 @@ import Reporting
 
 /// Which fixes to apply.
 ///
-/// Applying a fix makes the spec claim something about the real system. Fixes that change a setting
-/// apply by default, because a setting is easy to check. Fixes that change the design must be
-/// requested. A finding to verify must be requested by name, because its fix declares a safeguard
-/// that only the user can confirm.
+/// Applying a fix changes what the spec asserts about the real system. Fixes that change a setting
+/// are applied by default, because a setting is easy to check. Fixes that change the design must be
+/// requested. The fix for an unconfirmed finding must be requested by name, because it declares a
+/// safeguard that only the user can confirm.
 public enum FixRequest: Sendable {
   /// The fixes that only change product settings.
   case settings
-  /// All fixes, except those of findings to verify.
+  /// All fixes, except those for unconfirmed findings.
   case all
   /// The fixes of these findings, each written as `RULE` or `RULE@SUBJECT`.
   case named([String])
@@ -81,6 +81,7 @@ extension Finding {
   /// The name that `dsdesign fix` accepts.
   var shortName: String { subject.kind == .system ? rule.id : "\(rule.id)@\(subject.name)" }
 
-  /// Whether the analysis found a change to the spec. Unlike `fix`, this parses nothing.
+  /// Whether the analysis found a change to the spec that fixes this finding. Unlike `fix`, this
+  /// property does no parsing.
   var offersFix: Bool { violation?.fix != nil || remedy?.changes.isEmpty == false }
 }

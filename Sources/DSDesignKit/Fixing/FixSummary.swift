@@ -3,7 +3,8 @@ import Knowledge
 import Markup
 import Reporting
 
-/// The Markdown that tells what `dsdesign fix` changed, and what the user must still do.
+/// A Markdown summary of the changes that `dsdesign fix` made and the work that remains for the
+/// user.
 package struct FixSummary {
   private static let listLimit = 10
 
@@ -73,7 +74,7 @@ package struct FixSummary {
     return "\(MarkdownText.code(skipped.finding.shortName)): \(reason)"
   }
 
-  /// One line for each distinct fix, under the first finding that has it.
+  /// Returns one line for each distinct fix, labeled with the first finding that has that fix.
   private func lines(_ findings: [Finding]) -> [String] {
     var seen: Set<String> = []
     return findings.compactMap { finding in

@@ -5,9 +5,9 @@ import Reporting
 
 /// The outcome of applying fixes to a spec.
 public struct FixResult: Sendable {
-  /// One fix, which the analysis of the changed spec has confirmed.
+  /// A fix that was applied and then confirmed by analyzing the modified spec.
   package struct Applied: Sendable {
-    /// What to change in the real system.
+    /// The changes to make in the real system.
     package let changes: [PresentedFinding.Change]
     /// The findings that the fix resolves, each written as `RULE@SUBJECT`.
     package let resolved: [String]
@@ -47,10 +47,10 @@ public struct FixResult: Sendable {
 }
 
 extension Session {
-  /// Applies fixes to copies of the files, the most severe finding first.
+  /// Applies fixes to copies of the files, starting with the most severe finding.
   ///
-  /// The spec is analyzed again after each fix. A fix is kept only if its finding is gone and no
-  /// finding of equal or higher severity is new.
+  /// The spec is analyzed again after each fix. A fix is kept only if it resolves its finding and
+  /// introduces no finding of equal or higher severity.
   /// - Throws: Every error in the spec, and each name in the request that matches no open finding.
   public func fix(
     _ sources: [SourceFile], _ request: FixRequest = .settings, options: AnalysisOptions = .init()
@@ -78,8 +78,8 @@ private struct Fixer {
     /// All findings, including suppressed ones, so that a fix cannot introduce a finding unnoticed.
     var findings: [Finding] { result.findings + result.analysis.suppressed }
 
-    /// Returns the findings that `other` does not have, has at a lower severity, or has only as
-    /// findings to verify.
+    /// Returns the findings that are absent from `other`, or that are less severe or only
+    /// unconfirmed in `other`.
     func findings(notIn other: State) -> [Finding] {
       let known = Dictionary(grouping: other.findings, by: \.fingerprint)
       return findings.filter { finding in
@@ -115,7 +115,7 @@ private struct Fixer {
     }
   }
 
-  /// Repeats until nothing changes, because one fix can remove the obstacle to another.
+  /// Applies fixes repeatedly until nothing changes, because one fix can unblock another.
   mutating func run() {
     var done: Set<String> = []
     var tried: Set<String> = []
@@ -134,7 +134,8 @@ private struct Fixer {
     }
   }
 
-  /// Applies a finding's fix, and then the fix of any finding that stands in the way.
+  /// Applies a finding's fix, followed by the fix for any finding that prevents the change from
+  /// being kept.
   ///
   /// - Returns: The reason that nothing was changed, or `nil` if the fix was applied.
   private mutating func apply(_ target: Finding) -> FixResult.Skipped.Reason? {

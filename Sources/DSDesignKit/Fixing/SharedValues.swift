@@ -3,7 +3,7 @@ import YAMLDocument
 
 /// Detects that an edit to an anchored value also changes its aliases.
 enum SharedValues {
-  /// The paths of the changed values that are written once but used in several places.
+  /// Returns the paths of changed values that are defined once but referenced in several places.
   static func changed(from old: SourceFile, to new: SourceFile) -> [String] {
     guard old.bytes != new.bytes, old.bytes.contains(UInt8(ascii: "&")) else { return [] }
     let (before, after) = (leaves(of: old), leaves(of: new))

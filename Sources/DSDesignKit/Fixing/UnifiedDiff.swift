@@ -59,7 +59,7 @@ package struct UnifiedDiff {
     return text
   }
 
-  /// Each line with its line break.
+  /// Returns the lines of a file, including their line breaks.
   private static func lines(of file: SourceFile) -> [ArraySlice<UInt8>] {
     let bytes = file.bytes
     return bytes.split(separator: 0x0A, omittingEmptySubsequences: false)

@@ -53,8 +53,8 @@ package enum CloudFormationReader {
     return inventory
   }
 
-  /// A parameter file is a list of `ParameterKey` and `ParameterValue`, or a map, which may be
-  /// under `Parameters`.
+  /// Returns the parameter values from `variables`. A parameter file is either a list of
+  /// `ParameterKey` and `ParameterValue` pairs or a map, which may be nested under `Parameters`.
   private static func parameters(_ variables: Variables, tree: FileTree) -> [String: Attribute] {
     var values: [String: Attribute] = [:]
     for file in variables.files.compactMap(tree.open) {

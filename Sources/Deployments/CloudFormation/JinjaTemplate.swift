@@ -7,7 +7,7 @@ import Diagnostics
 enum JinjaTemplate {
   static let suffixes = [".j2", ".jinja", ".jinja2"]
 
-  /// `nil` if the fixed parts are not valid YAML.
+  /// Parses the fixed parts of a template. Returns `nil` if they are not valid YAML.
   static func document(_ file: FileTree.File) -> Document? {
     var bytes = file.source.bytes
     var (depth, isMarked, start) = (0, false, 0)

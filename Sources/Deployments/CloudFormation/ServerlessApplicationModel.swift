@@ -1,4 +1,5 @@
-/// The part of the SAM transform that affects the design: globals, functions and their events.
+/// Implements the parts of the SAM transform that affect the design: globals, functions and
+/// function events.
 enum ServerlessApplicationModel {
   /// Expands a SAM resource into CloudFormation resources.
   ///
@@ -38,7 +39,8 @@ enum ServerlessApplicationModel {
     return resources
   }
 
-  /// Maps are merged. For other values, the first wins if it is set.
+  /// Merges two maps recursively. For any other type, returns `value` if it is set and `base`
+  /// otherwise.
   static func merge(_ value: Attribute, over base: Attribute) -> Attribute {
     guard let entries = value.entries else { return value.isNull ? base : value }
     if base.isUnknown { return .unknown }

@@ -18,7 +18,7 @@ struct ServerlessService {
     let root = Template.longForm(document.root)
     let variables = ServerlessVariables(
       root, folder: FileTree.folder(of: path), tree: tree, options: options)
-    // Resolve only these sections. Others are resolved on demand if these refer to them.
+    // Resolve only these sections. Other sections are resolved on demand when they are referenced.
     configuration = Attribute(
       .map(
         ["service", "provider", "functions", "resources"].map { ($0, variables.resolve(root[$0])) })
@@ -49,7 +49,8 @@ struct ServerlessService {
     return template
   }
 
-  /// A section can be a list of maps, each from another file.
+  /// Returns a top-level section. A section that is a list of maps, each included from a separate
+  /// file, is merged into one map.
   private func section(_ name: String) -> Attribute {
     guard let parts = configuration[name].items else { return configuration[name] }
     return parts.filter { $0.entries != nil }.reduce(.null) {
@@ -77,7 +78,7 @@ struct ServerlessService {
       "MaximumRetryAttempts": function["maximumRetryAttempts"],
       "DestinationConfig": Self.map(["OnFailure": Self.map(["Destination": failure])]),
     ])
-    // `deadLetter` comes from a plugin.
+    // The `deadLetter` setting is defined by a plugin.
     let deadLetters = [function["onError"], function["deadLetter"]].first { !$0.isNull } ?? .null
     let properties = Self.map([
       "Timeout": timeouts.first { !$0.isNull } ?? .null,
@@ -94,7 +95,7 @@ struct ServerlessService {
   }
 
   private static func event(_ type: String, _ event: Attribute) -> Attribute? {
-    // The short form is only the ARN.
+    // In the short form, an event consists only of the ARN.
     let isShort = event.entries == nil || event.entries?.first?.key.hasPrefix("Fn::") == true
     let (source, settings) = isShort ? (event, Attribute.null) : (event["arn"], event)
     let failure = settings["destinations"]["onFailure"]
@@ -117,7 +118,8 @@ struct ServerlessService {
     return map(["Type": Attribute.of(kind), "Properties": properties])
   }
 
-  /// A map without its null values; null if nothing remains.
+  /// Builds a map from the pairs whose values are not null. Returns null if there are no such
+  /// pairs.
   private static func map(_ pairs: KeyValuePairs<String, Attribute>) -> Attribute {
     let entries = pairs.filter { !$0.value.isNull }.map { (key: $0.key, value: $0.value) }
     return entries.isEmpty ? .null : Attribute(.map(entries))

@@ -61,7 +61,8 @@ final class ServerlessVariables {
     return texts?.count == pieces.count ? Attribute.of(texts?.joined() ?? "") : .unknown
   }
 
-  /// Reads the alternatives of one variable and its closing brace. The first that is set wins.
+  /// Consumes a variable's comma-separated alternatives and its closing brace, and returns the
+  /// first alternative that is set.
   private func variable(_ rest: inout Substring) -> Attribute {
     var result = Attribute.null
     var isFirst = true
@@ -76,7 +77,7 @@ final class ServerlessVariables {
     return result.isNull ? .unknown : result
   }
 
-  /// The value of one alternative; null if its source is known not to define it.
+  /// Returns the value of one alternative, or null if its source is known not to define the value.
   private func value(of term: String, isFirst: Bool) -> Attribute {
     let term = term.trimmed
     let parts = term.split(separator: ":", maxSplits: 1).map(String.init)
@@ -115,7 +116,8 @@ final class ServerlessVariables {
     return resolve(value)
   }
 
-  /// Only data files are read. A JavaScript file is a program.
+  /// Returns the contents of an included YAML or JSON file. Other files, such as JavaScript
+  /// programs, are not read and evaluate to unknown.
   private func file(_ name: String) -> Attribute {
     memo.value("contents of " + name) {
       guard [".yml", ".yaml", ".json"].contains(where: name.hasSuffix),

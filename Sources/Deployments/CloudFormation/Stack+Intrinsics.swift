@@ -1,8 +1,8 @@
 extension Stack {
-  /// Evaluates the intrinsic functions in a value. A result has the span of its call.
+  /// Evaluates the intrinsic functions in a value. Each result takes the span of the function call.
   func value(_ value: Attribute) -> Attribute {
     run.budget.descend {
-      // A dynamic reference, or a variable of another tool that preprocesses the template.
+      // The text contains a dynamic reference or a preprocessor variable, so its value is unknown.
       if value.text?.contains("{{") == true || value.text?.contains("${") == true {
         return Attribute(.unknown, at: value.span)
       }
@@ -66,7 +66,8 @@ extension Stack {
     }
   }
 
-  /// With an unknown top-level key, such as the region, the result is known if all rows agree.
+  /// Evaluates `Fn::FindInMap`. If the top-level key (such as the region) is unknown, the result is
+  /// known only if every row has the same value.
   private func findInMap(_ arguments: [Attribute]) -> Attribute? {
     guard let mapping = arguments[0].text.flatMap({ template["Mappings", $0] }),
       let key = arguments[2].text, run.budget.spend(mapping.size ?? 0)
@@ -88,7 +89,7 @@ extension Stack {
       ? .unknown : Attribute(.reference(prefix + resource))
   }
 
-  /// `Resource.Attribute`, or `Stack.Outputs.Name` for a nested stack.
+  /// Resolves a path of the form `Resource.Attribute`, or `Stack.Outputs.Name` for a nested stack.
   private func attribute(_ path: String) -> Attribute {
     let parts = path.split(separator: ".", maxSplits: 2).map(String.init)
     guard let first = parts.first else { return .unknown }

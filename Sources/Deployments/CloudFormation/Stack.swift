@@ -1,4 +1,4 @@
-/// A template with the values of its parameters. Everything in it is evaluated on first use.
+/// A template together with its parameter values. Its contents are evaluated lazily.
 final class Stack {
   /// The state that a stack shares with its nested stacks.
   final class Run {
@@ -30,7 +30,8 @@ final class Stack {
     self.input = input
   }
 
-  /// The stack's resources. If a resource's condition is unknown, so are all of its attributes.
+  /// Returns the stack's resources. If a resource's condition is unknown, all of its attributes are
+  /// unknown too.
   func resources(scope: String, isCertain: Bool = true) -> [Resource] {
     template.resources.flatMap { name, resource -> [Resource] in
       let isOpen = resource.entries?.contains { $0.key.hasPrefix("${") } == true
@@ -73,7 +74,8 @@ final class Stack {
     return children[name]
   }
 
-  /// A `NoEcho` parameter is unknown, so that its value cannot reach any output.
+  /// Returns the value of a parameter. A `NoEcho` parameter is treated as unknown, so that its
+  /// value cannot appear in any output.
   func parameter(_ name: String) -> Attribute? {
     guard let declaration = template["Parameters", name] else { return nil }
     return memo.value("parameter " + name) {

@@ -8,9 +8,9 @@ struct Template {
   /// preprocessor's suffix.
   var renderedPath: String
   let globals: Attribute
-  /// By logical ID, in file order.
+  /// The resources, keyed by logical ID, in file order.
   let resources: [Attribute.Entry]
-  /// Maps logical IDs to the resources that have a different name in the model.
+  /// Maps a logical ID to the resource's name in the model, if the two differ.
   var aliases: [String: String] = [:]
   private let sections: [String: [String: Attribute]]
 
@@ -33,7 +33,8 @@ struct Template {
 
   subscript(section: String, name: String) -> Attribute? { sections[section]?[name] }
 
-  /// Converts YAML, and rewrites short tags: `!GetAtt a.b` becomes `{Fn::GetAtt: a.b}`.
+  /// Converts YAML to an attribute and expands short-form tags. For example, `!GetAtt a.b` becomes
+  /// `{Fn::GetAtt: a.b}`.
   static func longForm(_ root: YAMLNode) -> Attribute {
     Attribute(root) { node in
       guard let tag = node.tag, tag.hasPrefix("!"), !tag.hasPrefix("!!") else { return nil }

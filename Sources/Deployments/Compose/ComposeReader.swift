@@ -53,7 +53,7 @@ struct ComposeReader {
     }.map { FileTree.resolve($0, in: FileTree.folder(of: path)) }
   }
 
-  /// The files that this one includes or extends.
+  /// Returns the files that the file at `path` includes or extends.
   private func dependencies(of path: String) -> [String] {
     let extended = (roots[path]?["services"]?.pairs ?? []).compactMap {
       $0.value["extends"]?["file"]?.scalarText
@@ -119,7 +119,8 @@ struct ComposeReader {
     return Self.merge(extending(base.value, in: file, values, depth: depth + 1), service)
   }
 
-  /// Maps merge, lists append and commands replace. A list that starts with `!` replaces too.
+  /// Merges an override into a base value. Maps are merged and lists are appended, but a command or
+  /// a list that starts with `!` replaces the base value.
   private static func merge(_ base: Attribute, _ override: Attribute, key: String = "") -> Attribute
   {
     if let items = override.items, items.first?.text == "!" {

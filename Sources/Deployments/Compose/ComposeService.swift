@@ -98,7 +98,7 @@ struct ComposeService {
     else {
       return Container.mount(at: target, storage: .of(storage, at: item.span), isShared: true)
     }
-    // A mounted directory of configuration files, whose names are not known.
+    // Treat the mount as a directory of configuration files whose names are unknown.
     return Container.mount(
       at: target, storage: .of("configuration"), files: [(path + "/*", .unknown)])
   }

@@ -65,7 +65,7 @@ extension Attribute {
     return Attribute(.map(all.filter { $0.key != key || !value.isNull }), at: span)
   }
 
-  /// Replaces every text in the tree.
+  /// Returns a copy with `transform` applied to every string, at any depth.
   func mappingTexts(_ transform: (String, SourceSpan?) -> Attribute) -> Attribute {
     switch content {
     case .text(let text): transform(text, span)
@@ -93,8 +93,8 @@ extension StringProtocol {
     return String(dropFirst().dropLast())
   }
 
-  /// Whether the text contains a non-empty other text. Faster than `contains`, which compares
-  /// grapheme clusters.
+  /// Returns whether the string contains `other`, which must not be empty. This is faster than
+  /// `contains`, which compares grapheme clusters.
   func has(_ other: String) -> Bool { Array(utf8).contains(text: other) }
 
   /// The text before and after the first `separator`.

@@ -7,7 +7,7 @@ extension Attribute {
 
   init(flag: Bool?) { self.init(flag.map(Content.bool) ?? .unknown) }
 
-  /// A map in which the last value for a key wins. Terraform orders maps by key.
+  /// Creates a map sorted by key, as in Terraform. If a key is repeated, its last value is used.
   init(sorting entries: [Entry]) {
     let values = Dictionary(entries.map { ($0.key, $0.value) }) { $1 }
     self.init(.map(values.sorted { $0.key < $1.key }))
@@ -27,7 +27,7 @@ extension Attribute {
   var isText: Bool { if case .text = content { true } else { false } }
   var referent: String? { if case .reference(let name) = content { name } else { nil } }
 
-  /// Terraform 0.11 also accepts 1 and 0 as conditions.
+  /// The value as a condition. The numbers 1 and 0 are also accepted, as in Terraform 0.11.
   var truth: Bool? { bool ?? (number == 1 ? true : number == 0 ? false : nil) }
 
   /// A string that is identical for equal values; `nil` if any part of the value is unknown.
@@ -54,7 +54,7 @@ extension Attribute {
     return zip(items, fingerprints).filter { seen.insert($0.1).inserted }.map(\.0)
   }
 
-  /// `nil` if the files do not determine whether the values are equal.
+  /// Returns whether the values are equal, or `nil` if that cannot be determined from the files.
   func equals(_ other: Attribute) -> Bool? {
     if isUnknown || other.isUnknown { return nil }
     if isNull || other.isNull { return isNull && other.isNull }
@@ -79,7 +79,7 @@ extension Attribute {
     }
   }
 
-  /// Gives the value and all its parts one span.
+  /// Returns a copy in which the value and all nested values have the given span.
   func located(at span: SourceSpan?) -> Attribute {
     Attribute(mapChildren { $0.located(at: span) }.content, at: span)
   }

@@ -4,26 +4,28 @@ import YAMLDocument
 /// A value in a deployment file, independent of the file's format.
 package struct Attribute: Sendable {
   package enum Content: Sendable {
-    /// Not set, so the default applies.
+    /// A value that is not set, so the default applies.
     case null
-    /// Set to something that the files do not determine.
+    /// A value that is set but cannot be determined from the files.
     case unknown
     case bool(Bool)
     case number(Double)
     case text(String)
     case list([Attribute])
-    /// In file order, with unique keys.
+    /// A map with unique keys, in file order.
     case map([Entry])
-    /// Another resource in the same scope, or one of its computed attributes, such as its ARN.
+    /// A reference to another resource in the same scope, or to one of its computed attributes,
+    /// such as its ARN.
     case reference(String)
   }
 
   package typealias Entry = (key: String, value: Attribute)
 
   package var content: Content
-  /// In the offset space of the `FileTree`. `nil` for a default.
+  /// The value's location in the offset space of the `FileTree`, or `nil` for a default value.
   package var span: SourceSpan?
-  /// For a reference that the mapping engine has resolved, the index of the resource.
+  /// The index of the referenced resource, if this is a reference that the mapping engine has
+  /// resolved.
   var target: Int?
 
   package init(_ content: Content, at span: SourceSpan? = nil) {
@@ -67,7 +69,8 @@ package struct Attribute: Sendable {
     }
   }
 
-  /// Whether this is a map that may have more keys, which an unknown value under `*` indicates.
+  /// Whether this is a map that may have additional keys. Such a map has an unknown value under the
+  /// key `*`.
   package var isIncomplete: Bool {
     entries?.contains { $0.key == "*" && $0.value.isUnknown } ?? false
   }
@@ -89,7 +92,7 @@ package struct Attribute: Sendable {
 }
 
 extension Attribute {
-  /// Converts YAML or JSON.
+  /// Creates an attribute from a YAML or JSON node.
   ///
   /// - Parameter special: Called first for every node, to interpret tags and substitutions.
   package init(_ node: YAMLNode, special: (YAMLNode) -> Attribute? = { _ in nil }) {
@@ -118,7 +121,7 @@ extension Attribute {
       } else if let integer = node.plainInteger {
         content = .number(Double(integer))
       } else {
-        // Decimals stay text, so that version 8.10 does not become 8.1.
+        // Keep decimals as text, so that version 8.10 does not become 8.1.
         content = .text(text)
       }
     }

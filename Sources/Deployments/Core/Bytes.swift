@@ -5,7 +5,7 @@
 #endif
 
 extension [UInt8] {
-  /// Whether the bytes contain a non-empty text.
+  /// Returns whether the bytes contain `text`, which must not be empty.
   func contains(text: String) -> Bool {
     let pattern = Array(text.utf8)
     return withUnsafeBytes { bytes in

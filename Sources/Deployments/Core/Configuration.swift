@@ -1,6 +1,6 @@
 import Diagnostics
 
-/// Parsers for the notations in which servers are configured.
+/// Parsers for the formats used in server configuration.
 enum Configuration {
   /// Reads lines of `key value`, `key = value` or `key: value`. The last line for a key wins.
   ///
@@ -26,7 +26,7 @@ enum Configuration {
     var entries: [Attribute.Entry] = []
     for (index, word) in words.enumerated() {
       guard let text = word.text else {
-        // An unknown word could set any option, unless it is the value of the previous one.
+        // An unknown argument could set any option, unless it is the value of the preceding option.
         if index == 0 || words[index - 1].text?.hasPrefix("--") != true {
           entries.append(Attribute.otherKeys)
         }

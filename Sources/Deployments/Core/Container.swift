@@ -27,7 +27,7 @@ enum Container {
     return .merging((shared.entries ?? []) + (own.entries ?? []))
   }
 
-  /// Splits the script of `sh -c` into words too.
+  /// Returns the words of a command. For `sh -c`, the script is split into words.
   private static func words(of command: [Attribute]) -> [Attribute] {
     guard command.count >= 3, command[0].text?.hasSuffix("sh") == true,
       let flag = command.firstIndex(where: {
@@ -72,7 +72,7 @@ enum Container {
   ///
   /// - Parameters:
   ///   - storage: `persistent`, `anonymous`, `ephemeral` or `configuration`.
-  ///   - files: For configuration, the text of each file by its path in the container.
+  ///   - files: The contents of each configuration file, keyed by its path in the container.
   static func mount(
     at path: Attribute, storage: Attribute, isShared: Bool = false, files: [Attribute.Entry] = []
   ) -> Attribute {

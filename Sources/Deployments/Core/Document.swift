@@ -48,7 +48,8 @@ package struct Document: Sendable {
     return (documents, reason.map { [Inventory.Skipped(file.path, $0)] } ?? [])
   }
 
-  /// Aliases may expand only in proportion to the text, because a scan reads many documents.
+  /// Returns parser limits that keep alias expansion proportional to the size of the text, because
+  /// a scan reads many documents.
   static func limits(for text: SourceFile) -> YAMLLimits {
     var limits = YAMLLimits.standard
     limits.maximumExpandedNodes = min(limits.maximumExpandedNodes, 2 * text.bytes.count)
@@ -60,7 +61,8 @@ package struct Document: Sendable {
   static let placeholderReason =
     "a template with Terraform-style placeholders; render it and pipe the output to 'dsdesign scan -'"
 
-  /// Whether `${...}` and `%{...}` are all that keeps a document from being valid YAML.
+  /// Returns whether `${...}` and `%{...}` placeholders are the only reason that a document is not
+  /// valid YAML.
   private static func isValidOnceRendered(_ part: SourceFile) -> Bool {
     let bytes = part.bytes
     var rendered: [UInt8] = []
@@ -84,7 +86,8 @@ package struct Document: Sendable {
         index += 1
       } while depth > 0 && index < bytes.count
       if depth > 0 { return false }
-      // A placeholder on a line of its own stands for whole lines, and any other for a scalar.
+      // A placeholder alone on a line represents whole lines. Any other placeholder represents a
+      // scalar.
       let endsLine = index == bytes.count || bytes[index] == 0x0A || bytes[index] == 0x0D
       if isValue, !(startsLine && endsLine) {
         rendered.append(UInt8(ascii: "x"))

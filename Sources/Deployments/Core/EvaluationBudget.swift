@@ -1,15 +1,15 @@
 /// The limits on evaluating one Terraform configuration or CloudFormation stack.
 final class EvaluationBudget {
-  /// Expressions evaluated and values visited.
+  /// The maximum number of steps. Evaluating an expression or visiting a value counts as one step.
   static let maximumSteps = 5_000_000
-  /// The parts of one value. Sixteen bytes of text count as one part.
+  /// The maximum number of nodes in one value. Every 16 bytes of text count as one node.
   static let maximumValueSize = 100_000
   static let maximumValueDepth = 64
-  /// Instances of one resource or module call.
+  /// The maximum number of instances of one resource or module call.
   static let maximumInstances = 1000
-  /// Nested modules or stacks.
+  /// The maximum nesting depth of modules or stacks.
   static let maximumModuleDepth = 16
-  /// Nested expressions, including those that a reference leads to.
+  /// The maximum nesting depth of expressions, including expressions reached through references.
   static let maximumDepth = 200
   static let exhaustedReason = "evaluation exceeds the limit of \(maximumSteps) steps"
 
@@ -18,7 +18,7 @@ final class EvaluationBudget {
 
   var isExhausted: Bool { steps > Self.maximumSteps }
 
-  /// Returns false once the step limit has been reached.
+  /// Charges `count` steps to the budget. Returns `false` once the step limit is exceeded.
   func spend(_ count: Int) -> Bool {
     steps += count
     return !isExhausted
@@ -32,8 +32,8 @@ final class EvaluationBudget {
     return try step()
   }
 
-  /// The value, or unknown if it is too large or too deep. Values share their parts, so a short
-  /// file can describe one of exponential size.
+  /// Returns the value, or unknown if it is too large or too deeply nested. Values can share nested
+  /// values, so a short file can describe a value of exponential size.
   func bounded(_ value: Attribute) -> Attribute {
     guard !isExhausted else { return .unknown }
     var size = 0
@@ -61,7 +61,8 @@ final class EvaluationBudget {
 final class Memo {
   private var values: [String: Attribute] = [:]
 
-  /// A value that depends on itself is unknown.
+  /// Returns the cached value for `key`, computing it if necessary. A value that depends on itself
+  /// is unknown.
   func value(_ key: String, _ compute: () -> Attribute) -> Attribute {
     if let value = values[key] { return value }
     values[key] = .unknown

@@ -14,14 +14,14 @@ package final class FileTree {
     }
   }
 
-  /// Why a file cannot be read, as a phrase.
+  /// An error with a short phrase that explains why a file cannot be read.
   package struct Unreadable: Error {
     package let reason: String
 
     package init(_ reason: String) { self.reason = reason }
   }
 
-  /// The limit for all files together, which keeps offsets within 32 bits.
+  /// The maximum combined size of all files. This limit keeps offsets within 32 bits.
   package static let maximumTotalBytes = 1 << 30
 
   /// The files to scan, sorted. Standard input is `<stdin>`.
@@ -38,7 +38,7 @@ package final class FileTree {
     self.load = load
   }
 
-  /// A tree in memory, from paths and their texts.
+  /// Creates an in-memory tree from file contents keyed by path.
   package convenience init(_ texts: [String: String]) {
     self.init(paths: texts.keys.sorted()) { path in
       texts[path].map { SourceFile(name: path, text: $0) }

@@ -2,11 +2,11 @@ import Diagnostics
 
 /// Creates the redacted copies of the scanned files that findings refer to.
 ///
-/// A copy preserves the original's lines and columns, but reveals only counts and text that is
-/// already in the model. No excerpt in any output can therefore show a secret.
+/// A copy preserves the line and column positions of the original, but reveals only counts and text
+/// that is already in the model. As a result, excerpts in the output cannot expose secrets.
 struct Redaction {
   private let tree: FileTree
-  /// The byte ranges to keep, by the offset of their file.
+  /// The byte ranges to leave unredacted, keyed by the offset of their file.
   private var kept: [Int: Set<Range<Int>>] = [:]
 
   init(_ tree: FileTree) { self.tree = tree }
@@ -38,7 +38,8 @@ struct Redaction {
     return isKept ? span : file.span(start, start)
   }
 
-  /// All opened files, in the offset space of their spans.
+  /// Returns the redacted copies of all opened files, concatenated so that existing spans remain
+  /// valid.
   func joined(named name: String?) -> SourceFile {
     SourceFile(
       joining: tree.opened.map { file in

@@ -2,17 +2,19 @@ import Diagnostics
 
 /// A resource declared in a deployment file.
 package struct Resource: Sendable {
-  /// Selects the mappings: `aws_sqs_queue`, `AWS::SQS::Queue` or `kafka.strimzi.io/Kafka`.
+  /// The resource type, which determines the mappings that apply. Examples are `aws_sqs_queue`,
+  /// `AWS::SQS::Queue` and `kafka.strimzi.io/Kafka`.
   package var kind: String
   /// The Terraform address, CloudFormation logical id, or Kubernetes or Compose name.
   package var name: String
   /// The root module, template, project or namespace. Resources are related only within a scope.
   package var scope: String
-  /// The span of its name. Findings point here unless a specific attribute causes them.
+  /// The span of the resource's name. A finding points here unless a specific attribute causes it.
   package var span: SourceSpan
   package var attributes: Attribute
-  /// Set for a Kubernetes object, which is related to the nearest objects of its namespace in any
-  /// scope. Empty if the file does not specify it.
+  /// The namespace of a Kubernetes object, or `nil` for any other resource. It is empty if the file
+  /// does not specify a namespace. A Kubernetes object is matched with the nearest objects in its
+  /// namespace, regardless of scope.
   var namespace: String?
 
   package init(kind: String, name: String, scope: String, span: SourceSpan, attributes: Attribute) {
@@ -29,7 +31,8 @@ package struct Inventory: Sendable {
   /// A file, or a part of one, that was not read.
   package struct Skipped: Sendable, Hashable {
     package let path: String
-    /// A phrase that never quotes the file, which may contain secrets: "invalid YAML on line 3".
+    /// A short explanation, such as "invalid YAML on line 3". It never quotes the file, which may
+    /// contain secrets.
     package let reason: String
 
     package init(_ path: String, _ reason: String) {
@@ -54,9 +57,9 @@ package struct Inventory: Sendable {
 
 /// Values for the variables in deployment files.
 package struct Variables: Sendable {
-  /// From `--var NAME=VALUE`.
+  /// The values passed with `--var NAME=VALUE`.
   package var values: [String: String]
-  /// From `--var-file`, as paths in the `FileTree`. Later files take precedence.
+  /// The `FileTree` paths of the files passed with `--var-file`. Later files take precedence.
   package var files: [String]
 
   package init(values: [String: String] = [:], files: [String] = []) {

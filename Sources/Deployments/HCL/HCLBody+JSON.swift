@@ -18,7 +18,7 @@ extension HCLBody {
     }
   }
 
-  /// Converts a JSON object to arguments. In a variables file, strings are not templates.
+  /// Converts a JSON object to arguments. Strings in a variables file are not parsed as templates.
   init(arguments node: YAMLNode, hasTemplates: Bool) {
     self.init()
     for pair in node.pairs ?? [] {

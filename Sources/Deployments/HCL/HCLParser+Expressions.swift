@@ -199,7 +199,7 @@ extension HCLParser {
     return .comprehension(loop, key: key, value, filter: filter, groups: groups)
   }
 
-  /// Parses what follows `for`, up to the end of the collection.
+  /// Parses the loop header after `for`, up to the end of the collection expression.
   mutating func loop() throws(Failure) -> HCLExpression.Loop {
     let first = identifier()
     let hasKey = take(",")
@@ -209,7 +209,7 @@ extension HCLParser {
     return HCLExpression.Loop(key: hasKey ? first : nil, value: value, collection: try expression())
   }
 
-  /// Returns the state that `leaveBrackets` restores.
+  /// Starts ignoring line breaks, and returns the previous state for `leaveBrackets` to restore.
   mutating func enterBrackets() -> Bool {
     defer { ignoresNewlines = true }
     return ignoresNewlines

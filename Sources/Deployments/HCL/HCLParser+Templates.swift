@@ -4,7 +4,7 @@ extension HCLParser {
     case heredoc(marker: [UInt8], isIndented: Bool)
   }
 
-  /// A piece of a template before its directives are nested.
+  /// A token in the flat form of a template, before directives are parsed into a tree.
   private enum Token {
     case text([UInt8], startsLine: Bool)
     case interpolation(HCLExpression)
@@ -177,7 +177,7 @@ extension HCLParser {
     }
   }
 
-  /// Nests the tokens up to the next `else`, `endif` or `endfor`.
+  /// Builds a tree of template parts from the tokens up to the next `else`, `endif` or `endfor`.
   private mutating func parts(
     _ tokens: inout ArraySlice<Token>
   ) throws(Failure) -> [HCLExpression.TemplatePart] {

@@ -11,13 +11,14 @@ package struct HCLParser {
     let offset: Int
   }
 
-  /// The nesting depth of blocks, expressions and template directives.
+  /// The maximum nesting depth of blocks, expressions and template directives.
   static let maximumDepth = 64
 
   let bytes: [UInt8]
   var offset = 0
   var depth = 0
-  /// Line breaks end an argument, but are only white space inside brackets and parentheses.
+  /// Whether line breaks are treated as white space, as they are inside brackets and parentheses.
+  /// Elsewhere, a line break ends an argument.
   var ignoresNewlines = false
 
   init(_ bytes: [UInt8]) { self.bytes = bytes }
@@ -38,7 +39,7 @@ package struct HCLParser {
     }
   }
 
-  /// Parses a text that consists of one expression.
+  /// Parses a string that contains a single expression.
   static func expression(in text: String) -> HCLExpression? {
     var parser = HCLParser(Array(text.utf8))
     parser.ignoresNewlines = true
@@ -47,7 +48,7 @@ package struct HCLParser {
     return parser.isAtEnd ? expression : nil
   }
 
-  /// Parses a text as an unquoted template, such as a string in a JSON configuration.
+  /// Parses `text` as an unquoted template, such as a string in a JSON configuration.
   static func template(in text: String) -> HCLExpression? {
     var parser = HCLParser(Array(text.utf8))
     return try? parser.template(until: .endOfInput)
@@ -173,7 +174,7 @@ package struct HCLParser {
     guard take(character) else { throw failure(message ?? "expected '\(character)'") }
   }
 
-  /// Every byte outside ASCII counts as a letter.
+  /// Consumes an identifier. Every non-ASCII byte is treated as a letter.
   mutating func identifier() -> String? {
     skipSpace()
     let start = offset

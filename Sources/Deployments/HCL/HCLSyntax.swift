@@ -11,7 +11,7 @@ package struct HCLBody: Sendable {
 package struct HCLAttribute: Sendable {
   let name: String
   let value: HCLExpression
-  /// From the name to the end of the value's first line.
+  /// The span from the start of the name to the end of the value's first line.
   package let span: SourceSpan
 }
 
@@ -19,7 +19,7 @@ package struct HCLBlock: Sendable {
   let type: String
   let labels: [String]
   package var body: HCLBody
-  /// The type and labels, without the body.
+  /// The span of the block's type and labels, excluding its body.
   package let span: SourceSpan
 }
 
@@ -34,7 +34,7 @@ indirect enum HCLExpression: Sendable {
   case tuple([HCLExpression])
   case object([Item])
   case variable(String)
-  /// With `expandsLast`, the last argument is followed by `...`.
+  /// A function call. `expandsLast` is true if the last argument is followed by `...`.
   case call(String, [HCLExpression], expandsLast: Bool)
   case not(HCLExpression)
   case negative(HCLExpression)
@@ -42,7 +42,7 @@ indirect enum HCLExpression: Sendable {
   case operation(HCLExpression, [(Operator, HCLExpression)])
   case conditional(HCLExpression, HCLExpression, HCLExpression)
   case traversal(HCLExpression, [Step])
-  /// Builds an object if `key` is set, and otherwise a tuple.
+  /// A `for` expression, which builds an object if `key` is set and a tuple otherwise.
   case comprehension(Loop, key: HCLExpression?, HCLExpression, filter: HCLExpression?, groups: Bool)
 
   struct Item: Sendable {
@@ -59,7 +59,7 @@ indirect enum HCLExpression: Sendable {
   enum Step: Sendable {
     case attribute(String)
     case index(HCLExpression)
-    /// `.*` applies only the attribute steps that follow it to each element.
+    /// The `.*` operator, which applies only the attribute steps after it to each element.
     case attributeSplat
     /// `[*]` applies all remaining steps to each element.
     case fullSplat
@@ -76,7 +76,7 @@ indirect enum HCLExpression: Sendable {
     case or, and, equal, notEqual, less, lessOrEqual, greater, greaterOrEqual
     case add, subtract, multiply, divide, remainder
 
-    /// Higher levels bind more tightly.
+    /// The operator's precedence. Operators with higher values bind more tightly.
     var precedence: Int {
       switch self {
       case .or: 1

@@ -17,7 +17,7 @@ enum KubernetesReader {
         continue
       }
       if objects[path] == nil { paths.append(path) }
-      // Schemas are large, and no mapping reads them.
+      // Skip custom resource definitions, because they are large and no mapping reads them.
       let isSchema = document.root["kind"]?.scalarText == "CustomResourceDefinition"
       objects[path, default: []] +=
         isSchema ? [] : resources(in: Attribute(document.root), path: path, variables.values)
@@ -44,7 +44,7 @@ enum KubernetesReader {
     return charts.contains(String(("/" + path)[..<range.lowerBound].dropFirst()))
   }
 
-  /// The object, or the objects of a `List` or an OpenShift `Template`.
+  /// Returns the resource for an object, or the resources in a `List` or an OpenShift `Template`.
   static func resources(in object: Attribute, path: String, _ values: [String: String] = [:])
     -> [Resource]
   {
@@ -59,7 +59,7 @@ enum KubernetesReader {
         values[name] = values[name] ?? parameter["value"].text
       }
       let items = object["objects"].mappingTexts { text, span in
-        // Keep an unset parameter as `$NAME`, so that a name that contains it stays readable.
+        // Keep an unset parameter as `$NAME`, so that names containing the parameter stay readable.
         text.has("${")
           ? Substitution.expand(text, at: span) { values[$0] ?? "$\($0)" } : .of(text, at: span)
       }

@@ -2,7 +2,7 @@ import Diagnostics
 import YAMLDocument
 
 /// Applies local kustomizations, so that a patch is not mistaken for a complete object and a base
-/// is judged with the values that its overlays give it.
+/// is analyzed with the values from its overlays.
 struct Kustomize {
   /// An object and the kustomizations that changed it.
   private struct Built {
@@ -27,7 +27,8 @@ struct Kustomize {
     self.objects = objects
   }
 
-  /// The output of each top-level kustomization, and the objects that none of them uses.
+  /// Returns the output of each top-level kustomization, followed by the objects that no
+  /// kustomization uses.
   mutating func resources(of paths: [String]) -> [Resource] {
     let files = tree.paths.filter { Self.names.contains(FileTree.name(of: $0)) }
     let outputs = files.map { ($0, build($0, onto: [])) }
@@ -142,7 +143,7 @@ struct Kustomize {
     for patch in patches {
       let kind = target.isNull ? patch["kind"].text : target["kind"].text
       let name = target.isNull ? patch[path: "metadata.name"].text : target["name"].text
-      // A selector or a pattern may or may not match, so the fields that it sets become unknown.
+      // A selector or name pattern may or may not match, so the patched fields become unknown.
       let isPattern = name?.contains { "*(|[".contains($0) } == true
       let isCertain =
         !isPattern && target["labelSelector"].isNull && target["annotationSelector"].isNull
@@ -166,7 +167,8 @@ struct Kustomize {
     }
   }
 
-  /// A strategic merge. Lists of named items merge, and other lists are replaced.
+  /// Applies a strategic merge patch. Lists of named items are merged, and other lists are
+  /// replaced.
   private static func merge(_ base: Attribute, _ patch: Attribute, isCertain: Bool) -> Attribute {
     if let entries = patch.entries {
       if patch["$patch"].text == "delete" { return isCertain ? .null : base }
@@ -187,7 +189,7 @@ struct Kustomize {
     return .of(items.filter { !$0.isNull }, at: base.span)
   }
 
-  /// One operation of a JSON patch. A null value removes.
+  /// Applies one JSON Patch operation. A null value removes the element at the path.
   private static func set(
     _ base: Attribute, _ steps: ArraySlice<Substring>, to value: Attribute, inserts: Bool
   ) -> Attribute {

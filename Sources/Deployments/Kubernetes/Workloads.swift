@@ -4,7 +4,8 @@ import Diagnostics
 /// disruption budgets.
 struct Workloads {
   private let all: [Resource]
-  /// Objects by kind and name, by the workload that they scale, and by a label that they select.
+  /// The indices of the objects, keyed by kind and name, by the workload that they scale, and by a
+  /// label that they select.
   private var index: [String: [Int]] = [:]
   private var selectors: [Int: [String]] = [:]
   /// The names of the workloads that each disruption budget covers, by the budget's span.
@@ -29,7 +30,8 @@ struct Workloads {
         selectors[position] = Self.labels(Self.selector(of: resource))
       }
     }
-    // Index each selector under its rarest label, since many share one such as `tier=backend`.
+    // Index each selector under its rarest label, because many selectors share common labels such
+    // as `tier=backend`.
     var counts: [String: Int] = [:]
     for label in selectors.values.joined() { counts[label, default: 0] += 1 }
     for position in selectors.keys.sorted() {
@@ -76,7 +78,8 @@ struct Workloads {
     return related(Set(candidates).sorted(), to: workload)
   }
 
-  /// The data of the nearest ConfigMap with that name. Overlays may share one.
+  /// Returns the data of the nearest ConfigMap with the given name. Several overlays may share a
+  /// ConfigMap.
   private func configuration(_ name: Attribute, for workload: Resource) -> Attribute {
     let candidates = (name.text.flatMap { index["ConfigMap \($0)"] } ?? [])
     let nearest = workload.related(among: candidates, twins: [], in: all)
@@ -131,7 +134,8 @@ struct Workloads {
     }
   }
 
-  /// A Secret that is included as a whole is assumed to hold credentials, not settings.
+  /// Returns a container's environment variables. A Secret imported with `envFrom` is ignored,
+  /// because it is assumed to hold credentials rather than settings.
   private func environment(of container: Attribute, _ workload: Resource) -> Attribute {
     var entries: [Attribute.Entry] = []
     for source in container["envFrom"].elements where !source["configMapRef"].isNull {

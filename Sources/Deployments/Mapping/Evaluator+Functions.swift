@@ -24,7 +24,7 @@ extension Evaluator {
     if let value = lookup(call.name, first, second, third) ?? collection(call.name, first, rest) {
       return value
     }
-    // The remaining functions pass null and unknown through.
+    // The remaining functions return null for a null input and unknown for an unknown input.
     guard let value = scalar(call.name, first.text ?? "", first, second, third) else {
       return fail("unknown function '\(call.name)'")
     }
@@ -52,7 +52,7 @@ extension Evaluator {
     case "exists", "all": return combine(items, decisive: name == "exists") { body($0) }
     case "map": return .of(items.map { body($0) })
     case "filter":
-      // The condition sees unknown items too, so that `known` can remove them.
+      // Evaluate the condition for unknown items too, so that `known` can filter them out.
       let verdicts = items.map { truth(evaluate(bodies[0], binding: variable, to: $0)) }
       let kept = zip(items, verdicts).filter { $0.1 == true }.map(\.0)
       return .of(kept + (verdicts.contains(nil) ? [.unknown] : []))
@@ -117,7 +117,7 @@ extension Evaluator {
       let keys = (rest.first?.elements ?? []).compactMap(\.text)
       return .merging(keys.map { ($0, select($0, from: first)) }.filter { !$0.1.isNull })
     case "prefixed":
-      // The entries whose keys have a prefix, without that prefix.
+      // Select the entries whose keys start with the prefix, and remove the prefix from those keys.
       let prefix = rest.first?.text ?? ""
       let entries = first.isUnknown ? [Attribute.otherKeys] : first.entries ?? []
       return .merging(

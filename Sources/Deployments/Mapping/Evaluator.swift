@@ -4,13 +4,14 @@ import YAMLDocument
 
 /// Evaluates one mapping's expressions for one resource.
 ///
-/// The syntax is that of rules, but values keep their spans, a missing key is null, and a value of
-/// the wrong type is unknown, because the files are not validated.
+/// Mappings use the same expression syntax as rules, but values keep their spans. Because the files
+/// are not validated, a missing key evaluates to null and a value of the wrong type evaluates to
+/// unknown.
 final class Evaluator {
   let index: ResourceIndex
   let origin: Int
   let mapping: Mapping
-  /// Mistakes in the mapping itself.
+  /// The errors found in the mapping's own definition.
   private(set) var problems: [String] = []
   private var values: [String: Attribute] = [:]
   private var locals: [(name: String, value: Attribute)] = []
@@ -134,14 +135,14 @@ final class Evaluator {
 
   // MARK: Operators
 
-  /// Null is false. `nil` is unknown.
+  /// Converts a value to a Boolean, treating null as false. Returns `nil` if the result is unknown.
   func truth(_ value: Attribute) -> Bool? { value.isNull ? false : value.bool }
 
   func result(_ flag: Bool?, at span: SourceSpan?) -> Attribute {
     Attribute(flag.map { .bool($0) } ?? .unknown, at: span)
   }
 
-  /// `||` if `decisive` is true, otherwise `&&`.
+  /// Combines the items with `||` if `decisive` is true, and with `&&` otherwise.
   func combine<Item>(_ items: [Item], decisive: Bool, _ value: (Item) -> Attribute) -> Attribute {
     var isKnown = true
     var span: SourceSpan?
@@ -224,7 +225,8 @@ final class Evaluator {
 }
 
 extension Attribute {
-  /// Whether this is text that a later substitution replaces as a whole, such as `${REPLICAS}`.
+  /// Whether this value is a placeholder, such as `${REPLICAS}`, that a later substitution replaces
+  /// entirely.
   var isPlaceholder: Bool {
     guard case .text(let text) = content, let first = text.utf8.first else { return false }
     return first == UInt8(ascii: "$") || text.hasPrefix("{{")

@@ -2,13 +2,15 @@ import Diagnostics
 import Knowledge
 import YAMLDocument
 
-/// A rule that turns resources of some kinds into parts of a spec. docs/scan.md has the format.
+/// A rule that converts resources of certain kinds into spec fragments. See docs/scan.md for the
+/// format.
 package struct Mapping: Sendable {
   package let id: String
   package let node: YAMLNode
   let file: SourceFile
   let kinds: [String]
-  /// The named expressions in scope: the mapping's own, its file's and the shared ones.
+  /// The named expressions in scope, including those defined by the mapping, those defined by its
+  /// file, and those shared by all files.
   var names: [String: String]
 
   private static let keys: Set = [

@@ -27,7 +27,8 @@ final class ResourceIndex {
     }
   }
 
-  /// Kubernetes objects share one scope for lookups.
+  /// Returns a lookup key qualified by the resource's scope. All Kubernetes objects share a single
+  /// scope for lookups.
   private static func key(_ resource: Resource, _ text: String) -> String {
     resource.namespace == nil ? "\(resource.scope)\n\(text)" : text
   }
@@ -48,8 +49,8 @@ final class ResourceIndex {
     byKind[Self.key(all[origin], kind)] ?? []
   }
 
-  /// The resources whose attribute equals or refers to a value. The list ends with an unknown if
-  /// there may be more.
+  /// Returns the resources whose attribute at `path` equals or refers to `value`. The list ends
+  /// with an unknown value if other resources might also match.
   func find(_ kind: String, path: String, value: Attribute, from origin: Int) -> Attribute {
     let resource = all[origin]
     let key = Self.key(resource, "\(kind)\n\(path)")

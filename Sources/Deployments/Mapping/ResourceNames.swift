@@ -22,7 +22,7 @@ enum ResourceNames {
       guard resource.namespace != nil || resource.kind == "container",
         definitions[resource.span] != 1
       else { continue }
-      // Use a new evaluator, or the original would cache names that are not yet unique.
+      // Use a new evaluator, because the original would cache names that are not yet unique.
       let facts = byResource[resourceIndex, default: []].flatMap { evaluator in
         let fresh = Evaluator(evaluator.mapping, for: resourceIndex, in: index)
         return ["store", "service"].compactMap { fresh.mapping.node[$0] }.map {

@@ -1,15 +1,15 @@
 import Knowledge
 
-/// Reduces the configuration of a store to the settings that its product's profile uses. Anything
-/// else is dropped, so that a password in the same file never reaches the model.
+/// Filters a store's configuration down to the settings that its product's profile uses. All other
+/// settings are dropped, so that a password in the same file never reaches the model.
 struct SettingScreen {
   private(set) var known: [Attribute.Entry] = []
   /// The settings whose values the files do not determine.
   private(set) var unknown: [String] = []
-  /// The facts about the store that depend on those settings.
+  /// The facts about the store that depend on unknown settings.
   private(set) var unknownFacts: Set<String> = []
 
-  /// The computed facts that follow from each fact of a product.
+  /// Maps a product fact to the facts that are computed from it.
   private static let consequences = [
     "copies": ["data_copies", "tolerated"], "write_quorum": ["tolerated"],
     "fails_over": ["automatic_failover"], "replication": ["is_consensus"],
@@ -44,7 +44,7 @@ struct SettingScreen {
     }
   }
 
-  /// The facts that the given profiles set, and the facts computed from those.
+  /// Returns the facts that the given profiles set, and the facts derived from them.
   static func facts(of profiles: [ProductProfile]) -> Set<String> {
     let facts = profiles.flatMap(\.set).map(\.fact.rawValue)
     return Set(facts + facts.flatMap { consequences[$0] ?? [] })
@@ -56,7 +56,8 @@ struct SettingScreen {
     }
   }
 
-  /// A value that the profile cannot interpret is unknown, because the product may accept it.
+  /// Validates the value of a setting. A value that the profile cannot interpret is treated as
+  /// unknown, because the product may still accept it.
   private static func checked(_ value: Attribute, as setting: ProductSetting) -> Attribute {
     guard let written = value.text, written.utf8.count <= 64,
       written.allSatisfy({

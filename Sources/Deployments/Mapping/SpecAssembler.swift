@@ -3,10 +3,11 @@ import Knowledge
 import SystemModel
 import YAMLDocument
 
-/// Merges the fragments of all mappings into one spec, and records what is unknown in it.
+/// Merges the fragments from all mappings into one spec, and records which facts are unknown.
 struct SpecAssembler {
   private(set) var sections: [(name: String, entries: [Attribute.Entry])] = []
-  /// The facts that no finding may depend on, by the path of their store, service or operation.
+  /// The unknown facts, keyed by the path of their store, service or operation. Findings must not
+  /// depend on these facts.
   private(set) var unknownFacts: [String: Set<String>] = [:]
   /// The keys and settings with unresolved values, by the name of their store or service.
   private(set) var unresolved: [(name: String, keys: [String])] = []
@@ -93,7 +94,7 @@ struct SpecAssembler {
     return Self.known(entry) ?? Attribute(.map([]), at: entry.span)
   }
 
-  /// Removes what is null or unknown. A list with an unknown item is unknown.
+  /// Removes null and unknown values. A list that contains an unknown item is removed entirely.
   private static func known(_ value: Attribute) -> Attribute? {
     switch value.content {
     case .null, .unknown, .reference: return nil
@@ -121,7 +122,8 @@ struct SpecAssembler {
     add("regions", .fields(["main": region]), to: "topology")
   }
 
-  /// Gives a data item to each system of record that has none, so that the backup rules apply.
+  /// Adds a data item to each system of record that has no data items, so that the backup rules
+  /// apply to it.
   private mutating func addData() {
     let used = Set(
       entries(of: "data").flatMap { $0.value["store"].or($0.value["stores"]).elements }.compactMap(

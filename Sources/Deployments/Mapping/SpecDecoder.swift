@@ -4,7 +4,8 @@ import YAMLDocument
 
 /// Decodes an assembled spec, with spans that point into the deployment files.
 enum SpecDecoder {
-  /// The format requires an operation, but deployment files rarely show one.
+  /// The name of a placeholder operation. The spec format requires an operation, but deployment
+  /// files rarely define any.
   private static let placeholder = "scan"
 
   /// - Returns: The spec without the values that the format rejects, such as `replicas: many`.
@@ -24,7 +25,7 @@ enum SpecDecoder {
         if !hasOperations { description.operations = .init() }
         return (hasOperations ? spec : spec.setting("operations", to: .null), description)
       }
-      // Many values share a span, so number them to find the invalid ones.
+      // Many values share a span, so give each value a unique number to identify the invalid ones.
       var count = 0
       let problems = SystemDescription.decode(numbered(spec, &count), in: blank).1
       let invalid = Set(

@@ -2,9 +2,10 @@
 enum CollectionFunctions {
   typealias Invalid = TerraformEvaluator.Invalid
 
-  /// Returns `nil` for other functions, and if the arguments do not determine the result.
+  /// Evaluates a collection function. Returns `nil` if `name` is not a supported collection
+  /// function or if the result cannot be determined from the arguments.
   ///
-  /// - Parameter arguments: Not empty.
+  /// - Parameter arguments: The function's arguments. The array must not be empty.
   static func call(_ name: String, _ arguments: [Attribute]) throws(Invalid) -> Attribute? {
     let first = arguments[0]
     switch name {
@@ -64,7 +65,8 @@ enum CollectionFunctions {
     }
   }
 
-  /// An unknown item may be a list of any length.
+  /// Flattens nested lists. Returns `nil` if any item is unknown, because that item could be a list
+  /// of any length.
   private static func flattened(_ items: [Attribute]) -> [Attribute]? {
     var result: [Attribute] = []
     for item in items {
@@ -125,7 +127,7 @@ enum CollectionFunctions {
     }
   }
 
-  /// Terraform limits a range to 1,024 numbers.
+  /// Evaluates `range`, which Terraform limits to 1,024 numbers.
   private static func range(_ arguments: [Attribute]) -> Attribute? {
     let numbers = arguments.compactMap(\.integer)
     guard numbers.count == arguments.count, numbers.count <= 3 else { return nil }

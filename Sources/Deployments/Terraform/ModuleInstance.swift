@@ -1,8 +1,8 @@
-/// A module with the values of its variables. Everything in it is evaluated on first use.
+/// A module together with its variable values. Its contents are evaluated lazily.
 final class ModuleInstance: TerraformObject {
   unowned let run: TerraformRun
   let module: TerraformModule
-  /// The prefix for the addresses of its resources, such as `module.db[0].`.
+  /// The address prefix of the module's resources, such as `module.db[0].`.
   let prefix: String
   /// The folder of the root module, against which relative file names are resolved.
   let rootFolder: String
@@ -28,7 +28,8 @@ final class ModuleInstance: TerraformObject {
 
   var evaluator: TerraformEvaluator { TerraformEvaluator(module: self) }
 
-  /// A sensitive variable is unknown, so that its value cannot reach any output.
+  /// Returns the value of a variable. A sensitive variable is treated as unknown, so that its value
+  /// cannot appear in any output.
   func variable(_ name: String) -> Attribute {
     memo.value("var." + name) {
       let declaration = module.variables[name]?.syntax.body ?? HCLBody()
@@ -101,7 +102,8 @@ final class ModuleInstance: TerraformObject {
     }
   }
 
-  /// A key that could be a connection string or a token is replaced with its position.
+  /// Returns the address suffix for a `for_each` key. A key that could be a connection string or a
+  /// token is replaced with its index.
   static func suffix(_ key: String, index: Int) -> String {
     let isPlain = key.utf8.count <= 64 && !key.contains { "@=\"".contains($0) || $0 < " " }
     return isPlain ? "[\"\(key)\"]" : "[\(index)]"

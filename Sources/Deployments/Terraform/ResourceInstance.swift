@@ -2,7 +2,7 @@ import Diagnostics
 
 /// One instance of a resource, or of a call to a module that is not among the scanned files.
 final class ResourceInstance: TerraformObject {
-  /// Arguments by which other resources refer to this one.
+  /// The arguments that other resources use to refer to this resource.
   static let identifiers: Set = [
     "name", "function_name", "identifier", "cluster_identifier", "cluster_id", "cluster_name",
     "replication_group_id", "bucket", "domain_name",
@@ -47,7 +47,7 @@ final class ResourceInstance: TerraformObject {
     return ["id", "arn", "url", "name", "identifier", "link"].contains(last)
   }
 
-  /// All attributes are unknown if the resource may not exist.
+  /// Returns this instance as a resource. If it may not exist, all of its attributes are unknown.
   func resources(scope name: String) -> [Resource] {
     let kind = isModuleCall ? Self.moduleKind(block.syntax) : block.syntax.labels[0]
     let isCertain = scope.isCertain && scope.module.isCertain
@@ -56,8 +56,9 @@ final class ResourceInstance: TerraformObject {
     return [Resource(kind: kind, name: address, scope: name, span: span, attributes: attributes)]
   }
 
-  /// `module:NAMESPACE/NAME/PROVIDER`, followed by `//PATH` for a submodule. A Git source counts
-  /// as the registry module that is published from the repository.
+  /// Returns the resource kind of a module call: `module:NAMESPACE/NAME/PROVIDER`, followed by
+  /// `//PATH` for a submodule. A Git source is treated as the registry module published from that
+  /// repository.
   private static func moduleKind(_ call: HCLBlock) -> String {
     let source = (TerraformModule.source(of: call) ?? "").prefix { $0 != "?" }.lowercased()
     let halves = source.replacing("://", with: ":").split(separator: "//", maxSplits: 1)
@@ -74,7 +75,8 @@ final class ResourceInstance: TerraformObject {
 
   private func located(_ span: SourceSpan) -> SourceSpan { span.shifted(by: block.file.offset) }
 
-  /// An argument in `ignore_changes` is unknown, because something else manages its value.
+  /// Returns the configured arguments. An argument listed in `ignore_changes` is unknown, because
+  /// its value is managed outside this configuration.
   private func configuration() -> Attribute {
     var body = block.syntax.body
     body.attributes.removeAll { Self.ignored.contains($0.name) }
@@ -95,7 +97,7 @@ final class ResourceInstance: TerraformObject {
     return Attribute(.map(entries), at: located(block.syntax.span))
   }
 
-  /// Nested blocks become lists of maps, as in Terraform's JSON output.
+  /// Evaluates a block body. Nested blocks become lists of maps, as in Terraform's JSON output.
   private func entries(of body: HCLBody, _ scope: TerraformEvaluator) -> [Attribute.Entry] {
     guard scope.run.budget.spend(1 + body.blocks.count) else { return [] }
     var entries: [Attribute.Entry] = body.attributes.map {

@@ -2,9 +2,10 @@
 enum ScalarFunctions {
   private static let maximumTextBytes = EvaluationBudget.maximumValueSize * 16
 
-  /// Returns `nil` for other functions, and if the arguments do not determine the result.
+  /// Evaluates a numeric or string function. Returns `nil` if `name` is not a supported function or
+  /// if the result cannot be determined from the arguments.
   ///
-  /// - Parameter arguments: Not empty.
+  /// - Parameter arguments: The function's arguments. The array must not be empty.
   static func call(_ name: String, _ arguments: [Attribute]) -> Attribute? {
     let numbers = arguments.compactMap(\.number)
     if numbers.count == arguments.count, let result = numeric(name, numbers) {
@@ -38,8 +39,8 @@ enum ScalarFunctions {
     }
   }
 
-  /// A single reference is returned unchanged, because `join("", x[*].arn)` is the idiom for
-  /// referring to an optional resource.
+  /// Evaluates `join`. A single reference is returned unchanged, because `join("", x[*].arn)` is
+  /// the idiom for referring to an optional resource.
   private static func join(_ items: [Attribute], separator: String) -> Attribute? {
     if items.count == 1, items[0].referent != nil { return items[0] }
     let texts = items.compactMap(\.text)
@@ -82,7 +83,7 @@ enum ScalarFunctions {
     return String(rest.dropLast(rest.reversed().prefix(while: isTrimmed).count))
   }
 
-  /// Supports `%s`, `%v`, `%t` and `%d`, with an optional width.
+  /// Evaluates `format`. The supported verbs are `%s`, `%v`, `%t` and `%d`, with an optional width.
   private static func format(_ pattern: String, _ values: ArraySlice<String>) -> String? {
     var (rest, values, result) = (pattern[...], values, "")
     while let character = rest.popFirst() {

@@ -30,11 +30,12 @@ extension TerraformEvaluator {
     return run.budget.bounded(result ?? .unknown)
   }
 
-  /// Conversions, and functions that need the module. Returns `nil` for other names.
+  /// Evaluates a conversion function or a function that needs access to the module. Returns `nil`
+  /// for any other function.
   private func general(_ name: String, _ arguments: [Attribute]) throws(Invalid) -> Attribute? {
     let first = arguments[0]
     switch (name, arguments.count) {
-    // Encoded values stay structures, so that the mappings can follow the references in them.
+    // Keep the value structured instead of encoding it, so that mappings can follow its references.
     case ("jsonencode", 1): return first.size == nil ? .unknown : first
     case ("jsondecode", 1), ("yamldecode", 1):
       return first.size != nil ? first : first.text.map { Attribute.decoding($0) } ?? .unknown

@@ -9,7 +9,8 @@ extension TerraformEvaluator {
     return Attribute(joining: pieces, text: { run.concrete($0).text })
   }
 
-  /// Returns false if a directive depends on an unknown value.
+  /// Appends the evaluated parts to `pieces`. Returns `false` if a directive depends on an unknown
+  /// value.
   private func render(
     _ parts: [HCLExpression.TemplatePart], into pieces: inout [Attribute]
   ) throws(Invalid) -> Bool {
@@ -37,7 +38,8 @@ extension TerraformEvaluator {
 }
 
 extension Attribute {
-  /// Concatenates the pieces of a template, and keeps what is known if some are not text.
+  /// Concatenates the pieces of a template. If some pieces are not text, the result preserves the
+  /// known information as follows.
   ///
   /// An ARN that is built from one resource is a reference to it. A JSON object becomes a structure
   /// in which only the unresolved values are unknown.
@@ -59,7 +61,7 @@ extension Attribute {
         return index.flatMap { pieces.indices.contains($0) ? pieces[$0] : nil } ?? .unknown
       }
     } else {
-      // A qualified ARN, such as that of a function's alias.
+      // Treat a qualified ARN, such as a function alias ARN, as a reference to the resource.
       let isQualified = pieces.count > 1 && pieces[1].text?.hasPrefix(":") == true
       self = isQualified && pieces[0].referent != nil ? pieces[0] : .unknown
     }

@@ -4,7 +4,7 @@ struct TerraformEvaluator {
   struct Invalid: Error {}
 
   unowned let module: ModuleInstance
-  /// `count`, `each` and iteration variables, innermost last.
+  /// The values of `count`, `each` and loop variables, with the innermost scope last.
   var bindings: [Attribute.Entry] = []
   /// False in a block whose `count` or `for_each` is unresolved.
   var isCertain = true
@@ -116,7 +116,8 @@ struct TerraformEvaluator {
     return try follow(steps.dropFirst(), from: start)
   }
 
-  /// `path.module` or `path.root`, relative to the root module as in Terraform.
+  /// Evaluates `path.module` or `path.root`. As in Terraform, the result is relative to the root
+  /// module.
   private func path(_ name: String) -> Attribute {
     guard name == "module" || name == "root" else { return .unknown }
     let root = module.rootFolder.split(separator: "/")

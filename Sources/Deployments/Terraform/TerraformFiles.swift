@@ -6,9 +6,9 @@ import YAMLDocument
 struct TerraformFiles {
   typealias File = TerraformModule.Declared<HCLBody>
 
-  /// By folder.
+  /// The modules, keyed by folder.
   let modules: [String: TerraformModule]
-  /// By path.
+  /// The variable files, keyed by path.
   let variableFiles: [String: HCLBody]
   let terragruntFiles: [File]
 

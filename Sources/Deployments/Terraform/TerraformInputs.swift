@@ -1,17 +1,17 @@
 /// The values of root module variables, in Terraform's order of precedence.
 ///
-/// Terraform does not load files such as `prod.tfvars` automatically, but any deployment might use
-/// one. A variable that such files set is therefore unknown, unless they all agree with each other
-/// and with its default.
+/// Terraform does not load files such as `prod.tfvars` automatically, but a deployment might use
+/// any of them. A variable set in such files is therefore unknown, unless all of the files and the
+/// variable's default have the same value.
 struct TerraformInputs {
   private typealias Assignments = [String: HCLExpression]
 
   private let commandLine: [String: String]
   private var given: Assignments = [:]
-  /// From `terraform.tfvars` and `*.auto.tfvars`, by folder.
+  /// The assignments in `terraform.tfvars` and `*.auto.tfvars`, keyed by folder.
   private var automatic: [String: Assignments] = [:]
-  /// From all other variable files, keyed by the folder of the enclosing module, or by `nil` if
-  /// there is none.
+  /// The assignments in all other variable files, keyed by the folder of the enclosing module, or
+  /// by `nil` for files outside any module.
   private var alternatives: [String?: [String: [HCLExpression]]] = [:]
 
   init(_ files: TerraformFiles, variables: Variables, units: [TerragruntUnit]) {
@@ -60,7 +60,8 @@ struct TerraformInputs {
 
   /// Instantiates a root module.
   ///
-  /// - Parameter environment: Values that rank below all files, as environment variables do.
+  /// - Parameter environment: Provides values that, like environment variables, have lower
+  ///   precedence than all variable files.
   func instance(
     of module: TerraformModule, run: TerraformRun, prefix: String,
     environment: @escaping (String) -> Attribute? = { _ in nil }

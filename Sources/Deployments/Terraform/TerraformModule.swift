@@ -2,7 +2,7 @@ import Diagnostics
 
 /// The declarations in the configuration files of one folder.
 struct TerraformModule {
-  /// Syntax, with the file that its spans refer to.
+  /// A syntax node and the file that its spans refer to.
   struct Declared<Syntax> {
     var syntax: Syntax
     let file: FileTree.File

@@ -8,9 +8,9 @@ struct TerraformPlan {
   /// A module instance and its part of a plan's `configuration`.
   private struct Module {
     let prefix: String
-    /// The call, with the expressions of its arguments.
+    /// The module call, including its argument expressions.
     let call: YAMLNode?
-    /// The expressions of its resources, by address.
+    /// The expressions of the module's resources, keyed by address.
     let expressions: [String: YAMLNode]
     let body: YAMLNode?
 
@@ -31,12 +31,12 @@ struct TerraformPlan {
   }
 
   private let scope: String
-  /// Each managed resource, with the modules that lead to it.
+  /// Each managed resource, with the chain of modules that contains it.
   private var instances: [(address: String, node: YAMLNode, path: [Module])] = []
   private var addresses: Set<String> = []
   /// The parts of each resource that are known only after apply.
   private var unknownParts: [String: YAMLNode] = [:]
-  /// Addresses by ARN or URL.
+  /// Maps an ARN or URL to the address of its resource.
   private var owners: [String: String] = [:]
 
   init?(_ document: Document) {
@@ -87,7 +87,7 @@ struct TerraformPlan {
     }
   }
 
-  /// Where an expression is evaluated.
+  /// The context in which an expression is evaluated.
   private struct Context {
     var path: [Module]
     /// The instance key of the resource, such as `[0]`.
@@ -99,7 +99,8 @@ struct TerraformPlan {
     return address[start...]
   }
 
-  /// A computed value without an expression is null, because the provider's default applies.
+  /// Converts a value in the plan to an attribute. A computed value that has no expression becomes
+  /// null, because the provider's default applies.
   private func attribute(
     _ node: YAMLNode?, unknown: YAMLNode?, sensitive: YAMLNode?, expression: YAMLNode?,
     _ context: Context
@@ -137,7 +138,8 @@ struct TerraformPlan {
         let value = attribute(
           values[key], unknown: unknowns[key], sensitive: sensitives[key],
           expression: expressions[key], context)
-        // A redrive policy is JSON text, which is unknown as a whole until its target exists.
+        // A redrive policy is a JSON string, so the whole policy is unknown until its target
+        // exists.
         guard key == "redrive_policy", value.referent != nil else { return (key, value) }
         return (
           key, Attribute(.map([("deadLetterTargetArn", value), ("maxReceiveCount", .unknown)]))

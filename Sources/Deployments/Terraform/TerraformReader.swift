@@ -9,7 +9,7 @@ package enum TerraformReader {
     let units = environments.flatMap(\.units)
     let inputs = TerraformInputs(files, variables: variables, units: units)
 
-    // A root module is one that nothing in the scanned files calls.
+    // A root module is a module that is not called from any scanned file.
     var called = Set(units.map(\.module.folder))
     for module in files.modules.values {
       let folders = module.blocks.values.compactMap { module.localFolder(of: $0.syntax) }

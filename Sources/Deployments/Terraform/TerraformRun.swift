@@ -4,8 +4,8 @@ final class TerraformRun {
   let tree: FileTree
   /// The module in a folder; `nil` if it is not among the scanned files.
   let module: (String) -> TerraformModule?
-  /// Resource and module instances by their full address. They refer to each other without
-  /// ownership.
+  /// The resource and module instances, keyed by full address. The instances hold no strong
+  /// references to each other.
   var objects: [String: any TerraformObject] = [:]
   /// Module calls whose source is not among the scanned files.
   var remoteModules: Set<String> = []
@@ -19,8 +19,9 @@ final class TerraformRun {
 
   // MARK: References
 
-  // During evaluation, a reference to an identifying attribute such as `name` keeps the attribute
-  // after this separator, so that it can serve both as a link and as text.
+  // Separates the resource address from the attribute name in a reference. During evaluation, a
+  // reference to an identifying attribute such as `name` keeps the attribute name, so that it can
+  // be used both as a link and as text.
   private static let separator: Character = "\u{0}"
 
   static func reference(to address: String, attribute: String) -> Attribute {
@@ -36,8 +37,8 @@ final class TerraformRun {
     return configured
   }
 
-  /// Converts an evaluated value for the mappings: references name only a resource, and JSON text
-  /// becomes a structure.
+  /// Converts an evaluated value to the form that mappings expect. References are reduced to the
+  /// resource address, and JSON text is parsed.
   func exported(_ value: Attribute) -> Attribute {
     if let name = value.referent {
       return Attribute(.reference(String(name.prefix { $0 != Self.separator })), at: value.span)
@@ -53,6 +54,6 @@ final class TerraformRun {
 protocol TerraformObject: AnyObject {
   /// The value of `OBJECT.name`.
   func member(_ name: String) -> Attribute
-  /// The resources that it declares.
+  /// Returns the resources that this object declares.
   func resources(scope: String) -> [Resource]
 }

@@ -1,7 +1,7 @@
 /// A `terragrunt.hcl` that deploys a module from the scanned files.
 ///
-/// Its `inputs`, `locals` and the outputs of sibling units are evaluated. Terragrunt's own
-/// functions are unknown.
+/// The unit's `inputs` and `locals` and the outputs of sibling units are evaluated. Calls to
+/// Terragrunt's built-in functions evaluate to unknown.
 struct TerragruntUnit {
   let configuration: TerraformFiles.File
   let module: TerraformModule
@@ -43,7 +43,7 @@ struct TerragruntUnit {
 
   private static func address(ofUnitIn folder: String) -> String { "unit \(folder)" }
 
-  /// Its resources are named `UNIT/ADDRESS`.
+  /// Instantiates the unit's module. Its resources have names of the form `UNIT/ADDRESS`.
   func instance(run: TerraformRun, inputs: TerraformInputs) -> ModuleInstance {
     let dependencies = configuration.syntax.blocks.compactMap { block -> Attribute.Entry? in
       guard block.type == "dependency", let name = block.labels.first else { return nil }

@@ -16,7 +16,7 @@ struct BarChart {
     var interval: ClosedRange<Double>?
   }
 
-  /// The color of a bar. Its label conveys the same information.
+  /// The color of a bar. The bar's label conveys the same information as the color.
   enum Tone: String { case plain, good, bad }
 
   /// The prefix of the chart's element IDs, which must be unique on the page.
@@ -31,7 +31,7 @@ struct BarChart {
   private static let row = 46.0
   /// The fraction of the width that the bars use. The rest is for the value labels.
   private static let width = 0.68
-  /// The number of characters that fit on a phone. Longer labels are truncated.
+  /// The number of label characters that fit on a phone screen. Longer labels are truncated.
   static let labelLength = 40
 
   var svg: String {

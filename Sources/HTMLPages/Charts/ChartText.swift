@@ -19,7 +19,7 @@ enum ChartText {
   /// Formats a fraction of the width, `0...1`, as a percentage.
   static func percent(_ share: Double) -> String { number(share * 100) + "%" }
 
-  /// Truncates a name with an ellipsis. The full name belongs in a `title` element.
+  /// Truncates a name with an ellipsis. The caller should put the full name in a `title` element.
   static func truncated(_ name: String, to length: Int) -> String {
     name.count > length ? name.prefix(length - 1) + "…" : name
   }
@@ -62,7 +62,7 @@ extension HTMLBuilder {
   /// Writes an SVG element with an accessible name and description.
   ///
   /// - Parameters:
-  ///   - id: Must be unique on the page. It is the prefix of the IDs inside the element.
+  ///   - id: The prefix of the IDs inside the element. It must be unique on the page.
   ///   - size: The sizing attributes.
   package mutating func drawing(
     id: String, title: String, summary: String, size: KeyValuePairs<String, String?>,

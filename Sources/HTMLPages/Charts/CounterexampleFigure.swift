@@ -2,7 +2,8 @@ import Analysis
 import Evidence
 import Markup
 
-/// Draws a counterexample as two stacked timelines: as specified, and with the fix.
+/// Draws a counterexample as two stacked timelines, one for the design as specified and one with
+/// the fix applied.
 struct CounterexampleFigure {
   let example: Counterexample
   /// The index among all counterexamples, which makes the element IDs unique.

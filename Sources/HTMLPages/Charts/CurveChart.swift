@@ -73,7 +73,7 @@ struct CurveChart {
     markup.addMarkup("\n")
   }
 
-  /// The plot stretches to the available width, but stroke widths do not scale.
+  /// Draws the curves. The plot stretches to the available width, but stroke widths do not scale.
   private func drawCurves(into markup: inout HTMLBuilder) {
     markup.open(
       "svg",

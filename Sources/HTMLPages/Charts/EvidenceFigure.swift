@@ -2,7 +2,7 @@ import Evidence
 import Markup
 import Reporting
 
-/// Bar charts of the simulation results behind a decision.
+/// Bar charts of the simulation results that support a decision.
 struct EvidenceFigure {
   let comparison: Comparison
   /// The index among all comparisons, which makes the element IDs unique.
@@ -51,7 +51,7 @@ struct EvidenceFigure {
       \.self)
     let title = InlineReader.read(MarkdownText.fragment(row.title)).plain
     guard !marks.isEmpty else { return title }
-    // Truncate the title, never the marks that follow it.
+    // Truncate only the title, so that the suffix, such as "(recommended)", stays visible.
     let mark = " (\(marks.joined(separator: ", ")))"
     return ChartText.truncated(title, to: BarChart.labelLength - mark.count) + mark
   }

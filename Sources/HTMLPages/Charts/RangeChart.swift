@@ -82,7 +82,7 @@ struct AxisDrawing {
   let tick: (Double) -> String
 
   func draw(into markup: inout HTMLBuilder) {
-    // Every decade gets a grid line. On a narrow screen, only every other one is labeled.
+    // Every decade gets a grid line. On a narrow screen, only every second line is labeled.
     let isCrowded = axis.ticks.count > 4
     for (index, value) in axis.ticks.enumerated() {
       let share = axis.share(value)

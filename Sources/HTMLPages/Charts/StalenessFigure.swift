@@ -1,7 +1,7 @@
 import Analysis
 import Reporting
 
-/// Charts the probability that a read sees a write against the time since the write was
+/// Charts the probability that a read sees a write, as a function of the time since the write was
 /// acknowledged.
 struct StalenessFigure {
   let analysis: Analysis

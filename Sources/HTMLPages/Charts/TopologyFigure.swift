@@ -8,11 +8,13 @@ import Reporting
 struct TopologyFigure {
   let analysis: Analysis
 
-  /// The limits on what the map draws. Anything beyond them is counted but not drawn.
+  /// The maximum numbers of regions, zones and items on the map. The rest are counted but not
+  /// drawn.
   private static let regionLimit = 8
   private static let zoneLimit = 12
   private static let itemLimit = 8
-  /// Up to this many regions, every link is drawn. With more, only the shortest links are.
+  /// The maximum number of regions for which every link is drawn. With more regions, only the
+  /// shortest links are drawn.
   private static let meshLimit = 4
 
   /// The figure, or `nil` if the spec has no regions.

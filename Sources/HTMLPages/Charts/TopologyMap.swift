@@ -138,8 +138,7 @@ struct TopologyMap {
           radius: item.isStore ? 10 : 1), "")
       let length = item.findings.isEmpty ? 24 : 20
       let role = item.role.isEmpty ? "" : " · \(item.role)"
-      // Truncate the name so that the role fits. The labels of the other replicas show the whole
-      // name.
+      // Truncate the name so that the role fits. The other replicas' labels show the full name.
       let room = max(8, length - role.count)
       let name =
         role.isEmpty || item.name.count <= room ? item.name : item.name.prefix(room - 1) + "…"

@@ -64,7 +64,8 @@ struct StyledText {
     isInWord = true
   }
 
-  /// Wraps into lines of at most `width` columns. A longer word gets a line of its own.
+  /// Wraps the text into lines of at most `width` columns. A word that exceeds the width is placed
+  /// on its own line.
   func lines(width: Int, isColoured: Bool) -> [String] {
     var lines: [String] = []
     var line = ""

@@ -6,7 +6,7 @@ package struct TerminalDocument {
   private let isColoured: Bool
   private var lines: [String] = []
 
-  /// Longer lines are hard to read.
+  /// The maximum line width. Longer lines are hard to read.
   private static let maximumWidth = 110
 
   private init(width: Int, isColoured: Bool) {
@@ -130,7 +130,7 @@ package struct TerminalDocument {
       separate()
       for (column, cell) in row.enumerated() where !cell.plain.isEmpty {
         let label = header[column].isEmpty ? [] : [Inline.emphasis(header[column] + [.text(": ")])]
-        // A row number or a count means nothing without its column name.
+        // Label a row number or a count with its column name, because it is meaningless on its own.
         let isTitle = column == 0 && cell.plain.contains(where: \.isLetter)
         write(
           StyledText(isTitle ? [.strong(cell)] : label + cell),

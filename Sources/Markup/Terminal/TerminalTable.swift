@@ -4,9 +4,9 @@ struct TerminalTable {
   private let widths: [Int]
 
   private static let gap = 2
-  /// Text that must wrap is hard to read in a narrower column.
+  /// The minimum width of a column whose text wraps. Narrower columns are hard to read.
   private static let minimumWrappedWidth = 14
-  /// A row with more lines than this is easier to read as a list entry.
+  /// The maximum number of lines in a row. Taller rows are easier to read as list entries.
   private static let maximumRowHeight = 6
 
   /// - Returns: `nil` if the table is not readable in `width` columns.

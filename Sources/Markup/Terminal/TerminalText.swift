@@ -1,7 +1,7 @@
 /// Fits preformatted text to a terminal. A line that fits is unchanged, and a longer one is wrapped
 /// at spaces. A word is never split, so that a path or URL can still be copied or clicked.
 package enum TerminalText {
-  /// The minimum width at which a table's last column is wrapped in place.
+  /// The minimum width needed to wrap text within a table's last column.
   private static let minimumColumnWidth = 24
 
   package static func wrapped(_ text: String, width: Int) -> String {
@@ -28,7 +28,7 @@ package enum TerminalText {
   }
 
   /// - Parameter language: The language of a line of code, or `nil` for other text. A wrapped
-  ///   comment stays a comment, and a wrapped shell command stays one command.
+  ///   comment remains a comment, and a wrapped shell command remains a single command.
   static func lines(of line: Substring, width: Int, language: String? = nil) -> [String] {
     guard line.utf8.count > width, line.columns > width else { return [String(line)] }
     let isCommand = isCommand(line, language: language)
@@ -36,7 +36,8 @@ package enum TerminalText {
     let words = words(of: line, keepsQuotes: isCommand)
     let indent = words.first?.gap ?? 0
     var hanging = String.spaces(indent + 2)
-    // The last column of a table row wraps in place, or moves below the row if it is too narrow.
+    // Wrap the last column of a table row within that column. If the column is too narrow, move its
+    // text below the row.
     var moved: Int?
     if language == nil, let column = lastColumn(of: words) {
       let hasRoom = column.start + minimumColumnWidth <= width

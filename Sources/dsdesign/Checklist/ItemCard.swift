@@ -2,8 +2,8 @@ import DesignReview
 
 /// Lays out a checklist item in a given number of rows.
 ///
-/// The question and the team's answer always appear. The evidence gets the remaining rows, with the
-/// most important first.
+/// The question and the team's answer always appear. The remaining rows show the evidence, starting
+/// with the most important.
 struct ItemCard {
   let page: ChecklistPage
   let screen: Screen

@@ -4,9 +4,9 @@
   import Darwin
 #endif
 
-/// Set by the signal handler and read between key presses.
+/// The most recent signal, which is set by the signal handler and read between key presses.
 nonisolated(unsafe) private var lastSignal: Int32 = 0
-/// The terminal settings to restore, however the program exits.
+/// The terminal settings to restore, regardless of how the program exits.
 nonisolated(unsafe) private var originalSettings = termios()
 nonisolated(unsafe) private var isChanged = false
 
@@ -62,7 +62,7 @@ final class KeyReader {
     var action = sigaction()
     action.handle { lastSignal = $0 }
     for signal in Self.terminationSignals + [SIGTSTP] { sigaction(signal, &action, nil) }
-    // A disconnected terminal is detected by the failed write instead.
+    // Ignore SIGPIPE. A disconnected terminal is detected when a write fails.
     signal(SIGPIPE, SIG_IGN)
     var last = sigaction()
     last.sa_flags = Int32(bitPattern: UInt32(SA_RESETHAND))
@@ -186,7 +186,7 @@ final class KeyReader {
       bytes.append(byte)
     }
     let sequence = bytes
-    // A following byte that is not part of a sequence is a separate key press.
+    // If the byte after Escape is not part of an escape sequence, treat it as a separate key press.
     let isSequence =
       sequence.count > 2 && [UInt8(ascii: "["), UInt8(ascii: "O")].contains(sequence[1])
     guard isSequence else { return take(1, .escape) }

@@ -11,7 +11,7 @@ struct LineEditor {
   enum Outcome: Equatable {
     case entered(String)
     case cancelled
-    /// The program must exit; carries the text typed so far.
+    /// The program must exit. The associated string is the text typed so far.
     case ended(String, KeyReader.Event)
   }
 

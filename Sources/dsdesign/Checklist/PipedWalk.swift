@@ -46,7 +46,7 @@ struct PipedWalk {
       if count < 0, errno == EINTR { continue }
       guard count == 1 else { return bytes.isEmpty ? nil : text(bytes) }
       if byte == 0x0A { return text(bytes) }
-      // Truncate the line: no useful note is this long.
+      // Truncate very long lines, because no useful note needs more than 64 KiB.
       if bytes.count < 1 << 16 { bytes.append(byte) }
     }
   }

@@ -7,9 +7,9 @@ import SystemIO
 /// Writes lines to standard output without moving the cursor, so that dumb terminals, screen
 /// readers and files all get the same text.
 struct Screen {
-  /// Whether to use bold text. Styles never carry meaning on their own.
+  /// Whether to use bold text. No information is conveyed by style alone.
   let usesStyle: Bool
-  /// Set once the terminal is disconnected; later output is dropped.
+  /// Whether the terminal has been disconnected, after which all output is discarded.
   private(set) var isDisconnected = false
 
   init() { usesStyle = Terminal.usesColor(1) }

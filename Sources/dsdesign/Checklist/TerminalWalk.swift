@@ -10,7 +10,7 @@ import SystemIO
   import Darwin
 #endif
 
-/// Runs the checklist interactively. Each key press is saved before the next is read.
+/// Runs the checklist interactively. Each change is saved before the next key press is read.
 struct TerminalWalk {
   var session: WalkSession
   let keys: KeyReader
@@ -96,7 +96,7 @@ struct TerminalWalk {
     case .entered(let new): if new != text ?? "" { take(step(new)) }
     case .cancelled: break
     case .ended(let new, let event):
-      // Save the partial text: an unfinished sentence is better than a lost one.
+      // Save the partially typed text, so that it is not lost.
       if !new.isEmpty, new != text { take(step(new)) }
       terminate(by: event)
     }
@@ -120,13 +120,13 @@ struct TerminalWalk {
     }
   }
 
-  /// Prints the item and the keys so that they fit on the screen. The item is printed again before
-  /// each prompt, so it never scrolls away.
+  /// Prints the item and the key bindings so that they fit on the screen. The item is printed again
+  /// before each prompt, so it never scrolls out of view.
   private mutating func prompt(_ page: ChecklistPage) {
     let screen = session.screen
     let footer = [""] + notice + WalkCommand.keys.flatMap(screen.wrapped)
     notice = []
-    // One more row is for the prompt, and one for the confirmation of the previous answer.
+    // Reserve one row for the prompt and one for the confirmation of the previous answer.
     let card = ItemCard(page: page, screen: screen).lines(rows: screen.height - footer.count - 2)
     session.screen.show(lines: card + footer)
     session.screen.write("> ")

@@ -9,13 +9,13 @@ enum WalkCommand: Equatable {
   case editNote, editOwner, editDue
   case details, help, quit
 
-  /// The keys as they are listed below an item, in lines that fit 80 columns.
+  /// The key bindings shown below an item, in lines that fit in 80 columns.
   static let keys = [
     "y yes · p partly · n no · x not applicable · i details · s skip · b back",
     "e note · o owner · d due date · u clear the answer · q quit · ? help",
   ]
 
-  /// `nil` if the key is not bound.
+  /// Creates the command for a key, or returns `nil` if the key is not bound.
   init?(key: Character) {
     switch key.lowercased() {
     case "y": self = .step(.answer(.yes))
@@ -41,7 +41,8 @@ enum WalkCommand: Equatable {
     let help: String
   }
 
-  /// Parses a key, the word for a key, or `e`, `o` or `d` followed by text.
+  /// Parses a line that contains a command key, a command name, or `e`, `o` or `d` followed by
+  /// text.
   init(line: String) throws(InvalidCommand) {
     let words = line.split(separator: " ", maxSplits: 1, omittingEmptySubsequences: true)
     let text = words.joined(separator: " ")

@@ -5,7 +5,7 @@ import Reporting
 import DesignReview
 import DSDesignKit
 
-/// A checklist walk together with its answers file and its screen.
+/// A checklist walkthrough together with its answers file and its screen.
 struct WalkSession {
   var walk: Walkthrough
   let store: AnswersStore

@@ -67,7 +67,8 @@ struct FixCommand: ParsableCommand {
     if !names.isEmpty, !result.unfixed.isEmpty { throw ExitCode(1) }
   }
 
-  /// A rule ID has neither a dot nor a slash.
+  /// Returns whether an argument is a path rather than a finding name. A rule ID never contains a
+  /// dot or a slash.
   private static func isPath(_ argument: String) -> Bool {
     argument == "-" || Files.exists(argument)
       || argument.prefix { $0 != "@" }.contains { $0 == "." || $0 == "/" }

@@ -55,7 +55,7 @@ struct Gate: ParsableArguments {
     return gate
   }
 
-  /// The spec and the baseline cannot both be standard input.
+  /// Throws an error if both the spec and the baseline would be read from standard input.
   func validate(inputs: [String]) throws(DiagnosticError) {
     if inputs.contains("-"), baseline == "-" {
       throw DiagnosticError(
@@ -87,7 +87,8 @@ struct Gate: ParsableArguments {
     !exitZero && !failing(analysis, triage).isEmpty
   }
 
-  /// Prints new findings to standard error, because the report itself lists all findings.
+  /// Prints the new findings to standard error, because the report itself lists both new and
+  /// existing findings.
   func reportNewFindings(_ analysis: Analysis, _ triage: Triage) {
     guard triage.isCompared else { return }
     let shown = 20

@@ -29,7 +29,8 @@ struct MCPCommand: ParsableCommand {
     help: ArgumentHelp("Stop a tool call that runs for longer than this.", valueName: "duration"))
   var timeout = "5m"
 
-  /// The server starts itself with this flag for each tool call.
+  /// Whether this process is a worker. The server launches a copy of itself with this flag for each
+  /// tool call.
   @Flag(help: .private)
   var worker = false
 

@@ -35,7 +35,8 @@ struct Manual: ParsableCommand {
     KnowledgeBase.load(BuiltIn.knowledge(), schema: FactTypes.schema).0
   }
 
-  /// ArgumentParser exposes its command metadata only as the output of a hidden option.
+  /// Builds the command pages from the output of a hidden option, which is the only way that
+  /// ArgumentParser exposes its command metadata.
   private func pages() throws(DiagnosticError) -> CommandPages {
     do {
       _ = try DSDesign.parseAsRoot(["--experimental-dump-help"])

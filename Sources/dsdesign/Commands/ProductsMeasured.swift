@@ -4,7 +4,7 @@ import Knowledge
 
 /// Results of tests on real servers that apply to a product's configuration.
 struct ProductMeasurements {
-  /// The outcomes from one setup that test one fact.
+  /// A test setup, together with its outcomes for a particular fact.
   typealias SupportingTrials = (setup: MeasuredSetup, outcomes: [MeasuredSetup.Outcome])
 
   private let evaluation: ProductEvaluation
@@ -25,7 +25,7 @@ struct ProductMeasurements {
     }
   }
 
-  /// A trial applies only if it tested the fact's current value. Single-node trials are used for a
+  /// Returns the trials that tested the fact's current value. Single-node trials are used for a
   /// replicated configuration, and vice versa, only if no matching trials exist.
   private func support(_ fact: String, _ value: String) -> [SupportingTrials] {
     let all = setups.compactMap { setup -> SupportingTrials? in
@@ -38,7 +38,8 @@ struct ProductMeasurements {
     return matching.isEmpty ? all : matching
   }
 
-  /// Returns `documented`, or `measured (15.18, 3 attempts)` with the fewest attempts of any trial.
+  /// Returns `documented`, or a string such as `measured (15.18, 3 attempts)` that gives the
+  /// version tested and the smallest number of attempts in any trial.
   func basis(of fact: String, _ value: String) -> String {
     let support = support(fact, value)
     guard let version = support.first?.setup.version,
@@ -68,7 +69,8 @@ struct ProductMeasurements {
     }
   }
 
-  /// One line per group of trials with the same result. Trials that observed something come first.
+  /// Returns one line for each group of trials with the same result. Trials that observed the
+  /// tested behavior come first.
   private static func grouped(_ outcomes: [MeasuredSetup.Outcome]) -> [String] {
     var groups: [(result: String, trials: [String])] = []
     for outcome in outcomes.filter({ $0.seen > 0 }) + outcomes.filter({ $0.seen == 0 }) {

@@ -70,8 +70,8 @@ struct ProductText {
     return lines
   }
 
-  /// Whether the setting is irrelevant here: only inactive profiles read it, and no other value
-  /// would change a guarantee.
+  /// Returns whether a setting is irrelevant to this configuration, because only inactive profiles
+  /// read it and changing its value would not change a guarantee.
   private func isIrrelevant(_ setting: ProductSetting) -> Bool {
     let name = setting.names[0]
     let product = evaluation.product
@@ -259,7 +259,7 @@ struct ProductJSON {
     ]
   }
 
-  /// `null` stands for no bound.
+  /// Converts a limit to JSON. An unbounded value is encoded as `null`.
   private func limit(_ name: LimitName, _ limit: StoreLimit) -> JSONValue {
     func number(_ value: Double) -> JSONValue { value.isFinite ? .double(value) : .null }
     return [

@@ -87,8 +87,9 @@ struct ReviewCommand: ParsableCommand {
     }
   }
 
-  /// The explicit format, or else the one that the output file's extension implies. The extension
-  /// is ignored with a custom template, which may already produce HTML.
+  /// The format specified on the command line, or else the format implied by the output file's
+  /// extension. The extension is ignored if there is a custom template, because the template may
+  /// already produce HTML.
   private var chosenFormat: Format {
     let name = template == nil ? output?.lowercased() ?? "" : ""
     return format ?? (name.hasSuffix(".html") || name.hasSuffix(".htm") ? .html : .markdown)

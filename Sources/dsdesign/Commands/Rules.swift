@@ -63,7 +63,8 @@ struct Rules: ParsableCommand {
       }
     }
 
-    /// One row per rule is too wide for a terminal.
+    /// Lists the rules grouped by topic, because a table with one row per rule is too wide for a
+    /// terminal.
     private static func byTopic(_ rows: [Row]) -> String {
       let groups = Dictionary(grouping: rows) { row in
         switch row.kind {

@@ -88,8 +88,8 @@ extension SimulateRun {
     return try subject(of: operation, kind, analysis)
   }
 
-  /// The protocol's family determines the subject. With no protocol, an operation with several
-  /// participants is simulated by its steps.
+  /// Returns the subject to simulate for an operation, based on the protocol's family. If no
+  /// protocol is given and the operation has several participants, its steps are simulated.
   private func subject(
     of operation: String, _ kind: ProtocolKind?, _ analysis: Analysis
   ) throws -> RunSubject {
@@ -141,7 +141,7 @@ extension SimulateRun {
   }
 }
 
-/// The seeds to run: a range such as `1..20`, or every n-th seed of it for a shard.
+/// The seeds to run, given as a range such as `1..20`. A shard runs every nth seed in the range.
 struct SeedRange {
   let all: [UInt64]
 

@@ -130,8 +130,8 @@ struct SimulateRun: ParsableCommand {
     return text
   }
 
-  /// Prints the events after the warm-up, timed from its end. Text output starts with a legend of
-  /// node names.
+  /// Prints the events that follow the warm-up, with times relative to the end of the warm-up. Text
+  /// output starts with a legend of node names.
   private func show(_ run: ProtocolRun, as trace: Trace) {
     if trace == .text {
       for (node, name) in run.nodeNames.enumerated() {

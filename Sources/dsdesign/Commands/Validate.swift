@@ -48,7 +48,8 @@ struct Validate: ParsableCommand {
         .error, "this file is only part of a spec, but each argument is validated separately",
         at: nil, fileName: sources[0].name,
         help: "run 'dsdesign validate \(folder)' to validate the files of that directory together")
-      // If the whole spec is valid, every error is due to the missing parts.
+      // If the complete spec is valid, all errors in this file are caused by the absence of the
+      // other files.
       let whole: Validation? = try? session.validate(SpecFiles.read([folder]))
       let others: [Diagnostic] = whole?.spec == nil ? validation.diagnostics : []
       return (others + [cause], nil)

@@ -8,7 +8,7 @@ struct BenchFile {
   let operations: OperationReport?
   let protocols: JSONValue?
 
-  /// Throws if the file does not contain benchmark results.
+  /// Loads benchmark results from a file. Throws an error if the file does not contain any.
   init(_ path: String) throws(DiagnosticError) {
     let file = try Files.read(path)
     let (json, diagnostics) = JSONReader.read(file)

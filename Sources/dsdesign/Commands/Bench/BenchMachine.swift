@@ -93,7 +93,7 @@ enum BenchMachine {
     guard let line = text("/proc/stat")?.split(separator: "\n").first, line.hasPrefix("cpu ") else {
       return nil
     }
-    // user nice system idle iowait irq softirq steal
+    // The columns are user, nice, system, idle, iowait, irq, softirq and steal.
     let ticks = line.split(separator: " ").dropFirst().compactMap { Double($0) }
     let perSecond = Double(sysconf(Int32(_SC_CLK_TCK)))
     guard ticks.count >= 8, perSecond > 0 else { return nil }

@@ -3,9 +3,9 @@ import Diagnostics
 
 /// The benchmarks selected by the names on the command line.
 struct BenchSelection {
-  /// In table order.
+  /// The selected operation benchmarks, in the order of the results table.
   private(set) var operations: [AlgorithmBenchmarks] = OperationBenchmarks.all
-  /// In table order.
+  /// The selected protocol benchmarks, in the order of the results table.
   private(set) var protocols: [ProtocolKind] = ProtocolKind.allCases
 
   /// Selects the named benchmarks, or all of them if `names` is empty. Throws on an unknown name.

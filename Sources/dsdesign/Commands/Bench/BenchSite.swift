@@ -6,8 +6,8 @@ import SystemModel
 import Calculators
 
 extension ProtocolBenchmarks.Plan {
-  /// A plan for a spec's topology. Nodes are assigned to zones round-robin, and clients run
-  /// wherever operations are called from.
+  /// Creates a benchmark plan for a spec's topology. Nodes are assigned to zones round-robin, and
+  /// clients run in the locations from which operations are called.
   init(_ topology: TopologyLatencies, named name: String) {
     let places = topology.places
     let paths = places.map { from in
@@ -59,7 +59,8 @@ extension ProtocolBenchmarks.Plan {
 }
 
 extension ProtocolDeployment.NetworkPath {
-  /// Preserves the median and standard deviation by giving each direction exponential jitter.
+  /// Creates a network path with exponential jitter in each direction, chosen to preserve the
+  /// estimate's median and standard deviation.
   fileprivate init(_ path: TopologyLatencies.RoundTripEstimate) {
     // The sum of two exponentials with mean m has standard deviation √2 m and median 1.678 m.
     let mean = min(
