@@ -97,6 +97,60 @@ struct PropertyTests {
     #expect(try result(.atMostOnce, "add-fee", in: body) == expected)
   }
 
+  @Test(arguments: [("repeatable-read", Expected.stated), ("serializable", .holds)])
+  func `snapshot isolation does not limit the size of a set`(level: String, expected: Expected)
+    throws
+  {
+    let body = """
+      stores: {db: {product: postgresql}}
+      data: {guest: {store: db, type: set, invariants: [upper-bound]}}
+      operations: {invite: {reads: guest, writes: guest, guard: none, isolation: \(level)}}
+      """
+    #expect(try result(.invariant, "guest", in: body) == expected)
+  }
+
+  @Test(arguments: [
+    ("true", "single-writer", Expected.holds), ("true", "none", .stated),
+    ("false", "single-writer", .stated),
+  ])
+  func `a consistent read in the home region is not stale`(
+    isConsistent: String, guardKind: String, expected: Expected
+  ) throws {
+    let body = """
+      topology: {regions: {us: {}, eu: {}}}
+      stores:
+        db: {product: dynamodb, replicas: [us, eu], settings: {ConsistentRead: \(isConsistent)}}
+      data: {balance: {store: db, class: money, home: per-item}}
+      operations: {pay: {reads: balance, writes: balance, guard: \(guardKind)}}
+      """
+    #expect(try result(.noLostUpdate, "balance", in: body) == expected)
+  }
+
+  @Test func `a stale read that the spec does not list is only presumed`() throws {
+    let body = """
+      topology: {regions: {us: {}, eu: {}}}
+      stores: {db: {product: dynamodb, replicas: [us, eu], settings: {ConsistentRead: true}}}
+      data: {spent: {store: db, type: counter, invariants: [upper-bound], written_in: [us, eu]}}
+      operations:
+        charge: {writes: spent, publishes: {Charged: {via: outbox}}}
+        add-fee: {consumes: {Charged: {}}, writes: spent}
+      """
+    #expect(try result(.readYourWrites, "add-fee", in: body) == .presumed)
+  }
+
+  @Test(arguments: [("transactional.id: sum-1", Expected.holds), ("acks: all", .stated)])
+  func `exactly-once delivery needs broker transactions`(setting: String, expected: Expected)
+    throws
+  {
+    let body = """
+      stores: {bus: {product: kafka, role: broker, settings: {\(setting)}}}
+      data: {total: {store: bus}}
+      operations:
+        sum: {consumes: {Sold: {from: bus, delivery: exactly-once}}, writes: total, idempotent: false}
+      """
+    #expect(try result(.atMostOnce, "sum", in: body) == expected)
+  }
+
   @Test func `a publisher's retry reaches a consumer that is never redelivered to`() throws {
     let body = """
       stores: {db: {product: mysql}, bus: {product: kafka}}

@@ -109,6 +109,18 @@ struct ReportTests {
       ])
   }
 
+  @Test func `a lock whose holders have no effect is listed as not checked`() throws {
+    let report = try verify(
+      spec(
+        """
+        stores: {db: {product: mysql}}
+        operations: {refresh: {holds: turn}}
+        coordination: {turn: {store: db}}
+        """))
+    #expect(report.checks.isEmpty)
+    #expect(report.gaps.count == 1 && report.gaps[0].contains("no holder lists a write"))
+  }
+
   @Test func `a search that reaches its limit is undecided`() throws {
     let text = withdrawal(of: "money", "guard: row-lock")
     let complete = try verify(text).check(.noLostUpdate, "total")

@@ -12,33 +12,43 @@ import YAMLDocument
 /// An example to which no check applies is skipped. Most of those omit the other party: the writer
 /// of a stale read, the source of a copy, the holder of a lock or the effect that is repeated.
 struct RuleAgreementTests {
-  /// Rules with a `caught` example in which the check holds, and why both are right.
-  private static let widerThanTheModel = [
-    "retried-without-idempotency": "It trusts `idempotent: false`, even if the callee only reads.",
-    "isolation-name-misleads": "It warns of the level's name, even if no anomaly follows.",
-    "snapshot-lets-write-skew":
-      "The model has one key per item, so it cannot show write skew between an item's rows.",
-    "last-writer-drops-members": "A blind overwrite of a register loses no update in the model.",
+  /// Rules with a `caught` example in which the check holds, and why the search misses the problem.
+  private static let widerThanTheModel: [String: String] = [
+    "retried-without-idempotency":
+      "The rule trusts `idempotent: false`, but the spec lists no effect that could be repeated.",
+    "isolation-name-misleads":
+      "The rule warns that a level is weaker than its name, even if no checked property needs it.",
+    "last-writer-drops-members":
+      "In the model, a blind overwrite of a register replaces the value and loses no update.",
     "guard-of-one-copy-among-writers":
-      "Certification aborts one of two writes to the same row, although the lock is local.",
+      "The model has one key per item, so certification aborts one of the two writes. "
+      + "Writes to different rows would both commit.",
     "state-not-shared": "No property relates a reader to a writer unless it `follows` the writer.",
-    "cache-not-shared": "The model accepts a TTL within the default staleness.",
-    "lock-not-shared": "The holders have no effect that could overlap.",
-    "done-again-after-a-break": "The model repeats a request only if the spec names a reason.",
-    "retriable-step-not-idempotent": "In the model, only a call to a service can time out.",
-    "broker-redelivers": "The model trusts `exactly-once` if all writes stay in the broker.",
+    "cache-not-shared":
+      "The search accepts a TTL within the default staleness. The rule does not if the spec "
+      + "expects a write to be visible at once.",
+    "done-again-after-a-break":
+      "The rule assumes that interrupted work is run again. The model repeats a request only if "
+      + "the spec names a reason, and reports the interruption under `atomicity`.",
+    "retriable-step-not-idempotent":
+      "In the model, a write to a store cannot time out, so the step is never retried.",
   ]
 
-  /// Rules with an `allowed` example that has a different problem, which only the search reports.
+  /// Rules with an `allowed` example that the search reports, and the problem in that example.
   private static let withAnotherProblem: [String: String] = [
-    "key-unknown-to-callee": "A client that sends a key may repeat the request without `retries`.",
+    "key-unknown-to-callee":
+      "Without durable progress, nothing records the call, so a repeated request calls again. "
+      + "A client that sends a key may repeat the request even without `retries`.",
     "invariant-needs-one-decision":
-      "With one home region and `guard: none`, requests still race there.",
-    "repeat-does-steps-again": "A workflow repeats a call whose result it had not yet recorded.",
+      "With `guard: none`, two requests still race within the home region.",
+    "repeat-does-steps-again":
+      "A durable workflow repeats a non-idempotent call if the call times out, or if the workflow "
+      + "crashes before it records the result.",
     "slow-answer-repeats-the-effect":
-      "A lost response repeats the call, even if the callee is fast.",
+      "`on_timeout: reconcile` covers a slow callee. Without durable progress, it does not cover "
+      + "a client that repeats the whole request.",
     "snapshot-lets-write-skew":
-      "The store cannot provide the `guard: serializable` that is declared.",
+      "The store provides only snapshot isolation, so `guard: serializable` has no effect.",
   ]
 
   /// For each rule, the properties whose violations it describes.

@@ -120,6 +120,9 @@ struct Checker: Sendable {
       group.inferences
       + absent.plans.flatMap(\.inferences).uniqued().filter { inference in
         switch inference {
+        case .unlistedRead(let reader, let item) where group.property == .readYourWrites:
+          group.roles[group.subject].operation == reader
+            && design.cells[group.cells[0]].item == item
         case .unlistedRead(_, let item):
           [.noLostUpdate, .invariant].contains(group.property)
             && design.cells[group.cells[0]].item == item

@@ -25,9 +25,12 @@ extension Planner {
     report(constrained.map(\.name).filter { lacks(.invariant, $0) }) {
       "The invariants of \($0): no writer lists the read or the `guard` that checks them."
     }
-    let locks = design.locks.filter(\.isForCorrectness)
-    report(locks.map(\.name).filter { lacks(.mutualExclusion, $0) }) {
+    let locks = design.locks.filter { $0.isForCorrectness && lacks(.mutualExclusion, $0.name) }
+    report(locks.filter { $0.holders.isEmpty }.map(\.name)) {
       "Mutual exclusion under \($0): no operation has `holds`."
+    }
+    report(locks.filter { !$0.holders.isEmpty }.map(\.name)) {
+      "Mutual exclusion under \($0): no holder lists a write, an event or a call with a side effect."
     }
     let unknown = design.stores.indices.filter { store in
       design.stores[store].product == nil && design.stores[store].isDeclared

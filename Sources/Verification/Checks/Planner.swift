@@ -242,6 +242,8 @@ struct Planner: Sendable {
   private func exclusionGroups(lock: Int) -> [Group] {
     guard design.locks[lock].isForCorrectness else { return [] }
     let stated = design.locks[lock].holders
+    // If no holder has an effect, the check would pass even though the lock excludes nobody.
+    guard stated.isEmpty || stated.contains(where: { plans[$0].effectCount > 0 }) else { return [] }
     let holders =
       stated.isEmpty
       ? design.operations.indices.filter { design.operations[$0].likelyLock == lock } : stated

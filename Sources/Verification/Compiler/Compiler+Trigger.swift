@@ -104,11 +104,11 @@ extension Compiler {
       return
     }
     plan.delivery.afterCrash = .always
-    // A broker's exactly-once guarantee covers only what is written to that broker.
+    // A broker's exactly-once guarantee needs transactions, and covers only writes to that broker.
     let staysInBroker = operation.steps.allSatisfy { step in
       step.calls.isEmpty && step.writes.allSatisfy { design.cells[$0].store == consumption.broker }
     }
-    if consumption.delivery == .exactlyOnce, staysInBroker {
+    if consumption.delivery == .exactlyOnce, staysInBroker, broker?.transactions != .unsupported {
       isTransactionalConsumer = true
       return
     }

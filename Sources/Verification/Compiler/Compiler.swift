@@ -167,6 +167,7 @@ struct Compiler {
     let store = design.cells[cell].store
     let isLocked = plan.actions.contains { $0.rows.contains(cell) }
     var lags = operation.access(to: store).readsLag && !isLocked
+    if isReadInHomeRegion(cell) { lags = false }
     if design.item(of: cell).isWrittenInSeveralRegions, operation.writes(cell) { lags = true }
     // A poller is triggered by a row on the replica that it reads, so that read cannot miss the
     // row.
@@ -202,6 +203,14 @@ struct Compiler {
     fill.writes = [Write(cell: cache, kind: .copy, isIdempotent: true, isVersioned: isVersioned)]
     fill.isImplicit = true
     plan.actions.append(fill)
+  }
+
+  /// Whether the operation reads the cell in the only region that writes it, and sees that region's
+  /// writes. A unique item is excluded, because two home regions can claim the same value.
+  private func isReadInHomeRegion(_ cell: Int) -> Bool {
+    let item = design.item(of: cell)
+    return item.hasHomeRegion && !item.isUnique && operation.writes(cell)
+      && operation.access(to: design.cells[cell].store).seesWritesInRegion
   }
 
   private var readsThroughCacheByDefault: Bool {

@@ -89,6 +89,8 @@ struct Design: Sendable {
     var readsLag = false
     /// The lag follows from the product's default settings, which the spec may not have listed.
     var lagIsDefault = false
+    /// Whether a read sees every write that was acknowledged in the reader's own region.
+    var seesWritesInRegion = false
     /// A conditional write is checked against all replicas, although several accept writes.
     var hasGlobalCompareAndSet = false
   }
@@ -117,6 +119,8 @@ struct Design: Sendable {
     /// Several replicas accept writes without coordination.
     var hasConcurrentWriters = false
     var isWrittenInSeveralRegions = false
+    /// Whether all writes to one record are routed to that record's home region.
+    var hasHomeRegion = false
     /// Each process or site has its own copy, and requests are not routed by key.
     var isSplit = false
     /// Whether concurrent writes are merged. `rejectsConflicts` says whether one of them is

@@ -67,6 +67,7 @@ struct DesignReader: Sendable {
     let hasLaggingReplicas: Bool
     let readsLagByDefault: Bool
     let showsWritesLate: Bool
+    let seesWritesInRegion: Bool
     let hasGlobalCompareAndSet: Bool
 
     init(_ record: Expressions.Record) {
@@ -79,6 +80,7 @@ struct DesignReader: Sendable {
       let isCurrent = record.text("reads").map(DesignReader.seesLatestWrite) ?? true
       hasLaggingReplicas = !areFresh && record["nodes"] != .int(1)
       showsWritesLate = (record.duration("shows_after") ?? .zero) > .zero && !isCurrent
+      seesWritesInRegion = record.text("region_reads").map(DesignReader.seesLatestWrite) ?? false
       readsLagByDefault =
         hasLaggingReplicas && !isCurrent && record.flag("leader_reads") != true
         && record.text("replication") != "none"
@@ -174,6 +176,8 @@ struct DesignReader: Sendable {
       access.readsLag && operation.readsFrom == nil && operation.settings == nil
       && spec.stores.entries[index].value.settings == nil && own.isKnown && !own.showsWritesLate
     if own.showsWritesLate { access.readsLag = true }
+    let target = operation.readsFrom?.value
+    access.seesWritesInRegion = own.seesWritesInRegion && (target == nil || target == .leader)
     return access
   }
 
@@ -218,6 +222,7 @@ struct DesignReader: Sendable {
         subject.record.flag("concurrent_writes") == true && conflicts != "reject"
       item.isWrittenInSeveralRegions =
         item.hasConcurrentWriters && subject.record.list("writing_regions").count > 1
+      item.hasHomeRegion = stated.home != nil
       item.isSplit =
         stated.home == nil && stated.derivedFrom.isEmpty
         && (design.stores[stores[0]].hasSeparateCopies
