@@ -25,7 +25,7 @@ package enum Property: String, CaseIterable, Sendable {
     switch self {
     case .noLostUpdate: "Every acknowledged change is reflected in the final value."
     case .invariant:
-      "If two operations check the invariant without seeing each other, at most one commits."
+      "If two operations check the invariant without seeing each other's write, at most one commits."
     case .atMostOnce: "Each write and call takes effect at most once per request or message."
     case .atomicity: "An operation eventually has all of its effects or none."
     case .noLostMessage: "Every message or row is eventually processed."
@@ -42,7 +42,7 @@ package enum Property: String, CaseIterable, Sendable {
   var tracksCopies: Bool { self == .convergence || self == .readYourWrites }
 }
 
-/// One property of one data item, operation or lock, and what the search found.
+/// The result of checking one property of one data item, operation or lock.
 package struct Check: Sendable {
   package struct ID: Hashable, Sendable {
     package let property: Property
@@ -56,16 +56,16 @@ package struct Check: Sendable {
 
   package enum Result: String, Sendable {
     case holds, violated
-    /// The search reached its limit. This is never a pass.
+    /// The search reached its limit without finding a violation. This does not count as a pass.
     case undecided
   }
 
   package let id: ID
   package let result: Result
-  /// States explored, summed over the groups of operations that the check covers.
+  /// The total number of states explored in all the groups of operations that the check covers.
   package let states: Int
   package let bound: SearchBound
-  /// Present if `result` is `violated`.
+  /// The violation, or `nil` unless `result` is `violated`.
   package let violation: PropertyViolation?
 
   package var property: Property { id.property }
@@ -74,13 +74,13 @@ package struct Check: Sendable {
 
 /// The limits within which a check searched for violations.
 package struct SearchBound: Equatable, Sendable {
-  /// Concurrent requests, messages or runs.
+  /// The maximum number of concurrent requests, messages or scheduled runs.
   package var requests = 1
   package var faults = 0
 
   package init() {}
 
-  /// For example "2 concurrent requests, 1 fault".
+  /// A description of the bound, such as "2 concurrent requests, 1 fault".
   package var text: String {
     let faults = faults == 0 ? "no faults" : faults == 1 ? "1 fault" : "\(faults) faults"
     return (requests == 1 ? "1 request" : "\(requests) concurrent requests") + ", \(faults)"

@@ -9,8 +9,8 @@ extension VerificationReport {
     let subject: String
   }
 
-  /// Returns the violations that a rule describes, and one finding for each other cause that passes
-  /// the reporting threshold. No fix is searched for the remaining violations.
+  /// Returns the violations that a rule already describes, and one finding for each other cause
+  /// that passes the reporting threshold. The fix search skips all remaining violations.
   package func findings(given found: [Finding]) -> [SearchFinding] {
     let violations = violations
     guard !violations.isEmpty else { return [] }
@@ -48,7 +48,7 @@ extension VerificationReport {
     }
   }
 
-  /// The names under which a rule can report the same problem.
+  /// Returns the names of the subjects for which a rule might report the same problem.
   private func involvedNames(in check: Check) -> [String] {
     guard let violation = check.violation else { return [check.subject] }
     let (design, group) = (checker.design, violation.witness.group)
@@ -64,7 +64,8 @@ extension VerificationReport {
     }
   }
 
-  /// The checks of these properties in which an operation, item, cache or lock takes part.
+  /// Returns the checks of the given properties that involve the named operation, item, cache or
+  /// lock.
   package func checks(of properties: [Property], involving name: String) -> [Check] {
     let design = checker.design
     return checks.filter { check in

@@ -22,7 +22,7 @@ extension Verifier {
     return (analysis, report)
   }
 
-  /// A runner that also runs the examples of the rules with `search`.
+  /// An example runner that also handles the rules that have a `search` key.
   package var exampleRunner: ExampleRunner {
     var runner = ExampleRunner(knowledge: knowledge)
     runner.violatedProperties = { analysis in

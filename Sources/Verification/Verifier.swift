@@ -11,13 +11,14 @@ package struct Verifier: Sendable {
   let knowledge: KnowledgeBase
   private let stateLimit: Int
 
-  /// - Parameter stateLimit: States in one search, after which its check is undecided.
+  /// - Parameter stateLimit: The maximum number of states in one search. A check is undecided if
+  ///   one of its searches exceeds this limit.
   package init(knowledge: KnowledgeBase, stateLimit: Int = Verifier.defaultStateLimit) {
     self.knowledge = knowledge
     self.stateLimit = stateLimit
   }
 
-  /// Runs every check. Traces and fixes are computed when the report is asked for them.
+  /// Runs every check. The report computes traces and fixes on demand.
   ///
   /// - Parameter facts: The facts of this spec, from `Analyzer`.
   /// - Parameter timing: Overrides for one lock.
@@ -62,7 +63,7 @@ package struct VerificationReport: Sendable {
     /// For a presumed violation, the spec lines that would rule it out if the system has those
     /// protections.
     package let settledBy: [SpecEdit]
-    /// Guesses that the violation depends on, as sentences.
+    /// One sentence for each assumption that the violation depends on.
     package let assumptions: [String]
   }
 

@@ -7,7 +7,7 @@ struct Assessment {
   let check: PlannedCheck
   let witness: Witness
   let weights: FindingWeights
-  /// The rule of the property, if the knowledge has one.
+  /// The rule that reports this property, if the knowledge base has one.
   let rule: FindingRule?
 
   /// The lowest weight in `weights.yaml` at which incorrect data of a class is a serious problem.
@@ -16,7 +16,7 @@ struct Assessment {
   private var trace: Counterexample { witness.counterexample }
   private var property: Property { check.id.property }
 
-  /// The operations that act in the trace, or only the subject if that is an operation.
+  /// The check's subject if it is an operation, and otherwise all operations in the trace.
   private var actors: [Design.Operation] {
     property.subjectKind == .operation
       ? [design.operations[check.subject]] : participants.map { design.operations[$0] }
@@ -63,7 +63,7 @@ struct Assessment {
       witness: witness)
   }
 
-  // MARK: How much it matters
+  // MARK: Impact
 
   /// The most valuable class of data that the violation corrupts or hides.
   private var stake: DataClass? {
@@ -133,8 +133,9 @@ struct Assessment {
 
   /// Whether the violation could be reported for almost any system.
   ///
-  /// Any operation with two effects can crash between them. Such a crash is worth a question only
-  /// if the spec shows that the effects belong together, or if one is an event that others rely on.
+  /// Any operation with two effects can crash between them. Such a crash is worth reporting only if
+  /// the spec shows that the effects belong together, or if one of the effects is an event that
+  /// other operations rely on.
   private var isTrueOfAnySystem: Bool {
     property == .atomicity && !witness.isDualWrite && !isRequired && !actors[0].isSaga
   }

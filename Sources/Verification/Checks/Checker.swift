@@ -1,7 +1,7 @@
 import Knowledge
 import Parallel
 
-/// A counterexample with everything that is needed to name its steps.
+/// A counterexample, together with the context needed to describe its steps in the spec's terms.
 struct Witness: Sendable {
   let group: Group
   /// The plan of each role in the group, as compiled for this counterexample.
@@ -27,7 +27,7 @@ struct Checker: Sendable {
 
   var design: Design { planner.design }
 
-  /// All checks, by property and then in the order of the spec.
+  /// Runs all checks, and returns them ordered by property and then by their order in the spec.
   func checks() -> [Check] {
     Chunks.map(planner.candidates, smallest: 256) { candidates in
       candidates.compactMap { planner.check($0.property, of: $0.subject).map(run) }

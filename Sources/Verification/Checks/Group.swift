@@ -36,7 +36,7 @@ struct Group: Sendable {
 /// A check whose groups have been chosen but not yet searched.
 struct PlannedCheck: Sendable {
   let id: Check.ID
-  /// The index of the item, operation or lock.
+  /// The index of the data item, operation or lock that is checked.
   let subject: Int
   var groups: [Group]
   /// Whether some groups were omitted because there were too many combinations of operations.

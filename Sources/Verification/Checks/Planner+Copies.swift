@@ -5,7 +5,7 @@ extension Planner {
   /// The maximum length of a chain of events that carries a change to a copy.
   private static let maximumHops = 3
 
-  /// The roles that an operation triggers directly.
+  /// Returns the roles that an operation triggers directly.
   private func downstream(of operation: Int) -> [Group.Role] {
     var roles: [Group.Role] = []
     for action in plans[operation].actions {
@@ -104,7 +104,7 @@ extension Planner {
       subjectFollows: follows, inferences: copy.map(sourceInferences) ?? [])
   }
 
-  /// Whether the writer itself, or a stream that it feeds, updates the copy.
+  /// Returns whether the copy is updated by the writer itself or by the writer's change stream.
   private func isMaintained(_ copy: Int, by writer: Int) -> Bool {
     plans[writer].write(of: copy) != nil
       || plans[writer].actions.contains { $0.streams.contains(copy) }
@@ -164,7 +164,7 @@ extension Planner {
     return groups
   }
 
-  /// The operations that put a value that they have read into the cache.
+  /// Returns the operations that fill the cache with a value that they have read.
   private func fillers(of cache: Int, from source: Int) -> [Int] {
     (design.item(of: cache).readers + design.item(of: source).readers).uniqued().filter { reader in
       let operation = design.operations[reader]

@@ -4,7 +4,7 @@ struct LockOrder: Hashable, Sendable {
   let wanted: Int
 }
 
-/// The groups for transactions that lock the same two rows one after the other.
+/// Builds the groups that check for deadlocks between transactions that lock the same two rows.
 extension Planner {
   static func index(_ plans: [Plan]) -> [LockOrder: [Int]] {
     var index: [LockOrder: [Int]] = [:]

@@ -22,7 +22,7 @@ struct Planner: Sendable {
     lockOrders = Self.index(plans)
   }
 
-  /// The properties that can apply to a subject, with the index of that subject.
+  /// Every combination of a property and the index of a subject that the property might apply to.
   var candidates: [(property: Property, subject: Int)] {
     Property.allCases.filter { $0 != .noDeadlock || !lockOrders.isEmpty }.flatMap { property in
       let subjects =
@@ -153,7 +153,7 @@ struct Planner: Sendable {
   /// outlasts a lease, and only if the operations share a lock.
   func pair(_ property: Property, _ first: Int, _ second: Int, cells: [Int]) -> Group {
     var cells = cells
-    // Other cells matter if one operation locks or validates what the other locks or writes.
+    // Add any cell that one operation locks or validates and the other operation locks or writes.
     for (one, other) in [(first, second), (second, first)] {
       for action in plans[one].actions
       where action.instruction.opcode == .lockRows || !action.validated.isEmpty {
@@ -174,7 +174,8 @@ struct Planner: Sendable {
       faults: .leaseExpiry)
   }
 
-  /// Every unordered pair, including each operation with itself, up to the limit on groups.
+  /// Returns the unordered pairs in which at least one operation is relevant, including each
+  /// relevant operation paired with itself. Stops once the limit on groups is exceeded.
   func pairs(of operations: [Int], where isRelevant: (Int) -> Bool = { _ in true }) -> [(Int, Int)]
   {
     var pairs: [(Int, Int)] = []
@@ -259,7 +260,8 @@ struct Planner: Sendable {
 
   // MARK: Equivalent operations
 
-  /// What an operation does to a cell, and everything by which it can interact with another.
+  /// An operation's effect on a cell, and all the ways in which it can interact with other
+  /// operations. Operations with equal signatures are equivalent.
   private struct Signature: Hashable {
     let program: Program?
     let cells: [Int]

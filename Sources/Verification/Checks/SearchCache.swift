@@ -18,7 +18,8 @@ final class SearchCache: Sendable {
     }
   }
 
-  /// A state counts once against the limit for each 192 bytes, which bounds the memory of a search.
+  /// Every 192 bytes of a state count as one state against the limit, so the limit also bounds the
+  /// memory that a search uses.
   private static let wordsPerUnit = 24
 
   private let stateLimit: Int

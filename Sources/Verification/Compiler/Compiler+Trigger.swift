@@ -1,6 +1,7 @@
 import SystemModel
 
-/// Describes every trigger by whether its deliveries can repeat, overlap, be lost or be reordered.
+/// Compiles a trigger to its delivery behavior: whether deliveries can repeat, overlap, be lost or
+/// be reordered.
 extension Compiler {
   mutating func compileTrigger(consumption: Int) {
     let service = operation.service.map { design.services[$0] }
@@ -123,7 +124,8 @@ extension Compiler {
     }
   }
 
-  /// Whether a worker holds a delayed message until the broker gives it to another worker.
+  /// Returns whether a worker holds a delayed message for so long that the broker redelivers the
+  /// message to another worker.
   private func isDelayedPastTimeout(_ consumption: Design.Consumption, by broker: Design.Store?)
     -> Bool
   {

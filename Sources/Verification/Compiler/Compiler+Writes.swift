@@ -9,7 +9,8 @@ extension Compiler {
     let store: Int?
     /// Whether later writes to the same store can join this commit.
     let isOpen: Bool
-    /// The step after which the writes commit. `step` is the step of the latest write.
+    /// The index of the step after which the writes commit. `step` is the index of the step that
+    /// made the latest write.
     let due: Int
     var step: Int
     var writes: [Write]
@@ -331,7 +332,7 @@ extension Compiler {
 
   // MARK: Copies that no operation writes
 
-  /// The invalidations and index updates that follow a write.
+  /// Returns the cache invalidations and index updates that follow a write.
   private mutating func maintainCopies(of cell: Int, in commit: inout PlannedAction)
     -> [PlannedAction]
   {

@@ -12,13 +12,13 @@ struct Compiler {
   private let assumption: Assumption
   var plan = Plan()
 
-  /// For each step, the first step of its transaction.
+  /// For each step, the index of the first step in the same transaction.
   var transactions: [Int] = []
   /// For each step, the position of its first action.
   private var stepStarts: [Int] = []
   /// The reads that have not yet been followed by a write to the same cell.
   var openReads: [OpenRead] = []
-  /// Writes that wait for their commit.
+  /// The writes that have not been committed yet.
   var units: [CommitUnit] = []
   /// Whether the operation's writes commit together with the acknowledgment of its message.
   var isTransactionalConsumer = false
@@ -118,7 +118,7 @@ struct Compiler {
     operation.access(to: store).isolation
   }
 
-  /// The existing rows that a step locks under `guard: row-lock`.
+  /// Returns the existing rows that a step locks under `guard: row-lock`.
   private func lockedRows(at position: Int) -> [Int] {
     let members = operation.steps.indices.filter { transactions[$0] == transactions[position] }
     guard members.contains(where: { operation.steps[$0].guardKind == .rowLock }) else { return [] }
@@ -139,8 +139,8 @@ struct Compiler {
 
   // MARK: Reads
 
-  /// Whether a write implies a read that the spec does not list: the check of an invariant, or the
-  /// regional value that last-writer-wins replication will overwrite.
+  /// Returns whether a write implies a read that the spec does not list. Such a read either checks
+  /// an invariant, or fetches the regional value that last-writer-wins replication will overwrite.
   private func hasUnlistedRead(of cell: Int, step: Design.Step) -> Bool {
     guard !operation.reads(cell), design.cells[cell].sources.isEmpty else { return false }
     let item = design.item(of: cell)
@@ -306,7 +306,7 @@ struct Compiler {
     return !has(.retriable(operation: index, step: position), stated: step.isRetriable)
   }
 
-  /// How a store or service treats a former holder of the operation's lock.
+  /// Returns how a store or service treats a former holder of the operation's lock.
   mutating func fencing(at target: String) -> Instruction.Fencing {
     guard let index = plan.lock else { return .exempt }
     let lock = design.locks[index]
@@ -434,14 +434,14 @@ struct Compiler {
       if let checked {
         plan.actions[position].instruction.effect = plan.actions[checked].instruction.effect
       }
-      // A workflow that resumes goes on with its next step.
+      // A resumed workflow continues with its next step.
       let resumes = isDurable && action.instruction.opcode != .checkKey
       plan.actions[position].instruction.target =
         UInt8(resumes ? min((checked ?? position) + 1, finish) : finish)
     }
   }
 
-  /// Whether a read of the cell shows that this intent has already written it.
+  /// Returns whether reading the cell tells a retry that an earlier attempt has already written it.
   private func recognizesFinishedWork(in cell: Int) -> Bool {
     if design.item(of: cell).isSplit { return false }
     if cell == keyCell { return true }
@@ -450,11 +450,12 @@ struct Compiler {
       || operation.isPeriodic && !design.item(of: cell).isCounter
   }
 
-  /// Marks the crashes after which something other than a stated workflow completes the operation.
+  /// Marks the crash points from which the operation is still completed, by a mechanism other than
+  /// a workflow that the spec declares.
   private mutating func markRepairs() {
     guard operation.progress != .durable else { return }
-    // A workflow that is only assumed does not cover a direct publication, which has a separate
-    // fix.
+    // If the workflow is only assumed, it does not cover an event that is published directly,
+    // because that problem has a separate fix.
     let covered = plan.actions.indices.filter {
       plan.actions[$0].instruction.isRequired
         && (operation.isRepaired || plan.actions[$0].publication == nil)

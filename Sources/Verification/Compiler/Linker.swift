@@ -84,7 +84,7 @@ struct Linker {
       if instruction.cell == 0, group.property.tracksCopies {
         instruction.cache = slot(action.cache)
       }
-      // A cache that the model does not track is a replica that may lag.
+      // Treat a cache that the model does not track as a replica that may lag.
       if action.cache != nil, instruction.cache == Instruction.absent { instruction.mayLag = true }
       if instruction.cell == Instruction.absent { instruction.mayLag = false }
       instruction.expectsWrite =

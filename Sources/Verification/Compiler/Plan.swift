@@ -7,7 +7,7 @@ struct Plan: Sendable {
   var lock: Int?
   /// Programs with the same mutex never run concurrently.
   var mutex: Mutex?
-  /// Protections that the spec neither states nor denies, and that the compiler asked about.
+  /// The protections that the compiler looked up and that the spec neither states nor denies.
   var unknowns: [Protection] = []
   /// The guesses about the design that the compiled instructions depend on.
   var inferences: [Inference] = []
@@ -54,7 +54,7 @@ struct PlannedAction: Sendable {
   var validated: [Int] = []
   /// The callee of a call, or of a read from a service.
   var service: Int?
-  /// The position in `Design.Operation.publishes` of a direct publication.
+  /// If the action publishes an event directly, its index in `Design.Operation.publishes`.
   var publication: Int?
   var events: [String] = []
   /// The copies whose change streams this action feeds.

@@ -21,7 +21,7 @@ enum Protection: Hashable, Sendable {
   case expiry(store: Int)
 }
 
-/// Which of the unspecified protections the compiler takes to be present.
+/// The unspecified protections that the compiler assumes to be present.
 enum Assumption: Sendable {
   case allAbsent
   case allPresent

@@ -2,7 +2,7 @@ import SystemModel
 
 /// Resolves how the parts of a design depend on each other.
 extension Design {
-  /// Adds an item whose cells in all stores but the first are copies.
+  /// Adds an item with one cell in each store. The cells after the first are copies of the first.
   mutating func add(_ item: Item, in stores: [Int]) {
     var item = item
     item.cells = cells.count..<cells.count + stores.count
@@ -19,7 +19,7 @@ extension Design {
     cells[source].copies.append(copy)
   }
 
-  /// The cell for the state that a service owns.
+  /// Returns the cell that represents a service's state, and creates that cell if necessary.
   mutating func cell(forService service: Int) -> Int {
     if let cell = services[service].cell { return cell }
     stores.append(Store(name: services[service].name))

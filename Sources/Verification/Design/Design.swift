@@ -1,9 +1,9 @@
 import SystemModel
 
-/// What the model checker needs from a spec and the catalog, as plain values.
+/// The information that the model checker needs from a spec and the catalog, as plain values.
 ///
-/// Parts refer to each other by index. An optional is `nil` if neither the spec nor the catalog
-/// settles it.
+/// The parts of a design refer to each other by index. An optional property is `nil` if neither the
+/// spec nor the catalog determines its value.
 struct Design: Sendable {
   var stores: [Store] = []
   var services: [Service] = []
@@ -39,9 +39,10 @@ struct Design: Sendable {
 
     enum Ordering: Sendable {
       case unordered
-      /// Messages leave in order, but competing consumers process them concurrently.
+      /// Messages are delivered in order, but competing consumers process them concurrently.
       case queue
-      /// Messages with the same key stay in order; those without a key are spread out.
+      /// Messages with the same key stay in order. Messages without a key are spread across
+      /// partitions.
       case partitioned
       /// The broker gives the messages of one key to one consumer at a time.
       case perKey
@@ -58,7 +59,7 @@ struct Design: Sendable {
     var isRelational = false
     var offersSerializable = false
     var offersTokens = false
-    /// A replica can be asked to wait for a given write.
+    /// Whether a client can ask a replica to wait until it has applied a given write.
     var offersPositions = false
     var poolsTransactions = false
     var invalidation: Invalidation?
@@ -72,7 +73,7 @@ struct Design: Sendable {
     /// reach different copies.
     var hasSeparateCopies = false
     var isInProcess = false
-    /// The product does not accept the specified configuration.
+    /// Whether the product rejects the specified configuration.
     var isMisconfigured = false
 
     var isSourceOfTruth: Bool { ![.cache, .searchIndex, .derived].contains(role) }
@@ -87,22 +88,24 @@ struct Design: Sendable {
     var store: Int
     var isolation: Isolation?
     var readsLag = false
-    /// The lag follows from the product's default settings, which the spec may not have listed.
+    /// Whether the lag follows from the product's default settings. The system might use other
+    /// settings that the spec does not list.
     var lagIsDefault = false
     /// Whether a read sees every write that was acknowledged in the reader's own region.
     var seesWritesInRegion = false
-    /// A conditional write is checked against all replicas, although several accept writes.
+    /// Whether a conditional write is checked against all replicas, even though several replicas
+    /// accept writes.
     var hasGlobalCompareAndSet = false
   }
 
   struct Service: Sendable {
     var name: String
     var isExternal = false
-    /// Whether it can run as more than one process.
+    /// Whether the service can run as more than one process.
     var hasSeveralProcesses: Bool?
     var concurrency: Int?
     var isReadOnly: Bool?
-    /// Whether it deduplicates requests by their idempotency key.
+    /// Whether the service deduplicates requests by their idempotency key.
     var deduplicates: Bool?
     var slowestResponse: Duration?
     /// The cell that represents the service's state, if a data item is derived from the service.
@@ -116,18 +119,19 @@ struct Design: Sendable {
     var invariants: [Invariant] = []
     /// The item's primary cell, followed by its cells in other stores.
     var cells: Range<Int> = 0..<0
-    /// Several replicas accept writes without coordination.
+    /// Whether several replicas accept writes without coordination.
     var hasConcurrentWriters = false
     var isWrittenInSeveralRegions = false
     /// Whether all writes to one record are routed to that record's home region.
     var hasHomeRegion = false
-    /// Each process or site has its own copy, and requests are not routed by key.
+    /// Whether each process or site has its own copy of the item, and requests are not routed by
+    /// key.
     var isSplit = false
     /// Whether concurrent writes are merged. `rejectsConflicts` says whether one of them is
     /// rejected instead.
     var merges = false
     var rejectsConflicts = false
-    /// The spec says that the last writer wins.
+    /// Whether the spec says that conflicts are resolved by last-writer-wins.
     var keepsLastWrite = false
     /// Whether a constraint or unique index in the store enforces the item's invariants.
     var isEnforced = false
@@ -190,7 +194,7 @@ struct Design: Sendable {
     var expires = true
     var timeToLive: Duration?
     var isRenewed = false
-    /// The longest pause of a holder; `nil` if any pause is possible.
+    /// The longest time that a holder can pause, or `nil` if pauses are unbounded.
     var longestPause: Duration?
     var isFenced: Bool?
     /// The names of the stores and services that check the lock's fencing token. An empty array
@@ -313,7 +317,7 @@ struct Design: Sendable {
     !cells[cell].sources.isEmpty && stores[cells[cell].store].role == .cache
   }
 
-  /// The operations whose events or rows trigger this one.
+  /// Returns the operations whose events or writes trigger the given operation.
   func upstream(of index: Int) -> [Int] {
     if case .poll(let item, _) = operations[index].trigger {
       return items[item].writers.filter { $0 != index }
@@ -324,7 +328,7 @@ struct Design: Sendable {
 }
 
 extension Array where Element: Hashable {
-  /// The elements without repetitions, in their order.
+  /// Returns the elements in their original order, without duplicates.
   func uniqued() -> [Element] {
     guard count > 1 else { return self }
     var seen: Set<Element> = []

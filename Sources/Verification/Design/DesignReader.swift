@@ -5,7 +5,7 @@ import Knowledge
 import Parallel
 import SystemModel
 
-/// Builds a `Design` from a spec and its facts. No other file of this module reads either.
+/// Builds a `Design` from a spec and its facts, so that the compiler and the search need neither.
 struct DesignReader: Sendable {
   private let spec: SystemDescription
   private let facts: FactBase
@@ -24,7 +24,7 @@ struct DesignReader: Sendable {
     return reader.design
   }
 
-  /// Whether the edit can change a fact that this reader uses, and not only the spec.
+  /// Returns whether the edit can change a computed fact that this reader uses.
   static func changesFacts(_ edit: SpecEdit, of design: Design) -> Bool {
     let keys = edit.components
     if keys[0] == .key("data") || keys.contains(.key("settings")) || keys.last == .key("isolation")
@@ -50,7 +50,7 @@ struct DesignReader: Sendable {
       ownWrites: stated.ownWrites?.value)
   }
 
-  /// Whether reads with these consistency models see a write that was acknowledged before.
+  /// Returns whether reads under these consistency models see a previously acknowledged write.
   static func seesLatestWrite(_ models: String) -> Bool {
     guard let models = ProvidedFact.models(models).map({ ModelSet($0) }) else { return true }
     return models.implies(.readYourWrites) || models.implies(.regular)
@@ -363,8 +363,8 @@ struct DesignReader: Sendable {
     return stated.every == nil && stated.firesOn?.value != .everyInstance ? .request : .schedule
   }
 
-  /// The stated steps, with the operation's other reads before them and its other calls and writes
-  /// after them.
+  /// Returns the operation's steps. Reads that no step lists come first, and calls and writes that
+  /// no step lists come last.
   private func steps(of stated: SystemModel.Operation) -> [Design.Step] {
     func cells(_ names: [Stated<DataName>]) -> [Int] {
       names.compactMap { spec.data.position(of: $0.value.text) }.uniqued()

@@ -63,7 +63,7 @@ extension Candidates {
               ])
           }
           return Candidate(
-            summary: "Set `\(key)=\(value)` on the reads of \(name(index)).",
+            summary: "Set `\(key)=\(value)` for the reads in \(name(index)).",
             edits: [design.edit(operation: index, "settings", key, to: value)])
         }
     }

@@ -52,7 +52,7 @@ extension Candidates {
         Candidate(
           summary: mayOnlyRead
             ? "If \(name(operation)) only reads, declare it idempotent; otherwise, disable its retries."
-            : "Disable the retries of \(name(operation)) until it is idempotent.",
+            : "Disable retries for \(name(operation)) until it is idempotent.",
           edits: [design.edit(operation: operation, "retries", to: "0")]))
     }
     return candidates
@@ -99,7 +99,9 @@ extension Candidates {
     var summary = "Send an idempotency key with the call to `\(callee.name)`"
     if callee.deduplicates == nil {
       edits.append(design.declaration(of: .deduplication(service: service)))
-      summary += callee.isExternal ? ", if it supports one" : ", and deduplicate on it there"
+      summary +=
+        callee.isExternal
+        ? ", if it supports one" : ", and have that service deduplicate on the key"
     }
     return [Candidate(summary: summary + ".", edits: edits)]
   }

@@ -40,7 +40,9 @@ extension Candidates {
     }
     if group.property == .invariant, group.constrainedCells == 1, store.isRelational {
       if item.isUnique, !item.isBounded {
-        offer(.uniqueIndex, "Add a unique index on \(data), and handle its violation in \(actor).")
+        offer(
+          .uniqueIndex,
+          "Add a unique index on \(data), and handle duplicate-key errors in \(actor).")
       } else if item.isBounded, write.kind == .update {
         offer(.constraint, "Enforce the bound on \(data) with a CHECK constraint.")
       }
@@ -51,7 +53,8 @@ extension Candidates {
     if write.kind != .insert || item.isUnique {
       offer(
         .compareAndSet,
-        "Make the write to \(data) in \(actor) conditional on what it read, and retry on conflict.")
+        "Make the write to \(data) in \(actor) conditional on the value that was read, and retry on conflict."
+      )
     }
     if store.offersSerializable {
       // A row lock cannot protect an invariant over several rows, and serializable isolation
@@ -66,7 +69,7 @@ extension Candidates {
       candidates.insert(
         Candidate(
           summary:
-            "Run \(actor) at the serializable level\(onReplica ? " on the primary" : ""), and retry on "
+            "Run \(actor) at the serializable isolation level\(onReplica ? " on the primary" : ""), and retry on "
             + "serialization failures.",
           edits: [design.edit(operation: operation, "isolation", to: "serializable")]
             + (onReplica ? [design.edit(operation: operation, "reads_from", to: "leader")] : [])),
@@ -106,7 +109,8 @@ extension Candidates {
       if lock.store != stores[0] {
         candidates.append(
           Candidate(
-            summary: "Keep the `\(lock.name)` lease in a row of `\(store.name)` with an epoch, and "
+            summary:
+              "Store the `\(lock.name)` lease and its epoch in a row of `\(store.name)`, and "
               + "check the epoch in every write.",
             edits: [set("store", store.name), set("fencing", "token"), set("mechanism", nil)]))
       }
@@ -134,7 +138,8 @@ extension Candidates {
     ]
   }
 
-  /// Whether the analysis asks the operation to merge concurrent changes and not to coordinate.
+  /// Returns whether the analysis recommends that the operation merge concurrent changes instead of
+  /// coordinating them.
   private func needsOnlyMerging(_ operation: Int) -> Bool {
     guard case .record(let needs)? = facts.all(.operation)[operation].record["needs"],
       case .string(let partition)? = needs["partition"]
@@ -145,7 +150,7 @@ extension Candidates {
   /// Fixes that merge concurrent changes, or `nil` if merging does not apply to the violation.
   ///
   /// Merging applies if the writers must stay available during a partition and so cannot
-  /// coordinate, or if the decisions recommend it.
+  /// coordinate, or if the analysis recommends merging.
   var merging: [Candidate]? {
     guard [.noLostUpdate, .invariant].contains(group.property),
       let item = group.cells.first.map(design.item), item.hasConcurrentWriters,

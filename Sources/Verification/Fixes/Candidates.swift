@@ -41,7 +41,7 @@ struct Candidates {
   func name(_ operation: Int) -> String { "`\(design.operations[operation].name)`" }
   func name(ofCell cell: Int) -> String { "`\(design.item(of: cell).name)`" }
 
-  /// The operations and actions of the given kinds of occurrence, the latest first.
+  /// Returns the operation and action for each trace event of the given kinds, latest first.
   func actions(_ kinds: Occurrence.Kind...) -> [(operation: Int, action: PlannedAction)] {
     trace.occurrences.reversed().compactMap { occurrence in
       guard kinds.contains(occurrence.kind),

@@ -1,6 +1,6 @@
 import Diagnostics
 
-/// A spec after a series of edits, which remembers how it differs from the original.
+/// A spec after a series of edits, together with its differences from the original.
 struct EditedSpec {
   /// The spec's files, each with its offset in the original joined file.
   private var parts: [(text: EditedText, offset: Int)]
@@ -51,8 +51,8 @@ private struct EditedText {
   mutating func apply(_ change: TextReplacement) {
     var bytes = file.bytes
     let (start, end) = (Int(change.span.start), Int(change.span.end))
-    // The merged replacement covers `low..<high` of the current text. A shift is how much longer the
-    // current text is than the original up to that point.
+    // The merged replacement covers `low..<high` of the current text. Each shift is the number of
+    // bytes that earlier replacements have added before that position.
     var (low, high, shift, lowShift, highShift) = (start, end, 0, 0, 0)
     var (before, after): ([TextReplacement], [TextReplacement]) = ([], [])
     for earlier in replacements {

@@ -120,7 +120,7 @@ extension SpecEdit {
 }
 
 extension Witness {
-  /// Whether two traces have the same operations doing the same things.
+  /// Returns whether two traces show the same operations taking the same steps.
   fileprivate func isAlike(_ other: Witness) -> Bool {
     group.roles == other.group.roles && isStated == other.isStated
       && counterexample.occurrences.elementsEqual(other.counterexample.occurrences) {

@@ -19,7 +19,7 @@ package struct SpecEdit: Hashable, Sendable {
   let components: [Component]
   let change: Change
 
-  /// For example `operations.pay.steps.charge.on_timeout`.
+  /// The path of the edited key, such as `operations.pay.steps.charge.on_timeout`.
   package var path: String {
     components.map {
       switch $0 {
@@ -38,7 +38,7 @@ package struct SpecEdit: Hashable, Sendable {
   }
 }
 
-/// Replaces a span of the original spec; an empty span inserts.
+/// A replacement for a span of the original spec. If the span is empty, the text is inserted.
 package struct TextReplacement: Hashable, Sendable {
   package let span: SourceSpan
   package let text: String
@@ -53,7 +53,7 @@ package struct VerifiedFix: Sendable {
   package let replacements: [TextReplacement]
   /// The violated checks that pass after the edits.
   package let resolves: [Check.ID]
-  /// States explored to confirm that the check passes.
+  /// The number of states explored to confirm that the check passes.
   package let states: Int
 
   package var summary: String { steps.joined(separator: " ") }
@@ -65,7 +65,7 @@ extension Design {
     edit(["operations", operations[operation].name] + keys, to: value)
   }
 
-  /// Edits the step if the spec lists it, and otherwise the operation.
+  /// Returns an edit to the step if the spec lists that step, and otherwise to the operation.
   func edit(operation: Int, step: Int, _ key: String, to value: String?) -> SpecEdit {
     let step = operations[operation].steps[step]
     guard let position = step.position else { return edit(operation: operation, key, to: value) }
@@ -84,7 +84,7 @@ extension Design {
       change: value.map(SpecEdit.Change.set) ?? .remove)
   }
 
-  /// The line that declares a protection.
+  /// Returns the edit that declares a protection in the spec.
   func declaration(of protection: Protection) -> SpecEdit {
     switch protection {
     case .idempotency(let index): edit(operation: index, "idempotent", to: "true")

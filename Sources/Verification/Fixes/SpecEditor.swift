@@ -3,8 +3,8 @@ import YAMLDocument
 
 /// Turns edits into text replacements that leave the rest of the spec as it is, including comments.
 ///
-/// It handles block and flow style, JSON, and the format's short forms. Callers read the edited text
-/// again, so a layout that it gets wrong yields no fix instead of a wrong one.
+/// The editor handles block and flow style, JSON, and the spec format's short forms. Callers parse
+/// the edited text again, so a mishandled layout results in no fix rather than a wrong fix.
 struct SpecEditor {
   private let bytes: [UInt8]
   private let root: YAMLNode
@@ -35,7 +35,8 @@ struct SpecEditor {
     replacements(edit.change, at: edit.components[...], in: root, of: nil)
   }
 
-  /// The main key of a record that is written as a single value: `Placed: bus` is `{to: bus}`.
+  /// For each section, the key that is implied if an entry is written as a single value. For
+  /// example, `Placed: bus` under `publishes` means `Placed: {to: bus}`.
   private static let shortForms = [
     "publishes": "to", "consumes": "from", "stores": "product", "steps": "do",
   ]
@@ -81,7 +82,7 @@ struct SpecEditor {
     }
   }
 
-  /// The format accepts capitalized keys.
+  /// Returns the pair with the given key. The spec format also accepts capitalized keys.
   private func pair(named key: String, in pairs: [YAMLPair]) -> YAMLPair? {
     pairs.first { $0.isNamed(key) } ?? pairs.first { $0.key.scalarText?.lowercased() == key }
   }
@@ -97,7 +98,7 @@ struct SpecEditor {
     if let mainKey, node.scalarText != nil {
       return [replacement(of: node, by: "{\(quoted(mainKey)): \(text(node.span)), \(added)}")]
     }
-    // A list of names, or one name.
+    // Otherwise, the node should be a single name or a list of names.
     let names = (node.items ?? [node]).map(\.scalarText)
     guard !names.contains(nil), node.items == nil || isFlow(node) else { return nil }
     let others = names.compactMap(\.self).map { $0 == key ? added : "\(quoted($0)): {}" }
@@ -173,7 +174,7 @@ struct SpecEditor {
     [UInt8(ascii: "{"), UInt8(ascii: "[")].contains(bytes.dropFirst(Int(node.span.start)).first)
   }
 
-  /// A node up to its last value, without trailing comments and blank lines.
+  /// Returns the span of a node up to its last value, without trailing comments and blank lines.
   private func extent(_ node: YAMLNode) -> SourceSpan {
     guard !isFlow(node), bytes.dropFirst(Int(node.span.start)).first != UInt8(ascii: "*") else {
       return node.span

@@ -19,7 +19,7 @@ enum Move: UInt8, Sendable {
 
   var faultCount: Int { self == .crashAndGiveUp ? 2 : 1 }
 
-  /// The kind of fault, as the raw value of `Faults`; 0 for crashes and normal steps.
+  /// The kind of fault, as a raw value of `Faults`. The value is 0 for crashes and normal steps.
   var hazard: UInt8 {
     switch self {
     case .timeOut, .fail: Faults.failedStep.rawValue

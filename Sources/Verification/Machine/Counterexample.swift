@@ -21,9 +21,9 @@ struct Occurrence: Sendable {
   /// The instruction that was executed, or that would have been next.
   let position: Int
   let isFault: Bool
-  /// For a read, the value that it returned; otherwise the run's view of cell 0.
+  /// The value that a read returned. For other events, this is the run's view of cell 0.
   let value: UInt8
-  /// For a read, the value that the primary had; otherwise the value of cell 0.
+  /// The value on the primary at the time of a read. For other events, this is the value of cell 0.
   let current: UInt8
 }
 

@@ -1,6 +1,6 @@
 /// The semantics of moves and instructions.
 extension Machine {
-  /// One run in one state, while an action is applied to it.
+  /// The run that an action is being applied to, and the state that contains the run.
   private struct Context {
     let state: State
     let job: UnsafeMutablePointer<Job>
@@ -288,7 +288,7 @@ extension Machine {
     return true
   }
 
-  /// Writes the cells of a commit; `false` if a version check rejected a copy.
+  /// Writes the cells of a commit. Returns `false` if a version check rejected a write to a copy.
   private func write(_ context: Context) -> Bool {
     let instruction = context.instruction
     let registers = context.run + RunField.registers
@@ -336,7 +336,8 @@ extension Machine {
     return isAccepted
   }
 
-  /// Applies a call or a publication; `false` if a fencing token ended the run instead.
+  /// Makes a call or publishes an event. Returns `false` if the run ended instead, because its
+  /// fencing token was outdated.
   private func applyEffect(_ context: Context) -> Bool {
     guard passesFence(context) else { return false }
     count(context)

@@ -25,7 +25,8 @@ final class Machine: TransitionSystem {
   /// Offsets from the start of the state.
   enum Global {
     static var faults: Int { 0 }
-    /// The ordinary hazards that have occurred, as `Faults`; each is explored once.
+    /// The offset of the `Faults` set of events that have occurred without counting as faults. If
+    /// one of them occurs again, it counts as a fault.
     static var hazards: Int { 1 }
     static var isViolated: Int { 2 }
     /// The offset of the intent that has the earlier stamp. `cursorHasPassed` records whether the
@@ -35,7 +36,8 @@ final class Machine: TransitionSystem {
     /// The offset of the set of intents that wrote cell 0. For the `invariant` property, the set
     /// holds the intents that committed without seeing the other intent.
     static var intents: Int { 5 }
-    /// For each of two locks: its holder, its latest epoch, and the latest epoch with an effect.
+    /// The offset of the two locks. Each lock stores its holder, its latest epoch, and the latest
+    /// epoch in which a holder had an effect.
     static var locks: Int { 6 }
     static var cells: Int { 12 }
   }
@@ -69,7 +71,8 @@ final class Machine: TransitionSystem {
   let jobs: UnsafeMutablePointer<Job>
   let jobCount: Int
   let cellCount: Int
-  /// Offsets of each cell's row lock holder, and of each program's queue of intents.
+  /// The offset of the row lock holders, one per cell. `queues` is the offset of the intent queues,
+  /// one per program.
   let rowLocks: Int
   let queues: Int
   let runSize: Int
@@ -81,7 +84,7 @@ final class Machine: TransitionSystem {
   let copyIsAggregate: Bool
   let copyIsRefreshed: Bool
   private let roots: [Int]
-  /// Set only when a counterexample is replayed.
+  /// The event log, which is `nil` unless a counterexample is being replayed.
   let log: OccurrenceLog?
 
   init(_ model: Model, log: OccurrenceLog? = nil) {
@@ -281,7 +284,7 @@ final class Machine: TransitionSystem {
     }
   }
 
-  /// Whether the job violates the property once everything has settled.
+  /// Returns whether the job violates the property in a state where no work is pending.
   func hasFailed(_ job: UnsafeMutablePointer<Job>, in state: State) -> Bool {
     let fields = state + job.pointee.offset
     let intent = job.pointee.intent

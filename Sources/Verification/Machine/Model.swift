@@ -1,7 +1,8 @@
 /// One search problem: a few programs over a few cells, a fault budget and a property.
 ///
-/// A model has no names, so operations of the same shape give equal models and are searched once.
-/// Cell 0 is the property's subject, or the source of a copy; cell 1 is that copy.
+/// A model contains no names, so operations with the same structure produce equal models and are
+/// searched only once. Cell 0 is the property's subject or the source of a copy. In the second
+/// case, cell 1 is the copy.
 struct Model: Hashable, Sendable {
   static let maximumCells = 8
   static let maximumPrograms = 8
@@ -69,23 +70,23 @@ struct Delivery: Equatable, Sendable {
   }
 
   var afterCrash = Redelivery.never
-  /// The sender tries again if the response or acknowledgment is lost.
+  /// Whether the sender retries if the response or acknowledgment is lost.
   var repeatsOnLostResponse = false
   var overlap = Likelihood.never
-  /// Deliveries are handled one at a time, in the order in which they were sent.
+  /// Whether deliveries are handled one at a time, in the order in which they were sent.
   var isOrdered = false
-  /// A poll skips rows that sort before a row that it has seen.
+  /// Whether the poller skips rows that sort before a row that it has already seen.
   var hasCursor = false
   /// Programs with the same non-zero value never run concurrently.
   var mutex: UInt8 = 0
   /// The lock that `acquire` takes: 0 or 1.
   var lock: UInt8 = 0
   var leaseExpiry = Likelihood.never
-  /// The lock is granted even while another client holds it.
+  /// Whether the lock can be granted while another client holds it.
   var lockIsShared = false
-  /// A run that gets the lock after the work is done does nothing, as with a try-lock.
+  /// Whether a run does nothing if it acquires the lock after the work is done, as with a try-lock.
   var lockSkipsFinishedWork = false
-  /// A run that fails still acknowledges its message.
+  /// Whether a failed run still acknowledges its message.
   var ignoresErrors = false
 }
 
@@ -150,7 +151,8 @@ struct Instruction: Equatable, Sendable {
   var isVersioned = false
   /// The cells whose row locks the instruction takes or waits for.
   var rows: UInt8 = 0
-  /// Cells that must not have changed since they were read; otherwise the run goes to `restart`.
+  /// The cells that must not have changed since they were read. If one has changed, the run jumps
+  /// to `restart`.
   var validated: UInt8 = 0
   var restart: UInt8 = 0
   /// Whether the instruction is outside the transaction, so that a restart does not repeat it.
@@ -185,7 +187,7 @@ struct Instruction: Equatable, Sendable {
 
 /// The value of a cell: the intents applied to it, in order, as in Elle's list-append model.
 ///
-/// Intents are 1 and 2. Each takes two bits, and the latest has the lowest.
+/// Intents are numbered 1 and 2. Each occupies two bits, with the latest in the lowest bits.
 enum History {
   /// The value of a cache without an entry.
   static var missing: UInt8 { .max }

@@ -33,7 +33,7 @@ extension Narrator {
       return "\(runs) can deadlock on the same rows, because they lock \(items) in opposite orders."
     case .cursorGap:
       return
-        "\(subjectName) permanently misses a row that commits after its cursor has moved past it."
+        "\(subjectName) permanently misses a row that commits after the cursor has moved past that row."
     case .ownWriteMissed: return "\(subjectName) can miss the user's own write to \(source)."
     case .staleReadInConsumer:
       return
@@ -181,15 +181,16 @@ extension Inference {
     case .source(let copy):
       let source = design.item(of: design.cells[copy].sources[0]).name
       return "\(item(design.cells[copy].item)) is assumed to be a copy of `\(source)`; "
-        + "`derived_from` names its source."
+        + "set `derived_from` to name its source."
     case .holder(let holder, let lock):
       return "\(operation(holder)) is assumed to run under `\(design.locks[lock].name)`. "
         + "Set `holds` on the operation that takes the lock."
     case .follower(let reader, let writer):
       return "A user is assumed to call \(operation(reader)) right after \(operation(writer)); "
-        + "`follows` names the preceding operation."
+        + "set `follows` to name the preceding operation."
     case .invariant(let index):
-      return "The read of \(item(index)) is assumed to check a condition; `invariants` names it."
+      return
+        "The read of \(item(index)) is assumed to check a condition; list that condition under `invariants`."
     case .unlistedRead(let writer, let index):
       return "\(operation(writer)) is assumed to read \(item(index)) before writing it. "
         + "If the store applies the change atomically, declare that with `update`."
@@ -198,13 +199,13 @@ extension Inference {
     case .defaultReads(let reader, let store):
       return
         "\(operation(reader)) is assumed to read `\(design.stores[store].name)` with the product's "
-        + "default consistency; `settings` overrides it."
+        + "default consistency; use `settings` to override that default."
     case .defaultStaleness(let copy):
       return "Readers of \(item(design.cells[copy].item)) are assumed to accept "
-        + "\(Design.defaultStaleness.notation) of staleness; `requirements.staleness` sets the limit."
+        + "\(Design.defaultStaleness.notation) of staleness; set `requirements.staleness` to change the limit."
     case .unpublishedChange(let writer, let copy):
       return "\(operation(writer)) lists no event that leads to \(item(design.cells[copy].item)); "
-        + "`publishes` names its events."
+        + "list its events under `publishes`."
     }
   }
 }

@@ -1,13 +1,13 @@
 import Analysis
 import SystemModel
 
-/// Describes a counterexample in the spec's own names.
+/// Describes a counterexample, using the names from the spec.
 struct Narrator {
   let design: Design
   let witness: Witness
   private var participants: [Trace.Participant] = []
   private var events: [Trace.Event] = []
-  /// The jobs that have been delivered before, as `program * 4 + intent`.
+  /// The jobs that have already started at least once, encoded as `program * 4 + intent`.
   private var started: Set<Int> = []
 
   var group: Group { witness.group }
@@ -82,7 +82,7 @@ struct Narrator {
       && group.roots.allSatisfy { witness.plans[$0].write(of: group.cells[0]) != nil }
   }
 
-  /// An effect as a noun phrase.
+  /// Describes an effect as a noun phrase.
   func effect(_ action: PlannedAction) -> String {
     if let service = action.service { return "the call to `\(design.services[service].name)`" }
     if action.publication != nil { return "the `\(action.events[0])` event" }
@@ -132,7 +132,7 @@ struct Narrator {
     }
   }
 
-  /// A participant as the subject of a sentence.
+  /// Returns the name of a participant, for use as the subject of a sentence.
   private func subject(_ index: Int) -> String {
     let participant = participants[index]
     let isInSpec =
@@ -316,7 +316,7 @@ struct Narrator {
     case .stamped:
       add(
         .note, run, run, "take \(cursorName)",
-        "\(actor) takes the \(cursorName) for its \(written) row, and has not committed yet.")
+        "\(actor) assigns a \(cursorName) to its \(written) row but has not committed yet.")
     case .deduplicated:
       add(
         .response, store, run, "duplicate key",
