@@ -18,8 +18,6 @@ struct RuleAgreementTests {
       "The rule trusts `idempotent: false`, but the spec lists no effect that could be repeated.",
     "isolation-name-misleads":
       "The rule warns that a level is weaker than its name, even if no checked property needs it.",
-    "last-writer-drops-members":
-      "In the model, a blind overwrite of a register replaces the value and loses no update.",
     "guard-of-one-copy-among-writers":
       "The model has one key per item, so certification aborts one of the two writes. "
       + "Writes to different rows would both commit.",

@@ -78,7 +78,7 @@
       - topology: {regions: {r1: {zones: [a]}, r2: {zones: [a]}}}
         stores: {db: {product: custom, replicas: [r1/a, r2/a], guarantees: {reads: eventual, writes: eventual, replication: async}}}
         data: {stock: {store: db, class: inventory, type: register, conflict: last-writer-wins, written_in: [r1, r2]}}
-        operations: {take: {writes: [stock]}}
+        operations: {take: {reads: [stock], writes: [stock]}}
     allowed:
       - topology: {regions: {us: {zones: [a]}, eu: {zones: [a]}}}
         stores: {db: {product: dynamodb, settings: {global_tables: MREC}, replicas: [us, eu]}}

@@ -101,7 +101,8 @@ extension Narrator {
       return "\(capitalized(repeatedEffect)) is applied twice for one \(unit)."
     case .atomicity:
       let (applied, missing) = witness.effects
-      let (done, lost) = (effects(applied), effects(missing))
+      let done = effects(applied)
+      let lost = effects(missing).map { done.contains($0) ? "another" + $0.trimmingPrefix("the") : $0 }
       let failed = occurrences.contains { $0.kind == .aborted }
       let remains = "\(list(done)) \(done.count == 1 ? "remains" : "remain") in effect"
       if failed { return "The operation has failed, but \(remains)." }
