@@ -440,6 +440,11 @@ operation:
       compensated.
     is: >-
       operation.steps.filter(s, !s.has_undo && operation.steps.exists(l, l.index > s.index && l.has_undo))
+  steps_needing_undo:
+    means: The steps that change state, have no compensation, and precede a step that can be rejected.
+    is: >-
+      operation.steps.filter(s, s.changes_state && !s.has_undo && operation.steps.exists(l, l.index > s.index &&
+      l.changes_state && !(known(l.retriable) && l.retriable)))
   final_steps:
     means: The steps that have no compensation and are not followed by a step that has one.
     is: operation.steps.filter(s, !operation.steps.exists(l, l.index >= s.index && l.has_undo))

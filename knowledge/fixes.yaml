@@ -162,7 +162,17 @@ edits:
     repeat-does-steps-again: ".progress: durable"
     long-run-starts-over: ".idempotent: true; .idempotency_key: item-and-period"
     two-phase-commit-decision-not-durable: ".progress: durable"
-    two-phase-commit-with-outsider: ".coordinated_by: saga-orchestration; .progress: durable"
+    two-phase-commit-with-outsider:
+      - say: ".coordinated_by: saga-orchestration;"
+      - if: size(operation.steps_needing_undo) > 0
+        also: ".steps.{operation.steps_needing_undo[0].name}.undo: undo-{operation.steps_needing_undo[0].name};"
+      - if: size(operation.steps_needing_undo) > 1
+        also: ".steps.{operation.steps_needing_undo[1].name}.undo: undo-{operation.steps_needing_undo[1].name};"
+      - if: size(operation.steps_needing_undo) > 2
+        also: ".steps.{operation.steps_needing_undo[2].name}.undo: undo-{operation.steps_needing_undo[2].name};"
+      - if: size(operation.steps_needing_undo) > 3
+        also: ".steps.{operation.steps_needing_undo[3].name}.undo: undo-{operation.steps_needing_undo[3].name};"
+      - also: ".progress: durable"
     writes-left-outside-a-transaction: ".coordinated_by: local-transaction"
     retries-without-backoff:
       - if: operation.safe_to_repeat

@@ -351,10 +351,19 @@
     A participant must promise that it can commit, and hold its locks until it learns the decision. An external service
     makes no such promise. As a result, {operation.name} is either not atomic at this step or holds its own locks for as
     long as the external service takes.
-  instead: >-
-    Run {operation.name} as a saga, with a compensation for each step before the irreversible one. Retry the later steps
-    until they succeed. Send an idempotency key with each call. If {names(operation.external_calls)}
-    {pick(operation.external_calls, 'offers', 'offer')} a reserve-and-confirm API, use it.
+  instead:
+    - if: size(operation.steps_needing_undo) > 0
+      say: >-
+        Replace two-phase commit in {operation.name} with a durable saga, and add a compensation for
+        {names(operation.steps_needing_undo.map(s, s.name))}. Each step then commits on its own, so a rejection no longer
+        rolls back the earlier steps.
+    - say: >-
+        Replace two-phase commit in {operation.name} with a durable saga, in which every step before the irreversible
+        one has a compensation.
+    - also: >-
+        Once an irreversible step has succeeded, retry the remaining steps until they succeed. Send an idempotency key
+        with each call. If {names(operation.external_calls)} {pick(operation.external_calls, 'offers', 'offer')} a
+        reserve-and-confirm API, use it.
   points: [operation.coordinated_by, operation.calls, operation.steps]
   sources: [{cite: gray06}, {cite: bhg87, at: "ch. 7"}, {cite: rich18, at: "§4.1"}]
   counterexample: vote-broken
@@ -371,6 +380,13 @@
         operations:
           ship:
             steps: [{do: mark, writes: [order]}, {do: book-carrier, calls: carrier}]
+            coordinated_by: 2pc
+      - services: {bank: {external: true}, registry: {external: true}}
+        stores: {accounts: {product: postgresql}}
+        data: {balance: {store: accounts, class: money}}
+        operations:
+          pay-out:
+            steps: [{do: debit, writes: [balance]}, {do: send, calls: bank}, {do: register, calls: registry}]
             coordinated_by: 2pc
     allowed:
       - services: {bank: {external: true}}
