@@ -41,6 +41,10 @@ when:
   # Under last write wins with writes on both sides of a partition, each side would pass its own version check.
   - changed.exists(d, !d.settles_itself && !(operation.needs.partition == 'continue' && d.last_of_many_wins))
   - operation.written_stores.exists(s, s.role == 'source-of-truth')
+  # An append overwrites nothing, and the lock already keeps two runs apart.
+  - none: >-
+      known(operation.update) && operation.update == 'append' && operation.holds_lock_per_transaction &&
+      changed.all(d, !known(d.invariants) || size(d.invariants) == 0)
 asks: What protects {operation.name} if a concurrent request changes {names(changed)} between its read and its write?
 current: >-
   is_serializable ? 'serializable' : guard in ['constraint', 'unique-index'] ? 'constraint' :
@@ -456,6 +460,12 @@ options:
     learn: [concurrent-changes, consistency]
     moves: *beside-the-old-guard
 examples:
+  - system:
+      stores: {db: {product: postgresql}}
+      data: {fee: {store: db, class: money}}
+      operations: {bill: {reads: [fee], writes: [fee], update: append, holds: run}}
+      coordination: {run: {purpose: mutual-exclusion, store: db, scope: transaction, protects: [db]}}
+    chooses: {bill: null}
   # Under last write wins, concurrent increments on two replicas are not summed.
   - system:
       topology: {regions: {us: {zones: [a]}, eu: {zones: [a]}}}

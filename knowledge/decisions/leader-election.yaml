@@ -36,6 +36,15 @@ let:
     - coordination.store.is_consensus && coordination.fencing == 'token'
   unchecked: coordination.fencing == 'none'
   is_row: coordination.mechanism == 'database-row'
+  # The lock and the work can share one transaction.
+  has_transaction_lock: >-
+    known(coordination.scope) && coordination.scope == 'transaction' && !known(coordination.lease.ttl) &&
+    known(coordination.store) && size(coordination.protects) > 0 &&
+    coordination.protects.all(p, p == coordination.store.name) &&
+    !system.operations.exists(o, known(o.holds) && o.holds == coordination.name && size(o.steps) > 1)
+  fits_transaction_lock: >-
+    !saves_work && (has_transaction_lock || size(coordination.protects) > 0 &&
+    known(coordination.needs_transaction_scope) && coordination.needs_transaction_scope)
   may_err: is_election && !checks_tokens && coordination.may_err
 when:
   - coordination.purpose in ['leader-election', 'mutual-exclusion', 'efficiency']
@@ -44,7 +53,8 @@ when:
 asks: How does {coordination.name} ensure that only one holder acts at a time?
 current: >-
   saves_work ? 'efficiency-lock' : may_err ? 'conditional-writes' : is_lease_object ? 'kubernetes-lease' :
-  has_token ? 'lease-with-token' : unchecked ? 'unchecked-lease' : is_row ? 'database-row' : ''
+  has_transaction_lock ? 'transaction-lock' : has_token ? 'lease-with-token' :
+  unchecked ? 'unchecked-lease' : is_row ? 'database-row' : ''
 today:
   - if: coordination.scope == 'session' && coordination.store.pooler.mode != 'session'
     say: Session-scoped lock behind a {coordination.store.pooler.mode} pooler
@@ -172,6 +182,36 @@ options:
     revisit:
       - Correctness starts to depend on the lock.
     learn: [leader-election-and-leases]
+  transaction-lock:
+    title: Transaction-scoped lock
+    summary: >-
+      The transaction that makes the writes also acquires {coordination.name}, and the database releases the lock when
+      that transaction ends.
+    excluded:
+      - if: "!known(fits_transaction_lock) || !fits_transaction_lock"
+        why: >-
+          The spec does not show that {coordination.name} is a database lock whose work fits in one transaction on that
+          database.
+        sources: [{cite: klep16}]
+    supported:
+      - if: fits_transaction_lock
+        strength: strong
+        why: >-
+          {coordination.name} protects only the database that grants it, so a holder that loses the lock also loses its
+          uncommitted writes.
+        sources: [{cite: klep16}]
+      - if: fits_transaction_lock
+        strength: moderate
+        why: A transaction stays on one server connection, even behind a transaction pooler.
+    costs:
+      - A job that commits in batches must acquire the lock for each batch, and skip work that is already done.
+    steps:
+      - milestone: fencing
+        covers: [lock-without-fencing, mutual-exclusion]
+        do: Acquire {coordination.name} at the start of each transaction that writes, before its first read.
+    revisit:
+      - The lock must cover several transactions, another store or an external call.
+    learn: [leader-election-and-leases, postgresql]
   database-row:
     title: Lease row with an epoch
     summary: >-
@@ -227,6 +267,10 @@ options:
         strength: moderate
         why: The team knows {names(stores)}. It does not yet run a consensus store that grants leases.
     opposed:
+      - if: known(fits_transaction_lock) && fits_transaction_lock
+        strength: strong
+        why: A transaction-scoped lock is just as safe here, and needs no lease table or renewals.
+        sources: [{cite: klep16}]
       - if: coordination.purpose == 'mutual-exclusion' && is_held_briefly && stores.all(s, s.compare_and_set)
         strength: strong
         why: >-
@@ -500,6 +544,22 @@ options:
               Until tokens are required, you can simply switch back to the old mechanism. After that, first accept
               writes without a token, then switch back.
 examples:
+  # A database's own lock needs no lease if it protects only that database.
+  - system:
+      stores: {db: {product: postgresql, pooler: {mode: transaction}}}
+      services: {bank: {external: true}}
+      operations: {bill: {}}
+      coordination:
+        pooled: {purpose: mutual-exclusion, store: db, scope: session, protects: [db]}
+        scoped: {purpose: mutual-exclusion, store: db, scope: transaction, protects: [db]}
+        payer: {purpose: mutual-exclusion, store: db, scope: session, protects: [bank]}
+    chooses: {pooled: transaction-lock, scoped: transaction-lock, payer: database-row}
+  - system:
+      team: {engineers: 20, skills: {postgresql: expert}}
+      stores: {db: {product: postgresql, pooler: {mode: transaction}}}
+      operations: {bill: {}}
+      coordination: {pooled: {purpose: mutual-exclusion, store: db, scope: session, protects: [db]}}
+    chooses: {pooled: transaction-lock}
   - system: {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {locks: {product: redis, replicas: [r/a, r/b]}, orders: {product: postgresql, replicas: [r/a, r/b], failover: {mode: automatic}}}, operations: {ship: {}}, coordination: {scheduler: {purpose: leader-election, store: locks, fencing: none, protects: [orders]}}}
     chooses: {scheduler: database-row}
   # Nodes that certify each other's writes can hold the row. An external service checks no token, so the database does.
