@@ -513,8 +513,12 @@ options:
         do: >-
           Configure the {store.name} failover manager to fence the old primary before it promotes a standby. You can
           fence it with a watchdog, by powering it off, or by revoking its storage access.
-        if: "!nobody_on_duty && !elects_by_majority"
-        covers: [unfenced-automatic-failover]
+        # If the spec declares unfenced automatic failover, unfenced-automatic-failover adds its own step.
+        if:
+          - "!nobody_on_duty && !elects_by_majority"
+          - none: >-
+              known(store.failover.fencing) && store.failover.fencing == 'none' && known(store.automatic_failover) &&
+              store.automatic_failover
       - milestone: failover
         do: >-
           When {store.name} fails over, compare the standbys and promote the most up-to-date one. Query enough standbys

@@ -458,7 +458,7 @@ options:
     simpler: local-transaction
     learn: [transactions]
   record-around-the-call:
-    title: Pending record before the call
+    title: Pending record (a minimal durable workflow)
     summary: >-
       One transaction records the {operation.name} request as `pending`. The external call is made next, with that
       record's ID as its idempotency key or reference. A second transaction records the outcome or releases the
@@ -472,8 +472,8 @@ options:
       - if: joins_one_call
         strength: strong
         why: >-
-          Apart from the call to {names(operation.external_calls)}, one transaction in {names(truths)} can hold every
-          change, including events if they use an outbox.
+          Only the call to {names(operation.external_calls)} has to happen outside {names(truths)}, so a record saved
+          before the call is enough to resume after a crash. Events can use an outbox in the same database.
         sources: [{cite: helland07}]
       - if: joins_one_call
         strength: strong
