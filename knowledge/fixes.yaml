@@ -237,7 +237,7 @@ edits:
 costs:
   callee-slower-than-the-target: Clients must handle a pending or partial response.
   more-available-than-its-callee: Clients must tolerate delayed or failed requests while the dependency is down.
-  served-from-behind-the-cut: You operate the service in one more region.
+  served-from-behind-the-cut: You must run the service in another region.
   latency-below-round-trips: You either operate in another region or accept a looser SLO.
   one-replica-acknowledges: Each write waits for a second replica.
   long-run-starts-over: Each write also updates the unique index.
@@ -256,10 +256,10 @@ costs:
   "reads_from: leader": The leader serves more reads.
   session_by: Clients must carry their last write position, or use the leader.
   "on_timeout: reconcile": The outcome is unknown until the lookup succeeds.
-  idempotency_key: Stored keys take space and must outlast any duplicate.
+  idempotency_key: Keys must be stored while duplicates can arrive.
   "via: outbox": You must run a relay, and events can be late or duplicated.
   "via: cdc": You must run a connector, and events can be late or duplicated.
-  "progress: durable": Each step takes one more write, and you must run a recovery worker.
+  "progress: durable": Each step needs an extra write, and you must run a recovery worker.
   undo: You must write and test a compensation.
   "fencing: token": Every protected write must check the token.
   "fencing: stonith": Failover waits until fencing succeeds.
@@ -270,7 +270,7 @@ costs:
   "on_bad_input: quarantine": Someone must review the quarantined input.
   "ordering_by: sequence": The sequencer limits throughput.
   "ordering_by: log-offset": The single log limits throughput.
-  "ordering_by: vector": Each write carries its dependencies.
+  "ordering_by: vector": Every write must include dependency metadata.
   "attempts: 1": A failed call needs a status check before it is sent again.
   "scope: session": The holder must keep a connection open.
   product: You must migrate the data and change every client.
@@ -279,7 +279,7 @@ costs:
   "scope: canary": Rollouts take longer.
   "scope: instance": Rollouts take longer.
   "rollback: true": Each release must stay compatible with the previous one.
-  "floor: true": A legitimate large change needs a manual override.
+  "floor: true": Large intentional changes need a manual override.
   "backoff: exponential": Retried requests take longer.
   "fires_on: one-instance": A run is missed if that instance fails.
   headroom: You pay for idle capacity.

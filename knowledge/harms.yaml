@@ -50,7 +50,7 @@ no-durable-flush:
 split-brain:
   store:
     - if: size(store.data) > 0 && size(store.data) < 4
-      say: Two conflicting versions of {names(store.data)} can exist, each missing the changes made to the other.
+      say: Two copies of {names(store.data)} can diverge, each missing the other's changes.
     - say: The replicas of {store.name} can diverge, and the writes on one side are then lost.
   service: Two instances of {service.name} can make conflicting decisions at the same time.
   failure_detection: >-
@@ -74,11 +74,11 @@ stale-read:
     - if: operation.is_write
       say: "{operation.name} can act on a stale value of {names(operation.reads)}."
     - if: operation.reads.exists(d, known(d.class) && d.class == 'identity')
-      say: A change to an account or its permissions can take effect late.
+      say: A change to an account or its permissions can be slow to take effect.
     - say: "{operation.name} can return outdated or deleted data from {names(operation.reads)}."
   store:
     - if: store.data.exists(d, known(d.class) && d.class == 'identity')
-      say: A change to an account or its permissions can take effect late.
+      say: A change to an account or its permissions can be slow to take effect.
     - if: size(store.data) > 0 && size(store.data) < 4
       say: Users can keep seeing outdated or deleted {names(store.data)} records.
     - say: Users can keep seeing outdated or deleted data from {store.name}.
@@ -134,11 +134,11 @@ wall-clock-ordering:
   data: An older version of {data.name} can overwrite a newer one.
   operation:
     - if: known(operation.ordering_by)
-      say: "{operation.name} can put requests or records in the wrong order."
+      say: "{operation.name} can order requests or records incorrectly."
     - say: "{operation.name} can time out too early, or keep users waiting far too long."
 
 clock-skew-bound:
-  operation: "{operation.name} can put requests or records in the wrong order."
+  operation: "{operation.name} can order requests or records incorrectly."
   store:
     - if: size(store.data) > 0 && size(store.data) < 4
       say: An update to {names(store.data)} can be missed, or overwritten by an older one.
@@ -224,7 +224,7 @@ non-idempotent-retry:
             - size(operation.external_calls) > 0
             - operation.writes.exists(d, known(d.class) && d.class in ['money', 'order'])
           say: >-
-            {names(operation.external_calls)} can process the same request twice, which is a double charge or payout if
+            {names(operation.external_calls)} can process the same request twice, causing a double charge or payout if
             the call moves money.
         - if: size(operation.writes) > 0 && size(operation.external_calls) == 0
           say: A single {operation.name} request can take effect twice.
@@ -236,7 +236,7 @@ non-idempotent-retry:
         The same amount can be recorded twice in {names(operation.writes.filter(d, known(d.class) && d.class ==
         'money'))}.
     - if: operation.writes.exists(d, known(d.class) && d.class == 'counter')
-      say: "{names(operation.writes.filter(d, known(d.class) && d.class == 'counter'))} can double-count."
+      say: "{names(operation.writes.filter(d, known(d.class) && d.class == 'counter'))} can be counted twice."
     - if: size(operation.consumes) > 0 && size(operation.writes) > 0 && size(operation.writes) < 4
       say: A single message can update {names(operation.writes)} twice.
     - if: size(operation.consumes) > 0
@@ -260,7 +260,7 @@ dual-write:
 saga-no-compensation:
   operation:
     - if: operation.writes.exists(d, known(d.class) && d.class == 'money')
-      say: "{operation.name} can be left incomplete, with a payment only partly processed."
+      say: "{operation.name} can stop partway and leave a payment partly processed."
     - say: A request to {operation.name} can be left permanently incomplete.
 
 retry-storm:
@@ -324,7 +324,7 @@ unsafe-automation:
     - say: "{automation.name} can take down {names(automation.acts_on)} before an operator can intervene."
 
 mixed-version-rollout:
-  change: Users can get errors or incorrect data while {change.name} is in progress.
+  change: Users can get errors or incorrect data during the {change.name} rollout.
 
 latency-below-rtt-floor:
   operation: "{operation.name} can miss its latency SLO."
@@ -398,7 +398,7 @@ timeout-mismatch:
   operation:
     - if: size(operation.consumes) > 0
       say: "{operation.name} can be treated as failed while it is still running, so the work is done twice."
-    - say: Users can be told that {operation.name} failed although its work continues.
+    - say: Users can be told that {operation.name} failed even though it is still running.
 
 stronger-than-needed:
   operation: "{operation.name} is slower than it needs to be."

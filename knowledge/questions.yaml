@@ -12,8 +12,7 @@ operation.session_by: >-
   sticky sessions, or not at all?
 operation.isolation: Which isolation level does the {operation.name} transaction request?
 operation.guard: >-
-  What prevents a race when two {operation.name} requests read the same data concurrently and then write based on what
-  they read: a constraint, a
+  What prevents a race when two concurrent {operation.name} requests read and then update the same data: a constraint, a
   conditional write, a row lock, serializable isolation, a single writer, or nothing?
 operation.reads_from: >-
   Where does {operation.name} read from: the leader, the nearest replica, a follower, a quorum or a cache?
@@ -166,7 +165,8 @@ failure_detection.quorum_of_observers: "Must several observers agree before {fai
 
 change.of: "What does {change.name} change: code, configuration, a schema, data or rules?"
 change.scope: >-
-  How much does each rollout step of {change.name} cover: an instance, a canary, a cell, a zone, a region, or everything?
+  What is the scope of each rollout step for {change.name}: an instance, a canary, a cell, a zone, a region, or
+  everything?
 change.mixed_versions: Are old and new versions compatible during {change.name}, and has that been tested?
 change.validated: Is {change.name} validated before it takes effect?
 change.rollback: Can {change.name} be rolled back?

@@ -312,7 +312,7 @@ options:
         sources: [{cite: sre16, at: "ch. 26"}]
     costs:
       - - if: any_moment
-          say: The backups are stored a second time, under separate credentials.
+          say: You must store a second copy of the backups under separate credentials.
         - say: The archived log takes up storage space. The older the last base backup is, the longer a restore takes.
     steps:
       - milestone: recovery
@@ -427,8 +427,8 @@ options:
       - if: store.role == 'blob'
         strength: strong
         why: >-
-          Objects in {store.name} are replaced whole, so keeping the previous versions is enough to restore any point in
-          time.
+          Each write to {store.name} replaces an entire object, so keeping the previous versions is enough to restore
+          any point in time.
         sources: [{cite: sre16, at: "ch. 26"}]
     costs:
       - Replaced and deleted objects use storage until their retention period ends.

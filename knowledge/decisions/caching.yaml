@@ -45,7 +45,7 @@ options:
       - if: store.readers.exists(o, o.requirements.staleness < store.cache.ttl)
         why: "{names(accept_less_than_ttl)} may read values that are older than the staleness bound allows."
   expiry:
-    title: TTL that readers can tolerate
+    title: TTL within the acceptable staleness
     summary: Every entry in {store.name} expires after a TTL and is then reloaded. There is no other invalidation.
     excluded:
       - if: newest_needed
@@ -58,8 +58,7 @@ options:
       - if: store.readers.exists(o, o.requirements.staleness > duration('0s'))
         strength: moderate
         why: >-
-          Readers tolerate stale values up to a specified bound. A shorter TTL enforces that bound without any extra
-          components.
+          The spec states how stale a value may be. A shorter TTL enforces that bound without any extra components.
         sources: [{cite: terry13}]
       - if: invalidation == 'ttl'
         strength: moderate
@@ -156,7 +155,9 @@ options:
         why: It is already in use.
       - if: [own_writes_needed, size(late_writers) > 0]
         strength: weak
-        why: The data is updated after the write is acknowledged, and only the log shows when the update happens.
+        why: >-
+          The data is updated after the write is acknowledged, so only the change log can tell the cache when to
+          refresh.
       - if: store.data.exists(d, size(d.writers) > 1)
         strength: moderate
         why: >-

@@ -156,8 +156,8 @@ options:
       - if: operation.is_write && in_total_order && operation.writes.all(d, !d.concurrent_writes)
         strength: moderate
         why: >-
-          Writes to one {names(operation.writes)} record are already serialized. A shared log puts the writes to all
-          records in a total order.
+          Writes to the same {names(operation.writes)} record are already serialized. A shared log puts the writes to
+          all records in a total order.
         sources: [{cite: klep17, at: "ch. 9"}]
       - if: in_total_order
         strength: moderate

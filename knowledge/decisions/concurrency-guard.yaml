@@ -53,7 +53,7 @@ today:
   - if: guard == 'none' && !is_serializable_by_its_level
     say: No concurrency control on the write
   - if: guard == 'compare-and-set' && !compares
-    say: A condition checked on each replica separately, not in one place for each item
+    say: Conditional writes that each replica checks independently
 options:
   one-statement:
     title: Atomic update

@@ -223,7 +223,7 @@ options:
             data.class in ['preferences', 'content', 'configuration', 'feed', 'session', 'identity',
             'telemetry', 'other']
         strength: moderate
-        why: Fields of {data.name} are replaced whole, and users expect the latest value.
+        why: Each write to a field of {data.name} replaces its entire value, and users expect the latest value.
         sources: [{cite: shapiro11r, at: §3.2}]
       - if: minor
         strength: moderate

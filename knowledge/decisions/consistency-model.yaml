@@ -363,7 +363,7 @@ options:
         why:
           - if: known(stated)
             say: "{operation.name} requires {names(needed)} semantics, and none of the weaker options provides that."
-          - say: No client may act on a change from {operation.name} that is later rolled back.
+          - say: Clients must not act on a change from {operation.name} that is later rolled back.
         sources: [{cite: hat}]
     costs: ["Each read-modify-write needs its own protection against lost updates."]
     steps:
@@ -830,7 +830,7 @@ options:
         sources: [{cite: bailis15}, {cite: abadi12}]
     costs:
       - - if: size(operation.stores) > 1
-          say: The data that the transaction depends on must be in one store.
+          say: All the data that the transaction uses must be in one store.
         - say: Transactions that span shards need extra coordination, which adds latency.
     steps:
       - milestone: consistency

@@ -176,8 +176,8 @@ options:
       - if: "!has_no_homes && !each_has_home"
         strength: strong
         why: >-
-          The other data that {operation.name} writes can share the home region that each {names(data_with_homes)} record
-          already has.
+          Each {names(data_with_homes)} record already has a home region, and the other data that {operation.name}
+          writes can use the same one.
         sources: [{cite: helland07}]
       - if:
           - "size(operation.client_regions) > 1 && operation.crosses_regions && has_no_homes"

@@ -101,13 +101,13 @@ options:
           - operation.needs.ordering == 'none'
           - "!operation.consumes.exists(c, known(c.ordering) && c.ordering in ['per-key', 'total'])"
         strength: strong
-        why: The spec lists no dependencies between messages, so one failing message need not block the others.
+        why: The spec lists no dependencies between messages, so a failing message does not have to block the others.
         sources: [{cite: klep17, at: "ch. 11"}]
       - if: order_by_key && stores_each_message_whole
         strength: strong
         why: >-
-          {operation.name} stores each message whole and does not read state left by earlier messages. The next message
-          with the same key can be processed correctly without the failed one.
+          {operation.name} stores each message as it is and does not depend on earlier messages. The next message with
+          the same key can be processed correctly without the failed one.
         sources: [{cite: klep17, at: "ch. 11"}]
       - if: any_order_is_right
         strength: strong
@@ -180,8 +180,8 @@ options:
       - if: order_by_key
         strength: strong
         why: >-
-          Order matters only within a key. Parking the key preserves that order, and one bad message does not block the
-          other keys.
+          Order matters only among messages with the same key. Parking the key preserves that order, and one bad message
+          does not block the other keys.
         sources: [{cite: klep17, at: "ch. 11"}]
     costs:
       - >-
@@ -232,7 +232,7 @@ options:
       - milestone: integrity
         do: Validate messages against their schema at the producer, so that a bad message never enters the log.
     revisit:
-      - Messages are keyed, and order matters only within a key.
+      - Messages are keyed, and order matters only among messages with the same key.
     simpler: set-aside
     learn: [event-publishing]
     moves: *one-queue-first

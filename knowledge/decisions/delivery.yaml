@@ -139,8 +139,8 @@ options:
           - operation.writes.all(d, d.type == 'register')
         strength: moderate
         why: >-
-          Each message replaces {names(operation.writes)} entirely. Repeating the write with the same version changes
-          nothing.
+          Each message overwrites the previous value of {names(operation.writes)}. Repeating the write with the same
+          version changes nothing.
         sources: [{cite: helland07}]
       - if: operation.counts_repeats && one_position_serves
         strength: strong
@@ -256,7 +256,7 @@ options:
       - if: operation.written_stores.exists(s, s.can_hold_an_inbox) && !operation.calls_know_no_repeat
         strength: moderate
         why: >-
-          {names(inboxes)} can commit the message ID in the same transaction as the changes that the message causes.
+          {names(inboxes)} can commit the message ID in the same transaction as the consumer's writes.
         sources: [{cite: rich18, at: "§3.3"}, {cite: helland07}]
       - if: operation.is_write && operation.idempotent == false
         strength: strong
@@ -352,8 +352,8 @@ options:
       - if: size(operation.external_calls) > 0
         strength: strong
         why: >-
-          The side effect happens in {names(operation.external_calls)}. Only the callee can detect a duplicate, and only
-          for as long as it retains the key. To detect later replays, you need your own record.
+          The side effect happens outside your system, in {names(operation.external_calls)}. Only the callee can detect
+          a duplicate, and only for as long as it retains the key. To detect later replays, you need your own record.
         sources: [{cite: helland07}]
       - if: size(operation.calls) > 0 && size(operation.external_calls) == 0 && size(operation.writes) == 0
         strength: moderate

@@ -25,7 +25,7 @@ options:
       - if: size(run_by_others) > 0
         strength: moderate
         why: >-
-          You do not operate {names(run_by_others)}. If all calls go through your own interface, a later replacement
+          Another party operates {names(run_by_others)}. If all calls go through your own interface, a later replacement
           affects only one part of your system.
         sources: [{cite: fowler04}]
       - if: size(system.changes) == 0 && team.engineers <= 3

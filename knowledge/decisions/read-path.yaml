@@ -203,7 +203,7 @@ options:
           - size(operation.far_from_leader) == 0 && !votes_across_regions
           - operation.read_stores.all(s, !s.multi_writer)
         strength: moderate
-        why: No other replica is closer to the clients, so fresh reads cost little.
+        why: No other replica is closer to the clients, so reading from the leader adds little latency.
         sources: [{cite: abadi12}]
       - if:
           - size(session) > 0

@@ -92,7 +92,7 @@ options:
         sources: [{cite: awsjit}]
     costs:
       - - if: is_retried_below
-          say: A request that is lost above the lowest layer fails without a second attempt.
+          say: A request that is lost between the upper layers is not retried.
         - say: After a timeout, the outcome must be looked up before the request is sent again.
     steps:
       - milestone: stop-the-bleeding

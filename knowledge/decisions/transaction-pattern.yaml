@@ -65,7 +65,7 @@ current: >-
   coordinator == 'database-transaction' && is_in_one_shard ? 'local-transaction' : coordinator
 today:
   - if: "!known(coordinator) && operation.progress in ['memory', 'none']"
-    say: Sequential steps that lose their progress in a crash
+    say: Sequential steps with no durable record of progress
 options:
   step-after-step:
     title: Uncoordinated sequential steps
@@ -319,7 +319,7 @@ options:
           {names(operation.external_calls)} may reject the request, and the earlier commit would then need compensation.
         sources: [{cite: rich18, at: "ch. 4"}]
     costs:
-      - The other participants are updated after a delay that clients can observe.
+      - The other participants are updated later, and clients can notice the delay.
     steps:
       - milestone: outbox
         if: operation.writes.exists(d, size(d.stores.filter(s, s.role == 'source-of-truth')) > 1)
@@ -489,7 +489,7 @@ options:
           `pending` record.
         sources: [{cite: rich18, at: "§4.3"}]
     costs:
-      - Other operations can see the pending record, so their code must leave it unchanged.
+      - Other operations can see the pending record and must not modify it.
     steps:
       - milestone: idempotency
         do:

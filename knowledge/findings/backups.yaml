@@ -416,7 +416,7 @@
     - store.backups.taken
     - store.writers.exists(o, store.backups.every > o.requirements.data_loss)
   unless: store.backups.point_in_time
-  harm: A disk failure can lose up to one backup interval ({store.backups.every}) of writes to {store.name}.
+  harm: A disk failure can lose up to {store.backups.every} of writes to {store.name}.
   message: >-
     {store.name} has only one copy of its data and is backed up every {store.backups.every}. A disk failure would lose
     more data than the RPO of {names(stricter_writers)} allows.
@@ -475,16 +475,16 @@
         - exceeds_stated_loss || !store.backups.point_in_time
         - store.goes_back_to_a_backup && store.backups.every >= duration('12h')
   unless: known(store.backups.point_in_time) && store.backups.point_in_time
-  harm: Recovering from an operator error can lose up to one backup interval ({store.backups.every}) of writes to {store.name}.
+  harm: Recovering from an operator error can lose up to {store.backups.every} of writes to {store.name}.
   message:
     - if: known(store.backups.point_in_time)
       say: >-
         An accidental delete reaches every replica of {store.name} immediately, and the last backup can be
         {store.backups.every} old. That exceeds the RPO of {names(stricter_writers)}.
     - say: >-
-        The spec does not mention point-in-time recovery for {store.name}, and without it, recovering from an accidental
-        delete loses up to one backup interval ({store.backups.every}) of writes. That loss exceeds the RPO of
-        {names(stricter_writers)}.
+        The spec does not mention point-in-time recovery for {store.name}. Without it, recovering from an accidental
+        delete loses every write since the last backup, which can be {store.backups.every} old. That loss exceeds the
+        RPO of {names(stricter_writers)}.
   why: >-
     Replicas protect against node loss. Only a backup protects against mistakes, and everything written after the backup
     is lost.
@@ -495,8 +495,10 @@
       say: >-
         Enable point-in-time recovery for {store.name} by archiving its log continuously, so that you can restore to the
         moment just before a mistake.
-    - say: Archive the changes or input events of {store.name}, so that you can replay them onto the last backup.
-    - also: Alternatively, declare how much data loss is acceptable after a mistake.
+    - say: >-
+        Archive the changes or input events of {store.name}, so that you can replay them after restoring the last
+        backup.
+    - also: Alternatively, specify how much data loss is acceptable after an operator error.
   except: "Not a problem if you can restore to any point between two backups. In that case, set `point_in_time: true`."
   points: [store.backups]
   sources: [{cite: sre16, at: "ch. 26"}]

@@ -300,7 +300,7 @@
         changes: {release: {of: code, affects: [api], scope: canary}}
 
 - id: same-input-stops-every-copy
-  title: "Query of death: one bad input stops one instance after another"
+  title: "Query of death: one bad input brings down each instance in turn"
   category: common-mode-standby
   cause: bad-message
   severity: high
@@ -313,7 +313,7 @@
     differs: known(service.diverse) && service.diverse
   when: "!service.external && service.on_bad_input in ['stop', 'crash'] && !differs"
   message: >-
-    When a bad input stops one instance of {service.name}, the instance that takes over runs the same software and
+    When a bad input brings down one instance of {service.name}, the instance that takes over runs the same software and
     receives the same input.
   why: >-
     A standby protects against the failure of one machine. A software bug or bad data affects every instance, so
@@ -328,8 +328,8 @@
         Quarantine unprocessable input and continue without it. Count how many restarts each input causes. After two
         restarts, skip the input and alert an operator.
     - also: >-
-        If stopping is the safe response, run different software on the second instance, or keep a different kind of
-        fallback.
+        If it is safer to stop than to skip the input, run different software on the second instance, or provide an
+        independent fallback.
   points: [service.on_bad_input, service.diverse]
   sources: [{cite: sre16}, {cite: awscell}]
   milestone: isolation

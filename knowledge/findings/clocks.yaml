@@ -21,9 +21,9 @@
         and use that transaction's position in the log to decide which events precede it.
     - if: operation.requirements.ordering == 'total' && operation.stores.all(s, known(s.named_isolation) && s.named_isolation != '')
       say: >-
-        Assign sequence numbers after commit, from a single relay. A plain sequence is allocated before commit and does
-        not reflect commit order. A counter row reflects commit order, but allows only one transaction to commit at a
-        time.
+        Assign sequence numbers after commit, from a single relay. An ordinary database sequence assigns numbers before
+        commit, so they do not reflect commit order. A counter stored in a single row does follow commit order, but it
+        allows only one transaction to commit at a time.
     - if: operation.requirements.ordering == 'total'
       say: Send all events through a single log, and order them by log position.
     - say: >-
@@ -116,9 +116,9 @@
         Order the changes to {data.name} by a logical clock and the replica ID, or give each tree a single owner.
     - if: [takes_stamps, free_running]
       say: >-
-        Move {data.name} to a new table, and use the sender's sequence number as the timestamp of each write; in the
-        current table, the stored wall-clock timestamps are larger and would always win.
-        Each item must have only one sender. The sequence number must survive a restart.
+        Move {data.name} to a new table, and use the sender's sequence number as the timestamp of each write. The new
+        table is needed because the existing wall-clock timestamps are larger and would always win. Each item must have
+        only one sender. The sequence number must survive a restart.
     - if: takes_stamps
       say: >-
         Timestamp each {data.name} write with a hybrid logical clock. Advance that clock past the timestamp of every

@@ -21,8 +21,7 @@
         - data.class == 'counter' && size(data.invariants) == 0
     - none: data.is_written_by_agreement
   message: >-
-    If two replicas accept concurrent changes to {data.name}, the later timestamp wins for every value that both of them
-    write.
+    If two replicas concurrently change the same value in {data.name}, only the write with the later timestamp survives.
   why:
     - if: is_a_tree
       say: >-
@@ -271,7 +270,8 @@
       say: >-
         Claim each {data.name} value with `IF NOT EXISTS` (serial consistency `SERIAL`, write consistency `QUORUM`), and
         never write it unconditionally. This takes several cross-region round trips, and a partitioned region rejects
-        claims. A home region with `LOCAL_SERIAL` is faster, but its most recent claims are lost if that region is lost.
+        claims. Using `LOCAL_SERIAL` in a home region is faster, but losing that region also loses its most recent
+        claims.
     - say: >-
         Give each {data.name} value a home region derived from the value, and claim it there with a conditional write.
         If the client does not need an immediate result, reserve first and confirm later. If any value will do, generate

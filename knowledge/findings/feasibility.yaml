@@ -154,10 +154,10 @@
     A transaction that just misses a block waits for the next one, however close together the validators are. Voting
     starts only after that wait.
   instead: >-
-    Shorten the delay after each block (`timeout_commit`) to about the slowest validator's round trip. Use the same
-    value on every validator. Then measure how many votes still arrive in time. While a validator is down, each of its
-    turns as proposer still costs the full `timeout_propose`. Alternatively, return `accepted` immediately, and notify
-    the client when {operation.name} is final.
+    Reduce the delay after each block (`timeout_commit`) to roughly the round-trip time to the slowest validator. Use
+    the same value on every validator. Then measure how many votes still arrive in time. While a validator is down,
+    every round in which it is the proposer still waits for the full `timeout_propose`. Alternatively, return `accepted`
+    immediately, and notify the client when {operation.name} is final.
   points: [operation.requirements.latency, operation.written_stores]
   sources: [{cite: comet}]
   milestone: placement
@@ -387,7 +387,7 @@
   why: >-
     The estimate uses typical figures for nodes, sites and failovers. The estimated downtime is more than twice what the
     SLO allows, a gap too large to be estimation error.
-  instead: Give {names(single_nodes)} a second node with automatic failover, or agree on a lower SLO.
+  instead: Add a second node with automatic failover for {names(single_nodes)}, or agree on a lower SLO.
   points: [operation.requirements.availability]
   sources: [{cite: sre16, at: "ch. 3"}]
   milestone: placement
@@ -431,8 +431,8 @@
     The estimate sums the typical latencies of all the sequential calls that {operation.name} makes, and excludes
     queueing under load.
   instead: >-
-    Put a deadline on the slowest call in the chain, or make fewer sequential calls. Alternatively, measure
-    the latency, and declare `latency` for any component that is faster than typical.
+    Set a deadline for the slowest call in the chain, or make fewer sequential calls. Alternatively, measure the
+    latency, and declare `latency` for any component that is faster than typical.
   points: [operation.requirements.latency]
   sources: [{cite: dean13}]
   milestone: capacity
@@ -809,7 +809,8 @@
     Deploy {operation.service.name} in {names(far_regions)} as well, with a local replica that can serve
     {operation.name}. If the response can wait, have clients queue each request on disk until it is acknowledged. Size
     the queue for the longest partition, and decide what to drop when it is full. After the partition, send the queued
-    requests at a lower rate than new ones. Alternatively, declare that requests from those clients are rejected.
+    requests at a lower rate than new ones. Alternatively, state in the spec that requests from those clients are
+    rejected.
   except: >-
     Not a problem if clients keep the requests they could not send. In that case, declare unlimited retries or set
     `fallback: true`.
@@ -858,7 +859,7 @@
     - size(cuts) > 0 && operation.service.capacity.headroom < 0.5
   pressing: operation.service.capacity.headroom < 0.25
   harm: >-
-    After a long network partition, data sent by {operation.name} can arrive hours late, or be lost at the senders.
+    After a long network partition, data sent by {operation.name} can arrive hours late or be dropped by the senders.
   message: >-
     After a partition of {cuts[0].outage}, {operation.service.name} needs about {int(seconds(cuts[0].outage) * (1.0 /
     operation.service.capacity.headroom - 1.0) / 3600.0)} hours to catch up. Senders accumulate up to
@@ -868,9 +869,9 @@
     The backlog drains only as fast as the spare capacity at peak load allows, and new requests queue behind it. Senders
     that run out of space drop buffered requests.
   instead: >-
-    Add capacity to drain the backlog, and have senders send current requests first. Rate-limit the backlog, and give
-    each sender disk space for {cuts[0].outage} of requests. Then order requests by the sender's sequence numbers, not
-    by arrival time.
+    Add capacity to drain the backlog, and have senders prioritize new requests over the backlog. Rate-limit the
+    backlog, and give each sender disk space for {cuts[0].outage} of requests. Then order requests by the sender's
+    sequence numbers, not by arrival time.
   points: [operation.retries]
   sources: [{cite: awsbacklog}]
   milestone: timeouts-and-retries
@@ -926,8 +927,8 @@
         Add a replica of {names(missing_data)} in {names(cut_regions)}, fed by its change stream, and serve local reads
         from it.
     - also: >-
-        Alternatively, declare a `fallback` that responds without this data, or declare that requests from those clients
-        are rejected.
+        Alternatively, declare a `fallback` that responds without this data, or state in the spec that requests from
+        those clients are rejected.
   points: [operation.requirements.on_partition, operation.from]
   sources: [{cite: gl02}, {cite: brewer12}]
   milestone: placement
@@ -1095,7 +1096,7 @@
     - say: >-
         Have {operation.name} read from the replica in its own region, at least while the others are unreachable, and
         show how stale the response is.
-    - also: Alternatively, declare that requests from those clients are rejected.
+    - also: Alternatively, state in the spec that requests from those clients are rejected.
   points: [operation.requirements.on_partition, operation.reads_from]
   sources: [{cite: gl02}, {cite: brewer12}]
   milestone: consistency

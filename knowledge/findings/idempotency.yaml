@@ -270,8 +270,8 @@
           - late_callees.exists(c, known(c.instances) && c.instances >= 100)
           - known(topology.longest_outage) && topology.longest_outage >= duration('1h')
       also: >-
-        Give each call a deadline, and never send a call whose deadline has passed. Drop any call that a newer one
-        supersedes.
+        Give each call a deadline, and never send a call whose deadline has passed. Discard any call that has been
+        superseded by a newer one.
   message: >-
     {operation.name} times out after {operation.timeout} and retries without an idempotency key, while
     {names(late_callees)} may still be processing the first call. More than 1% of responses take longer than this
@@ -958,7 +958,8 @@
     A job this long will eventually be interrupted by a restart. Rerunning it processes the first part twice, and not
     rerunning it leaves the rest unprocessed.
   instead:
-    - say: Add a unique index on the item and the period that each entry covers, so that no run can write an entry twice.
+    - say: >-
+        Add a unique index on the item ID and period of each entry, so that a rerun cannot write the same entry twice.
     - if: operation.holds_lock_per_transaction
       also: A transaction-scoped lock ends at each commit, so a job that commits in batches must acquire it for each batch.
     - if: "!operation.holds_lock_per_transaction"

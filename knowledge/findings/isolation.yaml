@@ -744,9 +744,9 @@
     - guards_one_copy
     - guarded.exists(d, d.is_written_at_many && !(operation.guard == 'unique-index' && d.rejects_conflicts))
   message: >-
-    The {operation.guard} in {operation.name} is enforced on only one replica, but {names(operation.written_stores)}
-    {pick(operation.written_stores, 'accepts', 'accept')} writes to {names(guarded.filter(d, d.is_written_at_many))} on
-    several replicas.
+    The {operation.guard} in {operation.name} is checked only on the replica that receives the write, but
+    {names(operation.written_stores)} {pick(operation.written_stores, 'accepts', 'accept')} writes to
+    {names(guarded.filter(d, d.is_written_at_many))} on several replicas.
   why:
     - if: operation.written_stores.exists(s, s.multi_writer && s.conflicts == 'reject')
       say: >-

@@ -184,8 +184,8 @@
     - operation.calls.exists(s, size(s.operations) > 0 && s.operations.all(o, o.retries.attempts > 2))
   message: >-
     {operation.name} makes three or more attempts, and so does every operation that it can call in
-    {names(retrying_callees)}. The attempts multiply, so one request can turn into at least nine, and into more with
-    every further layer that retries.
+    {names(retrying_callees)}. The attempts multiply, so one request can turn into nine or more. Each additional layer
+    that retries multiplies them again.
   why: >-
     Each layer repeats all the work of the layers below it. The load on the lowest layer is the product of the attempts
     at every layer, and it peaks when that layer is already failing.

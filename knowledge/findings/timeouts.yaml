@@ -71,7 +71,7 @@
   harm:
     - if: size(too_slow) > 0
       say: Most {operation.name} requests fail, no matter how often users retry.
-    - say: Users can be told that {operation.name} failed although its work continues.
+    - say: Users can be told that {operation.name} failed even though it is still running.
   message:
     - if: size(too_slow) > 0
       say: >-

@@ -343,7 +343,7 @@
     - size(operation.external_calls) > 0
     - known(operation.coordinated_by) || size(operation.participants) > 1
     - operation.coordinated_by == '2pc'
-  harm: "{operation.name} can be left partially complete, so a user gets only part of the result."
+  harm: "{operation.name} can take effect in some systems but not in others."
   message: >-
     {operation.name} uses two-phase commit with services that you do not control ({names(operation.external_calls)}),
     and they are not bound by the commit decision.
@@ -408,7 +408,7 @@
   when:
     - operation.coordinated_by == '2pc' && size(operation.participants) > 1
     - operation.written_stores.exists(s, s.role != 'cache' && !s.transactions)
-  harm: "{operation.name} can be left partially complete, so a user gets only part of the result."
+  harm: "{operation.name} can take effect in some systems but not in others."
   message: >-
     Aborting {operation.name} cannot roll back its writes to {names(plain_stores)}, because there is no transaction
     there for two-phase commit to prepare.

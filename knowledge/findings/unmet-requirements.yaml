@@ -249,8 +249,8 @@
     {percent(operation.requirements.availability)}.
   why: The estimate combines the failure rates of the nodes, zones, regions and services that each request needs.
   instead: >-
-    Find the largest cause of {operation.name} downtime with `--detail full`. Add redundancy there, make that dependency
-    optional, or relax the SLO.
+    Use `--detail full` to find the main cause of downtime for {operation.name}. Add redundancy there, make that
+    dependency optional, or relax the SLO.
   points: [operation.requirements.availability]
   sources: [{cite: sre16}]
   milestone: observe

@@ -28,9 +28,9 @@ pitfalls:
     sources: [{cite: pg-ha}]
   - when: store.nodes > 2 && store.settings['synchronous_standby_names'] == ''
     say: >-
-      Commits do not wait for a standby unless synchronous_standby_names is set. With ANY 1 (a, b, c), writes survive
-      the loss of one standby; list the primary too, so that the setting still works after a failover. A commit may be
-      on either standby, so a failover must compare both and promote the one that is ahead.
+      Commits do not wait for a standby unless synchronous_standby_names is set. With ANY 1 (a, b, c), commits continue
+      if one standby is lost. List the primary too, so that the setting still works after a failover. A commit may be on
+      either standby, so a failover must compare both and promote the one that is ahead.
     sources: [{cite: pg-ha}]
   - when: store.replication == 'sync'
     say: >-
@@ -79,8 +79,7 @@ settings:
     default: ""
     examples: ["", "ANY 1 (s1, s2)", "ANY 2 (s1, s2, s3)"]
     cost: >-
-      each commit waits for a round trip to a standby, and blocks while none is streaming. `s1` and `s2` are
-      placeholders
+      each commit waits for a round trip to a standby, and blocks if none is connected. `s1` and `s2` are placeholders
       for the standbys' `application_name`; add the primary's name too, so that the list still works after a failover
     sources: [{cite: pg-conf}]
   fsync:

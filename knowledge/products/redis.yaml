@@ -35,7 +35,7 @@ pitfalls:
     say: >-
       WAIT makes data loss on failover less likely, but does not prevent it. It only returns the number of replicas that
       have the write, which the client must check; the write is not rolled back if there are too few. With a timeout of
-      0, it can block forever. Persistence does not help here, because it affects only the master's own disk.
+      0, it can block forever. Persistence does not help here, because it writes only to the primary's own disk.
     sources: [{cite: redis-wait}, {cite: redis-pers}]
   - when:
       - store.nodes > 1
