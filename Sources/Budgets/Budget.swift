@@ -1,6 +1,7 @@
 import SystemGraph
 
-/// A demand compared with a limit in the same unit, for one subject in one scenario.
+/// A capacity budget, which compares a demand with a limit in the same unit for one component in
+/// one scenario.
 package struct Budget: Sendable {
   package enum Kind: String, Sendable, CaseIterable {
     case connections, pool, workers, storage, backlog
@@ -32,7 +33,7 @@ package struct Budget: Sendable {
     case ok
     /// The demand is within the limit, but utilization is at least `Budget.tightFrom`.
     case tight
-    /// The demand exceeds the limit only with the worst plausible value of an unspecified input.
+    /// The demand exceeds the limit only if an unspecified input takes its worst plausible value.
     case question
     /// The demand exceeds the limit, but a queue absorbs the excess until the peak ends.
     case absorbed
@@ -40,13 +41,14 @@ package struct Budget: Sendable {
     case over
   }
 
-  /// The resource or setting that determines the limit, for kinds of budget that can have several.
+  /// The resource or setting that determines the limit, for budgets that can have several limits.
   package enum Bound: String, Sendable, CaseIterable {
     case capacity, batch, slot, retention, schedule, lease, platform, shutdown, callee, broker
     case rowLock = "row-lock"
   }
 
-  /// The utilization at which a budget becomes tight. Queueing delay rises steeply above it.
+  /// The utilization at which a budget gets the status `tight`. Queueing delay rises steeply above
+  /// this level.
   package static let tightFrom = 0.8
 
   package let kind: Kind
@@ -58,12 +60,12 @@ package struct Budget: Sendable {
   package var bound = Bound.capacity
   /// A clause that shows the calculation, using the most favorable plausible inputs.
   package var sum: String
-  /// An imperative sentence that gives the values with which the demand would fit the limit.
+  /// An imperative sentence that recommends values that would bring the demand within the limit.
   package var fix: String
   /// The failure domain that is lost in the `zone-loss` scenario: node, zone or region.
   package var loss: String?
-  /// The status to use if the demand exceeds the limit. It differs from `over` if the excess does
-  /// no harm, or if it depends on an assumed event.
+  /// The status to use if the demand exceeds the limit. This differs from `over` if the excess is
+  /// harmless or depends on an assumed event.
   var statusIfOver = Status.over
   /// Whether a finding reports this budget. That is the case if the budget is over its limit, and
   /// neither an earlier scenario nor another budget reports the same cause.
@@ -82,7 +84,8 @@ package struct Budget: Sendable {
     return utilization >= Self.tightFrom - 1e-9 ? .tight : .ok
   }
 
-  /// The multiple of today's peak at which the limit is reached; `nil` if load does not matter.
+  /// The multiple of the current peak load at which the limit is reached, or `nil` if the budget
+  /// does not depend on load.
   package var breaksAt: Double? { kind.growsWithLoad && utilization > 0 ? 1 / utilization : nil }
 
   /// Whether an unspecified input could make the utilization higher.
@@ -123,8 +126,8 @@ package struct Budget: Sendable {
       + "and \(most) \(unit.text(limit.low))."
   }
 
-  /// Returns the value of a guessed input at which utilization reaches 1. The guess must be the
-  /// budget's only one.
+  /// Returns the value of a guessed input at which utilization reaches 1. The budget must have no
+  /// other guessed input.
   private func threshold(of guess: Figure.Guess) -> Double? {
     let (best, worst) = (utilization, worstUtilization)
     guard worst.isFinite, guess.worst.isFinite, best < 1 else { return nil }
@@ -136,7 +139,7 @@ package struct Budget: Sendable {
     return guess.unit == .count ? roundedDown(value) : value
   }
 
-  /// Whether this budget deserves attention before `other`.
+  /// Returns whether this budget is more urgent than `other`.
   func isTighter(than other: Budget) -> Bool {
     func rank(_ budget: Budget) -> (Int, Double, Double) {
       let urgency = [Status.question, .over].firstIndex(of: budget.status) ?? -1
@@ -146,14 +149,14 @@ package struct Budget: Sendable {
   }
 
   /// Returns whether a utilization is above 1, allowing for rounding error. A demand that equals
-  /// its limit fits.
+  /// its limit does not exceed it.
   static func exceeds(_ utilization: Double) -> Bool { utilization > 1 + 1e-9 }
 }
 
-/// A budget that applies to a subject but lacks an input.
+/// A budget that applies to a component but cannot be computed because an input is missing.
 package struct UncheckedBudget: Sendable {
   package let kind: Budget.Kind
   package let subject: Node
-  /// The key to add, such as `concurrency`.
+  /// The key that must be added to the spec, such as `concurrency`.
   package let needs: String
 }

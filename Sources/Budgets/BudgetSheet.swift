@@ -4,13 +4,13 @@ import SystemGraph
 /// All capacity budgets of one spec.
 package struct BudgetSheet: Sendable {
   /// The budgets in descending order of utilization, with at most one for each kind, subject and
-  /// scenario. A degraded scenario is listed only if it is tighter than the peak.
+  /// scenario. A degraded scenario is listed only if it has less headroom than the peak scenario.
   package private(set) var budgets: [Budget] = []
   package private(set) var unchecked: [UncheckedBudget] = []
   /// The databases with a replication slot that may retain any amount of log.
   package private(set) var unboundedSlots: [StoreNode] = []
 
-  /// A sheet without budgets.
+  /// Creates an empty budget sheet.
   package init() {}
 
   /// - Complexity: O(size of the spec). Rates and times are computed only if a budget needs them.
@@ -28,8 +28,8 @@ package struct BudgetSheet: Sendable {
     unboundedSlots = sheet.unboundedSlots
   }
 
-  /// The budget that is furthest over its limit at peak. If none is over, this is the budget that
-  /// rising load would exceed first.
+  /// The budget that is furthest over its limit at peak. If no budget is over its limit, this is
+  /// the budget that rising load would exceed first.
   package var firstBottleneck: Budget? {
     let atPeak = budgets.lazy.filter { $0.scenario == .peak && $0.utilization > 0 }
     let limitsLoad: (Budget) -> Bool = {
@@ -47,7 +47,7 @@ final class Worksheet {
   private(set) var budgets: [Budget] = []
   private(set) var unchecked: [UncheckedBudget] = []
   var unboundedSlots: [StoreNode] = []
-  /// For each broker, the largest backlog that a consumer leaves during the peak.
+  /// For each broker, the largest backlog that any of its consumers accumulates during the peak.
   var backlogs: [String: Budget] = [:]
   /// For each service, the scenarios in which one of its consumers cannot keep up.
   var laggingServices: [String: Set<Budget.Scenario>] = [:]
@@ -88,7 +88,8 @@ final class Worksheet {
   ///
   /// - Parameters:
   ///   - isCovered: Whether another budget already reports an excess in the scenario.
-  ///   - candidates: One budget for each limit that applies. The tightest is kept.
+  ///   - candidates: A function that returns one budget for each applicable limit. The most urgent
+  ///     budget is kept.
   /// - Returns: The budgets that were kept.
   @discardableResult
   func add(
@@ -105,8 +106,8 @@ final class Worksheet {
       budget.scenario = scenario
       missing = missing ?? budget.basis.missing.first ?? budget.basis.guesses.first?.path
       if scenario == .peak { peak = budget }
-      // Ask about unspecified inputs only in scenarios in which an excess would be a serious
-      // finding.
+      // Ask the user about unspecified inputs only in scenarios where exceeding the limit would be
+      // a serious finding.
       budget.isAsked =
         budget.status == .question && !isOver
         && (scenario == .peak || scenario == .zoneLoss && peak?.status != .question)
@@ -125,7 +126,7 @@ final class Worksheet {
   }
 }
 
-/// A sum whose largest terms are shown.
+/// A sum that keeps its terms, so that the largest terms can be shown in the report.
 struct Sum {
   private var terms: [(value: Figure, text: () -> String)] = []
   private var skipped = Figure.zero
@@ -139,8 +140,8 @@ struct Sum {
     }
   }
 
-  /// Returns the total, and a text that joins the terms with `+`. The total cites the inputs of the
-  /// largest terms first.
+  /// Returns the total, and a string that joins the terms with `+`. The total lists the inputs of
+  /// the largest terms first.
   func result(_ unit: Unit) -> (total: Figure, text: String) {
     let order = terms.indices.sorted { (terms[$1].value.low, $0) < (terms[$0].value.low, $1) }
     let total = order.reduce(Figure.zero) { $0 + terms[$1].value } + skipped

@@ -20,7 +20,8 @@ package struct CallRoutes: Sendable {
     }
   }
 
-  /// The operations of a service that `invokes` names, with their calls per request.
+  /// Returns the operations of a service that the caller lists in `invokes`, each with its number
+  /// of calls per request.
   func invoked(by caller: OperationNode, in service: ServiceNode)
     -> [(operation: OperationNode, count: Figure)]?
   {
@@ -33,15 +34,16 @@ package struct CallRoutes: Sendable {
     return invoked.isEmpty ? nil : invoked
   }
 
-  /// The operation that handles the call; `nil` if there are none or several.
+  /// Returns the operation that handles the call, or `nil` if there is no such operation or there
+  /// are several.
   func callee(of caller: OperationNode, in service: ServiceNode) -> OperationNode? {
     let candidates =
       invoked(by: caller, in: service)?.map(\.operation) ?? candidates(for: caller, in: service)
     return candidates.count == 1 && candidates[0] !== caller ? candidates[0] : nil
   }
 
-  /// Returns the service's operations that run for every request of the caller, and whether the
-  /// call is known to do nothing but run each of them once.
+  /// Returns the service's operations that run for every request of the caller. `isComplete` is
+  /// true if the call is known to run each of these operations once and do nothing else.
   package func handlers(of caller: OperationNode, in service: ServiceNode)
     -> (operations: [OperationNode], isComplete: Bool)
   {
@@ -50,13 +52,15 @@ package struct CallRoutes: Sendable {
     }
     let all = service.isExternal ? [] : candidates(for: caller, in: service)
     guard all.count <= Self.candidateLimit else { return ([], false) }
-    // An operation with a lower rate than the caller cannot handle all of its calls.
+    // An operation whose rate is lower than the caller's cannot be handling all of the caller's
+    // requests.
     let rate = caller.value.rate?.value.perSecond ?? 0
     let able = all.filter { $0 !== caller && ($0.value.rate?.value.perSecond ?? rate) >= rate }
     return able.count == 1 ? (able, true) : ([], all.isEmpty)
   }
 
-  /// The maximum number of candidate operations among which rates are used to identify the callee.
+  /// The maximum number of candidate operations for which the callee is identified by comparing
+  /// rates.
   private static let candidateLimit = 16
 
   private func candidates(for caller: OperationNode, in service: ServiceNode) -> [OperationNode] {

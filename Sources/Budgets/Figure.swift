@@ -1,7 +1,8 @@
 import Diagnostics
 import SystemModel
 
-/// A non-negative quantity, as the range of its plausible values, with the inputs behind it.
+/// A non-negative quantity, represented as a range of plausible values together with the inputs
+/// from which it was computed.
 ///
 /// The range is a single value if the spec gives every input. Quantities are in base units:
 /// seconds, bytes, or a count per second.
@@ -36,8 +37,8 @@ package struct Figure: Sendable {
     let unit: Unit?
   }
 
-  /// The maximum length of each list. The limit keeps a sum over thousands of operations linear in
-  /// time.
+  /// The maximum length of each list of inputs, guesses or assumptions. With this limit, summing
+  /// over thousands of operations takes linear time.
   private static let listLimit = 12
 
   static let zero = Figure(0)
@@ -78,7 +79,7 @@ package struct Figure: Sendable {
     return figure
   }
 
-  /// The same range, with the inputs of `other` added.
+  /// Returns a figure with the same range that also records the inputs of `other`.
   func citing(_ other: Figure) -> Figure {
     var figure = self
     Self.merge(other.inputs, into: &figure.inputs)
@@ -117,16 +118,16 @@ package struct Figure: Sendable {
       .with(low: quotient(left.low, right.high), high: quotient(left.high, right.low))
   }
 
-  /// Returns the minimum of two figures. A figure that cannot be the smaller one contributes no
-  /// inputs to the result.
+  /// Returns the minimum of two figures. If one figure can never be smaller than the other, its
+  /// inputs are omitted from the result.
   func capped(at other: Figure) -> Figure {
     if high <= other.low { return self }
     if other.high <= low { return other }
     return citing(other).with(low: min(low, other.low), high: min(high, other.high))
   }
 
-  /// Returns the maximum of two figures. A figure that cannot be the larger one contributes no
-  /// inputs to the result.
+  /// Returns the maximum of two figures. If one figure can never be larger than the other, its
+  /// inputs are omitted from the result.
   func raised(to other: Figure) -> Figure {
     if low >= other.high { return self }
     if other.low >= high { return other }

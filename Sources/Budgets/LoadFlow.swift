@@ -3,10 +3,11 @@ import SystemModel
 
 /// The rate of every operation in one scenario, propagated along calls and events.
 ///
-/// Each operation and each event is visited once, after those that send load to it. Load is
-/// propagated around a cycle only once.
+/// Each operation and each event is visited once, after the operations and events that send load to
+/// it. Load is propagated around a cycle only once.
 final class LoadFlow {
-  /// First attempts per second. Operations come first, in spec order, and then events.
+  /// The number of first attempts per second for each operation, in spec order, followed by the
+  /// rate of each event.
   private var rates: [Figure]
   /// The load that each operation or event receives from callers and events, indexed like `rates`.
   private var inflows: [Figure]
@@ -32,8 +33,8 @@ final class LoadFlow {
     let isFed = waiting.map { $0 > 0 }
     let entryRate = Self.entryRate(model, operations.indices.filter { !isFed[$0] })
     var isDone = Array(repeating: false, count: edges.count)
-    // Enter a cycle at an operation with a specified rate. If there is none, enter it where load
-    // flows in from outside.
+    // Start traversing a cycle at an operation that has a specified rate. If there is none, start
+    // where load flows into the cycle from outside.
     let stated = operations.indices.filter { operations[$0].value.rate != nil }
     var starts = Array((edges.indices.filter { !isFed[$0] } + stated).reversed())
     var reached: [Int] = []
@@ -73,7 +74,8 @@ final class LoadFlow {
 
   func rate(of operation: OperationNode) -> Figure { rates[index(of: operation)] }
 
-  /// The rate of the events and calls that reach the operation, whatever its own `rate` says.
+  /// Returns the rate of the events and calls that reach the operation, regardless of its specified
+  /// `rate`.
   func inflow(of operation: OperationNode) -> Figure { inflows[index(of: operation)] }
 
   private func index(of operation: OperationNode) -> Int {
@@ -148,8 +150,8 @@ final class LoadFlow {
 }
 
 extension OperationNode {
-  /// The number of events that one run publishes. If the operation calls nothing, this is a guess
-  /// between 1 and its `fan_out`.
+  /// The number of events that one run publishes. If the operation calls nothing, the number is
+  /// assumed to be between 1 and its `fan_out`.
   var eventsPerRun: Figure {
     guard calls.isEmpty, let fanOut = Figure(value.fanOut, "fan_out") else { return .one }
     let subject = "the number of events that \(code(name)) publishes per run"

@@ -65,7 +65,7 @@ final class LoadModel {
     return index
   }
 
-  /// The operations that reach a data item or a service when they miss a cache.
+  /// Returns the operations that access a data item or a service on a cache miss.
   func readersOfCopies(of source: Node) -> [OperationNode] {
     cachedCopies[source.name]?.flatMap(\.readers) ?? []
   }
@@ -74,7 +74,7 @@ final class LoadModel {
     unique(service.callers + readersOfCopies(of: service))
   }
 
-  /// Whether a scenario can differ from the peak.
+  /// Returns whether a scenario can produce different results from the peak scenario.
   func applies(_ scenario: Budget.Scenario) -> Bool {
     switch scenario {
     case .peak, .zoneLoss: true
@@ -115,7 +115,7 @@ final class LoadModel {
     return flow
   }
 
-  /// Executions per second, including retries.
+  /// Returns the number of executions per second, including retries.
   func executions(of operation: OperationNode, _ scenario: Budget.Scenario) -> Figure {
     flow(scenario).rate(of: operation) * attempts(of: operation, scenario)
   }
@@ -144,7 +144,7 @@ final class LoadModel {
     return hits.with(low: 1 - hits.high, high: 1 - hits.low)
   }
 
-  /// Calls to a service per execution of an operation.
+  /// Returns the number of calls that one execution of an operation makes to a service.
   func calls(from caller: OperationNode, to service: ServiceNode, _ scenario: Budget.Scenario)
     -> Figure
   {
@@ -164,7 +164,8 @@ final class LoadModel {
     return plan
   }
 
-  /// The time of one request or message; `nil` if the spec gives no time for any part of it.
+  /// Returns the time to process one request or message, or `nil` if the spec gives no time for any
+  /// part of the operation.
   func duration(of operation: OperationNode) -> Time? {
     let mayBeTimed =
       operation.value.duration != nil || hasStoreLatency
@@ -197,7 +198,8 @@ final class LoadModel {
       ?? broker.flatMap { limit(.batchSize, of: $0, for: operation)?.value } ?? .one
   }
 
-  /// The response times of a service: its `latency`, or the `duration` of the operation called.
+  /// Returns the response times of a service. These come from its `latency` or, if that is absent,
+  /// from the `duration` of the called operation.
   func latency(of service: ServiceNode, to caller: OperationNode) -> (Node, TimeCurve)? {
     if let curve = TimeCurve(service.value.latency?.value, path: service.path("latency")) {
       return (service, curve)
@@ -270,7 +272,8 @@ final class LoadModel {
     return limit
   }
 
-  /// The instances that serve requests in a scenario; `nil` if their maximum is not specified.
+  /// Returns the number of instances that serve requests in a scenario, or `nil` if the spec gives
+  /// no maximum number of instances.
   func instances(of service: ServiceNode, _ scenario: Budget.Scenario) -> Figure? {
     guard let stated = service.value.instanceRange, let most = stated.max else { return nil }
     let all = Figure(Double(most), "instances", at: stated.span)
@@ -285,7 +288,7 @@ final class LoadModel {
       .citing(all)
   }
 
-  /// The processes in one instance.
+  /// Returns the number of processes in one instance of a service.
   func processes(of service: ServiceNode) -> Figure {
     Figure(service.value.processes, "processes") ?? .one
   }
@@ -330,9 +333,10 @@ final class LoadModel {
   }
 }
 
-/// The instances that a service loses with the largest failure domain that it must survive.
+/// The instances that a service loses in an outage of the largest failure domain whose loss it must
+/// survive.
 struct InstanceLoss {
-  /// `node`, `zone` or `region`.
+  /// The kind of failure domain, which is `node`, `zone` or `region`.
   let domain: String
   let count: Double
   let requirement: Figure

@@ -1,7 +1,7 @@
 import SystemGraph
 import SystemModel
 
-// Phrases that several budgets use in their sums and fixes.
+// Helper functions that format the phrases shared by the calculations and fixes of several budgets.
 
 /// Formats a rate multiplied by a time, such as "40/s × 1.52 s (`print-label`)".
 func littlesLaw(_ rate: Figure, _ time: Figure, _ operation: OperationNode) -> String {

@@ -1,9 +1,10 @@
 import SystemGraph
 import SystemModel
 
-/// What one request of an operation does, in order, and how long each part takes.
+/// The ordered steps of one request to an operation, and the time that each step takes.
 struct RequestPlan {
-  /// A step, or the reads, calls or writes that are not part of any step.
+  /// One step of the operation, or a group of reads, calls or writes that do not belong to any
+  /// step.
   struct Part {
     var accesses: [Access] = []
     var calls: [Call] = []
@@ -17,17 +18,18 @@ struct RequestPlan {
     let item: DataNode
     let store: StoreNode
     let isWrite: Bool
-    /// Whether this access starts the period in which no other write to the row can commit.
+    /// Whether this access marks the start of the period in which no other write to the row can
+    /// commit.
     let locksRow: Bool
-    /// The share of requests that make the access, if a cache serves the others.
+    /// The fraction of requests that miss the cache and make this access, if a cache applies.
     let misses: Figure?
   }
 
   struct Call {
     let service: ServiceNode
-    /// Calls per request.
+    /// The number of calls per request.
     let count: Figure
-    /// The share of requests that make the call, if a cache serves the others.
+    /// The fraction of requests that miss the cache and make this call, if a cache applies.
     let misses: Figure?
   }
 
@@ -81,7 +83,8 @@ struct RequestPlan {
   var accesses: [Access] { parts.flatMap(\.accesses) }
   var calls: [Call] { parts.flatMap(\.calls) }
 
-  /// The mean time for which a request that reaches the store holds a connection to it.
+  /// Returns the mean time for which a request holds a connection to the store, counting only
+  /// requests that access the store.
   func connectionTime(_ store: StoreNode) -> Figure {
     var held: Set<Int> = []
     var counted: Set<ClosedRange<Int>> = []
@@ -162,10 +165,10 @@ struct RequestPlan {
     }
   }
 
-  /// Returns whether a read of the item in effect locks its row.
+  /// Returns whether a read of the item effectively locks its row.
   ///
-  /// An optimistic guard takes no lock, but it limits throughput in the same way: of the requests
-  /// that overlap between the read and the commit, only one succeeds.
+  /// Optimistic concurrency control takes no lock, but it limits throughput in the same way. If
+  /// several requests overlap between the read and the commit, only one of them succeeds.
   private func locksOnRead(_ item: DataNode, _ step: Step?) -> Bool {
     let guardKind = (step?.guardKind ?? operation.value.guardKind)?.value
     return guardKind == .rowLock
@@ -199,13 +202,14 @@ struct RequestPlan {
   }
 }
 
-/// The reads of an operation that a cache serves, and the sources that their misses reach.
+/// The reads of an operation that a cache serves, and the sources that are accessed on a cache
+/// miss.
 private struct CachedReads {
   private let operation: OperationNode
   /// The share of requests that reach each data item or service behind a cache.
   private(set) var misses: [String: Figure] = [:]
   private(set) var services: [ServiceNode] = []
-  /// For each item that is stored only in a cache, the items that a miss reads instead.
+  /// For each item that is stored only in a cache, the items that are read on a cache miss.
   private var sources: [String: [DataNode]] = [:]
 
   init(_ operation: OperationNode, in model: LoadModel) {
@@ -261,7 +265,7 @@ extension DataNode {
 }
 
 extension OperationNode {
-  /// Whether a write adds a row instead of changing one.
+  /// Whether a write adds a row instead of updating an existing row.
   func appends(to item: DataNode, _ step: Step? = nil) -> Bool {
     if let update = step?.update ?? value.update { return update.value == .append }
     if let type = item.value.type { return type.value == .log }

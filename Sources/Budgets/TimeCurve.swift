@@ -1,7 +1,7 @@
 import Quantities
 import SystemModel
 
-/// A distribution of times: log-normal between the specified percentiles.
+/// A latency distribution that is log-normal between the specified percentiles.
 struct TimeCurve {
   /// The points of the curve, in ascending order of both the standard normal score and the time in
   /// seconds. The array is never empty.
@@ -9,7 +9,8 @@ struct TimeCurve {
   private let source: Figure
   private let path: String
 
-  /// The lowest plausible ratio of the mean to a high percentile, if only that is specified.
+  /// The lowest plausible ratio of the mean to a high percentile. It is used if the spec gives only
+  /// that percentile.
   private static let lowestMeanShare = 0.15
 
   /// - Parameter path: The key that holds the percentiles, such as `services.api.latency`.
@@ -17,7 +18,7 @@ struct TimeCurve {
     guard let entries = percentiles?.entries, let first = entries.first else { return nil }
     var points: [(score: Double, seconds: Double)] = []
     for entry in entries {
-      // The maximum has no finite score, so it is treated as p99.999.
+      // The maximum (p100) has no finite z-score, so treat it as p99.999.
       let score = StandardNormal.quantile(min(entry.percent.fraction, 0.99999))
       let seconds = max(entry.duration.value.inSeconds, points.last?.seconds ?? 0)
       if points.last?.score == score { points.removeLast() }
@@ -29,7 +30,7 @@ struct TimeCurve {
     source = Figure(0, key, at: first.duration.span)
   }
 
-  /// The mean and the p99 of the slowest of `count` parallel draws.
+  /// Returns the mean and the p99 of the slowest of `count` parallel calls.
   ///
   /// The curve is cut off at the highest specified percentile, because the tail beyond it is
   /// unknown.
@@ -47,7 +48,8 @@ struct TimeCurve {
     return Time(mean: mean.citing(source), tail: Figure(tail).citing(source))
   }
 
-  /// The time at a quantile of the slowest of `count` draws, extrapolated if necessary.
+  /// Returns a quantile of the time that the slowest of `count` calls takes, extrapolating the
+  /// curve if necessary.
   func quantile(_ quantile: Double, slowestOf count: Double) -> Figure {
     let score = Self.score(quantile, slowestOf: count)
     let top = points[points.count - 1]
@@ -80,7 +82,8 @@ struct TimeCurve {
       let share = StandardNormal.cumulative(to.score - sigma) - below
       mean += from.seconds * Elementary.exp(sigma * (sigma / 2 - from.score)) * share
     }
-    // The closed form overflows for a nearly vertical piece, so fall back to sampling.
+    // The closed form overflows for a nearly vertical segment of the curve, so fall back to
+    // sampling.
     return mean.isFinite ? mean : sampledMean(slowestOf: 1)
   }
 

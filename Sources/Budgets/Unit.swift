@@ -4,7 +4,7 @@ package enum Unit: String, Sendable {
   case perSecond = "per-second"
   case bytesPerSecond = "bytes-per-second"
 
-  /// Formats a value: `4,500`, `60.8`, `20 ms`, `400 GB`, `150/s`.
+  /// Formats a value in this unit, such as `4,500`, `60.8`, `20 ms`, `400 GB` or `150/s`.
   package func text(_ value: Double) -> String {
     guard value.isFinite else { return "unbounded" }
     switch self {
@@ -23,7 +23,7 @@ package enum Unit: String, Sendable {
       }
       return "\(Self.number(value / unit.size)) \(unit.name)"
     case .bytes:
-      // Sizes that were written in binary units, such as 64 TiB, are shown that way.
+      // Show a size in binary units if it was written in binary units, such as 64 TiB.
       let isBinary =
         value.remainder(dividingBy: 1024) == 0 && value.remainder(dividingBy: 1000) != 0
       let base: Double = isBinary ? 1024 : 1000
@@ -34,7 +34,8 @@ package enum Unit: String, Sendable {
     }
   }
 
-  /// Three significant digits, or a whole number with thousands separators.
+  /// Formats a number with three significant digits, or as a whole number with thousands
+  /// separators.
   static func number(_ value: Double) -> String {
     guard value.isFinite else { return "unbounded" }
     guard value < 1e15 else { return "over 10¹⁵" }

@@ -164,7 +164,8 @@ extension Worksheet {
     }
   }
 
-  /// The changes to the largest client that would remove `excess` connections.
+  /// Returns the changes that would remove `excess` connections from the client that opens the
+  /// most.
   private func shrinking(
     _ clients: [Client], of store: StoreNode, by excess: Double, _ scenario: Budget.Scenario
   ) -> [String] {
@@ -221,7 +222,8 @@ extension Worksheet {
       ?? store.product?.pooler
     guard stated != nil || defaults != nil else { return nil }
     let name = "the \(code(store.name)) pooler"
-    // A default size applies to each pair of user and database, so it is only a lower bound.
+    // The default pool size applies to each combination of user and database, so it is only a lower
+    // bound on the total.
     let size =
       Figure(stated?.size, "size")
       ?? defaults?.size.map {

@@ -87,7 +87,8 @@ extension Worksheet {
       workers = instances * model.processes(of: service) * concurrency
       workersText = "\(fleet(instances.high, of: service)) × \(Unit.number(concurrency.high))"
     }
-    // Each event has its own partitions or its own ordering, so compute a limit for each event.
+    // Each event has its own partitions or its own ordering, so compute the parallelism limit
+    // separately for each event.
     let orders = zip(operation.consumes, operation.value.consumes).map {
       orderedLanes(of: operation, $1.value, from: $0.store)
     }
@@ -112,7 +113,8 @@ extension Worksheet {
     )
   }
 
-  /// The parallelism that ordering allows: one message at a time per partition or per key.
+  /// Returns the parallelism that the ordering guarantee allows, which is one message at a time per
+  /// partition or per key.
   private func orderedLanes(
     of operation: OperationNode, _ consumption: Consumption, from broker: StoreNode?
   ) -> (lanes: Figure, text: String, change: String) {
@@ -135,9 +137,10 @@ extension Worksheet {
     )
   }
 
-  /// Computes the backlog that a peak of known length leaves, and whether that backlog is harmful.
+  /// Computes the backlog that accumulates during a peak of known length, and whether that backlog
+  /// is harmful.
   ///
-  /// - Returns: Whether the backlog exceeds the bound of a queue.
+  /// - Returns: Whether the backlog exceeds the capacity of a bounded queue.
   private func addBacklog(of operation: OperationNode, to budget: inout Budget, isPeak: Bool)
     -> Bool
   {
@@ -216,7 +219,8 @@ extension Worksheet {
   }
 
   /// Returns the budget that compares a message's delay with its acknowledgment deadline. Some task
-  /// queues deliver a delayed message to a worker immediately, where it waits unacknowledged.
+  /// queues deliver a delayed message immediately, and the worker holds it unacknowledged during
+  /// the delay.
   private func delay(
     of operation: OperationNode, _ consumption: Consumption, _ store: StoreNode, _ delay: Figure
   ) -> Budget? {
@@ -279,7 +283,7 @@ extension Worksheet {
         : "\(slow) (p99) + \(counted(batch.low - 1, "message")) × \(usual) (mean)"
     if attempts.low > 1 { text = "\(counted(attempts.low, "attempt")) × (\(text))" }
     if batch.low > 1 || attempts.low > 1 { text += " = \(Unit.seconds.text(demand.low))" }
-    // A batch of this size fits even if all of its messages are slow.
+    // Compute the largest batch size that meets the deadline even if all of its messages are slow.
     let fitting = roundedDown(limit.value.high / (duration.tail.high * attempts.low))
     let longer = extending(limit, of: store, to: demand.low)
     return Budget(

@@ -28,7 +28,7 @@ extension Worksheet {
   private struct HotKey {
     let item: DataNode
     let store: StoreNode
-    /// The key's share of the item's traffic.
+    /// The fraction of the data item's traffic that goes to this key.
     let share: Figure
     let operations: [OperationNode]
 
@@ -118,7 +118,8 @@ extension Worksheet {
     return budgets
   }
 
-  /// The reads or writes of the key, in the product's own units.
+  /// Returns the rate of reads or writes to the key, in the units that the product uses for its
+  /// limits.
   private func requests(
     _ key: HotKey, _ isWrite: Bool, _ cost: Figure, _ unit: Unit, _ limit: LoadModel.Limit,
     _ scenario: Budget.Scenario
@@ -133,7 +134,7 @@ extension Worksheet {
         rate * key.share * cost * (1 / deployments),
         "\(Unit.perSecond.text(rate.low))\(key.shareText)\(each) (\(code(operation.name)))")
     }
-    // Concurrent misses for one key are a single read if the cache coalesces them.
+    // If the cache coalesces requests, concurrent misses for one key cause only a single read.
     let coalesces = key.item.stores.contains {
       $0.value.cache?.value.coalescesMisses?.value == true
     }
@@ -154,15 +155,16 @@ extension Worksheet {
         }
       }
     }
-    // If no operation writes an item in a stream, the item describes the events that are published
-    // to that stream.
+    // If no operation writes a data item that is stored in a stream, treat the item as the events
+    // that are published to that stream.
     if isWrite, key.item.writers.isEmpty {
       for (operation, rate) in publications(to: key.store, scenario) { add(operation, rate, cost) }
     }
     return sum
   }
 
-  /// The throughput of a stream or queue whose product limits it, assuming evenly spread keys.
+  /// Adds the throughput budget of a stream or queue whose product has a throughput limit. Keys are
+  /// assumed to be evenly distributed.
   func addStreamThroughput(of store: StoreNode) {
     guard !store.writers.isEmpty else { return }
     let shards = model.partitions(of: store)
@@ -211,7 +213,7 @@ extension Worksheet {
   private func publications(to store: StoreNode, _ scenario: Budget.Scenario)
     -> [(OperationNode, Figure)]
   {
-    // Retries do not multiply events.
+    // Retries do not publish additional events.
     let flow = model.flow(scenario == .retries ? .peak : scenario)
     return store.messaging.compactMap { operation in
       let events = Double(operation.publishes.count { $0.store === store })

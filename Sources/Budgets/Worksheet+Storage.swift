@@ -5,10 +5,11 @@ import SystemModel
 /// The `storage` and `log-retention` budgets.
 extension Worksheet {
   private static let year = 365.25 * 86_400
-  /// The plausible time, in seconds, until someone notices a stuck consumer: an hour to a day.
+  /// The plausible range of the time until someone notices a stuck consumer, in seconds. The range
+  /// is one hour to one day.
   private static let consumerStall = (best: 3600.0, worst: 86_400.0)
-  /// The plausible time, in seconds, until someone notices a stalled connector. The stall affects
-  /// no user, so it can last from a night to a long weekend.
+  /// The plausible range of the time until someone notices a stalled connector, in seconds. The
+  /// stall affects no users, so it can last anywhere from one night to a long weekend.
   private static let slotStall = (best: 8 * 3600.0, worst: 72 * 3600.0)
   /// The plausible size, in bytes, of the log record for one write.
   private static let recordSize = (best: 100.0, worst: 1000.0)
@@ -30,7 +31,7 @@ extension Worksheet {
     sum.add(
       today * (growth ?? .one),
       Unit.bytes.text(today.low) + (growth.map { " × \(Unit.number($0.low)) in a year" } ?? ""))
-    // An append-only item without a size grows with its write rate.
+    // If an append-only item has no specified size, estimate its growth from its write rate.
     for item in store.data where item.value.size == nil && item.value.items == nil {
       guard let size = Figure(item.value.itemSize, "item_size") else { continue }
       let kept = Figure(Self.year).capped(
@@ -76,7 +77,7 @@ extension Worksheet {
     guard store.provided[.splitsItself] == "true" || store.provided[.partLeaders] == "true" else {
       return disk * shards * model.deployments(of: store)
     }
-    // The product spreads its replicas over the nodes.
+    // This product distributes the replicas of the data across its nodes.
     let nodes = Double(store.value.replicas.count)
     guard nodes > 0 else { return nil }
     let copies = store.provided[.copies].flatMap { Double($0) } ?? min(3, nodes)
@@ -92,7 +93,8 @@ extension Worksheet {
         Figure(item.value.size, "size") ?? count.flatMap { count in each.map { count * $0 } }
         ?? .zero
     }
-    // The only store holds all the data, including the items without a size.
+    // If the system has a single store for its data, that store holds all the data, including items
+    // that have no specified size.
     if model.homeStores == 1, !store.isCache, store.data.contains(where: { !$0.hasSize }),
       let whole = Figure(model.scale?.dataSize, "data_size"), whole.low > total.high
     {
@@ -190,7 +192,8 @@ extension Worksheet {
       path: "requirements.recovery_time")
   }
 
-  /// Returns the longest time for which the spec says that consumption can stop, and the cause.
+  /// Returns the longest time for which consumers can be stopped according to the spec, and the
+  /// reason for that stall.
   private func specifiedStall(of consumers: [OperationNode], from store: StoreNode)
     -> (Figure, String)
   {

@@ -101,7 +101,8 @@ extension Worksheet {
     guard let time = model.duration(of: operation)?.tail else {
       return skip(.runTime, operation, needs: "duration")
     }
-    // A scheduled job makes an unknown number of calls, so one call's latency cannot show a fit.
+    // A scheduled job makes an unknown number of calls, so the latency of one call cannot prove
+    // that the job finishes within its limits.
     let isStated =
       operation.value.duration != nil || operation.steps.contains { $0.value.runTime != nil }
     if operation.value.every != nil, !isStated, limits.allSatisfy({ time.high < $0.value.low }) {
@@ -161,7 +162,7 @@ extension Worksheet {
     }
   }
 
-  /// The time from the first attempt to the last possible one.
+  /// Returns the time from the first attempt to the last possible attempt.
   private func retrySpan(of operation: OperationNode, _ retries: Retries) -> (Figure, String) {
     if let stated = Figure(retries.maxElapsed, "max_elapsed") {
       return (stated, "retries continue for \(Unit.seconds.text(stated.low))")

@@ -1,7 +1,7 @@
 import Quantities
 import Diagnostics
 
-/// An availability expression: `lb & 2 of (a, b, c) & (db1 | db2)`.
+/// An availability expression, such as `lb & 2 of (a, b, c) & (db1 | db2)`.
 struct AvailabilityNotation {
   /// One term of the top-level series, with its source text.
   struct Part {
@@ -35,7 +35,7 @@ private struct Parser {
   var position = 0
   var names: [OptionText.Part] = []
   private var indices: [String: Int] = [:]
-  /// The terms of the most recently parsed series, which is the outermost one once parsing ends.
+  /// The terms of the most recently parsed series. When parsing ends, this is the outermost series.
   var seriesTexts: [String] = []
 
   init(source: OptionText, bytes: [UInt8]) {
@@ -137,7 +137,7 @@ private struct Parser {
   }
 }
 
-/// Valid names for components and nodes.
+/// Validates the names of components and nodes.
 enum NodeName {
   /// Allows letters, digits, `_`, `-`, `.` and `/`, so that a name can be `region/zone`.
   static func allows(_ byte: UInt8) -> Bool {

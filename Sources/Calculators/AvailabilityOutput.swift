@@ -9,7 +9,7 @@ struct AvailabilityOutput {
   private let exact: AvailabilityCalculation
   private let unavailabilities: [Double]
   private let unavailability: Double
-  /// Sorted by contribution to downtime, largest first.
+  /// The contribution of each component to downtime, in descending order.
   private let contributions: [(component: Int, unavailability: Double)]
 
   init(_ parts: AvailabilityComponents, target: Percentage?) throws(QuantityError) {
@@ -86,8 +86,9 @@ struct AvailabilityOutput {
     return "\(minutes(unavailability)) - \(minutes(allowed))"
   }
 
-  /// The availability that the largest contributor needs to meet the target. Overall unavailability
-  /// is linear in each component's.
+  /// Returns rows that show the availability that the largest contributor to downtime needs in
+  /// order to meet the target. The overall unavailability is linear in the unavailability of each
+  /// component.
   private func improvementRows(_ worst: Int, _ allowed: Double) -> [Calculation.Row] {
     let name = parts.names[worst]
     var changed = unavailabilities
@@ -160,7 +161,8 @@ struct AvailabilityOutput {
       })
   }
 
-  /// All minimal cut sets of size one or two, or one of the smallest cut sets if there are none.
+  /// A table of all minimal cut sets of size one or two. If there are no such sets, the table shows
+  /// one of the smallest cut sets.
   private var cuts: Calculation.Table? {
     let small = exact.singlePointsOfFailure.map { [$0] } + exact.fatalPairs
     let cuts = small.isEmpty ? [exact.smallestCut()].compactMap(\.self) : small

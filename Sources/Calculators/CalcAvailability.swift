@@ -107,8 +107,8 @@ struct AvailabilityComponents {
     unavailabilities[index] = try percentage(value, after: name, option).complement
   }
 
-  /// Assigns `each` to the components that have no availability yet. Throws if it is needed but
-  /// `nil`.
+  /// Assigns `each` to the components that have no availability yet. Throws if there is such a
+  /// component and `each` is `nil`.
   mutating func complete(with each: Percentage?) throws(DiagnosticError) {
     for index in names.indices where unavailabilities[index] == nil {
       guard let each else {

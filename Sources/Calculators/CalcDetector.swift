@@ -115,7 +115,7 @@ struct CalcDetector: ParsableCommand {
     return roundTrip / 2
   }
 
-  /// The recovery goal; `nil` without `--recovery-time`.
+  /// Returns the recovery goal, or `nil` if `--recovery-time` is not given.
   func goal(_ inputs: inout Inputs) throws -> RecoveryGoal? {
     guard let recoveryTime else { return nil }
     return RecoveryGoal(
@@ -202,7 +202,7 @@ struct CalcDetector: ParsableCommand {
       default: .value("3", because: "memberlist"))
     let members = try inputs.count(
       "--members", members, "members", in: 2...1_000_000, default: .value("5", because: "five"))
-    // Neither the prober nor the target can act as an intermediary.
+    // Exclude the probing member and its target, because neither can relay an indirect probe.
     let detector = try SwimDetector(
       periodMilliseconds: period, indirectProbes: min(probes, members - 2))
     var calculation = try detector.makeCalculation(

@@ -3,12 +3,12 @@ import EmbeddedFiles
 import Expressions
 import Knowledge
 
-/// The subset of the knowledge that calculators use: default values and citations.
+/// The subset of the knowledge base that calculators use: default values and citations.
 enum CalcKnowledge {
   private static let paths: Set = ["knowledge/citations.yaml", "knowledge/defaults.yaml"]
 
-  /// Loads only these files, because loading all knowledge would take longer than most
-  /// calculations.
+  /// Loads only the defaults and the citations, because loading the whole knowledge base would take
+  /// longer than most calculations.
   static func load() throws(DiagnosticError) -> KnowledgeBase {
     let files = EmbeddedFiles.below("knowledge").filter { paths.contains($0.path) }
     let sources = files.map { file in

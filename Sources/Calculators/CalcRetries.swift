@@ -114,7 +114,8 @@ struct CalcRetries: ParsableCommand {
     return calculation
   }
 
-  /// How long each layer's caller must be prepared to wait, computed from the innermost layer out.
+  /// Returns a table of the longest time that the caller at each layer may have to wait. The times
+  /// are computed from the innermost layer outward.
   private static func layers(
     _ chain: RetryAmplification, _ schedule: BackoffSchedule, _ timeout: Double
   ) -> Calculation.Table {

@@ -5,7 +5,7 @@ package struct Calculation {
   /// One labeled value.
   package struct Row {
     let label: String
-    /// The JSON key without its unit suffix, which the figure adds.
+    /// The JSON key without its unit suffix. The suffix comes from `figure`.
     package let key: String
     let figure: Figure
     /// A short note shown after the value.
@@ -33,7 +33,8 @@ package struct Calculation {
     let text: String
     let sources: [Source]
 
-    /// - Parameter sources: Empty if the formula follows from the definitions.
+    /// - Parameter sources: The sources to cite, or none if the formula follows from the
+    ///   definitions.
     init(_ text: String, _ sources: Source...) {
       self.text = text
       self.sources = sources

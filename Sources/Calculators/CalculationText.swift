@@ -63,7 +63,7 @@ struct CalculationText {
     return [table.heading, line(table.columns.map(\.title), right)] + cells.map { line($0, right) }
   }
 
-  /// The defaults taken from the knowledge, with their sources.
+  /// The lines that list the defaults taken from the knowledge base, with their sources.
   private var assumptions: [String] {
     let known = inputs.assumed.compactMap { assumption in assumption.known }
     guard !known.isEmpty else { return [] }
@@ -87,7 +87,7 @@ struct CalculationText {
       }
   }
 
-  /// `Gray and Cheriton 1989, §3: authors, title, venue, year. <url>`.
+  /// Formats a citation, such as `Gray and Cheriton 1989, §3: authors, title, venue, year. <url>`.
   static func citation(_ source: Source, _ sources: [String: Citation]) -> String {
     guard let citation = sources[source.cite] else { return source.cite }
     let place = source.at.map { ", \($0)" } ?? ""
@@ -114,6 +114,7 @@ struct CalculationText {
     text + String(repeating: " ", count: max(0, width - Self.width(of: text)))
   }
 
-  /// Labels and values contain no wide or combining characters.
+  /// Returns the display width, assuming that labels and values contain no wide or combining
+  /// characters.
   private static func width(of text: String) -> Int { text.unicodeScalars.count }
 }

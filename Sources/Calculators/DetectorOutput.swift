@@ -3,9 +3,9 @@ import Quantities
 
 /// The results common to all failure detectors.
 struct DetectorOutput {
-  /// Milliseconds from crash to suspicion.
+  /// The worst-case and mean time from a crash until the node is suspected, in milliseconds.
   let worst, mean: Double
-  /// False positives per healthy node.
+  /// The number of false positives per month for each healthy node.
   let falsePerMonth: Double
   /// The mean duration of a false positive; `nil` if the suspicion is never cleared.
   let mistake: Double?
@@ -50,7 +50,7 @@ package struct RecoveryGoal {
   let takeoverMilliseconds: Double
   let falsePerMonth: Double
 
-  /// The time left for detection; zero or negative if there is none.
+  /// The time that remains for failure detection. It is zero or negative if no time remains.
   var detectionMilliseconds: Double { recoveryMilliseconds - takeoverMilliseconds }
 
   private func verdict(_ total: Double, _ perMonth: Double) -> String {
@@ -60,7 +60,8 @@ package struct RecoveryGoal {
     return misses.isEmpty ? "meets the goal" : misses.joined(separator: ", ")
   }
 
-  /// Adds rows that say whether the given parameters meet the goal, and which parameters would.
+  /// Adds rows that report whether the given parameters meet the goal, and which parameters would
+  /// meet it.
   func add(
     _ reaching: [Calculation.Row]?, takes worst: Double, _ perMonth: Double,
     to calculation: inout Calculation

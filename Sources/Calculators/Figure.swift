@@ -1,6 +1,7 @@
 import JSONDocument
 
-/// A value with a unit, which determines its text form and its JSON key suffix.
+/// A value with a unit. The unit determines how the value is formatted and the suffix of its JSON
+/// key.
 ///
 /// `nil` means that there is no such value, for example because it is unbounded or unachievable.
 package enum Figure {
@@ -69,7 +70,7 @@ package enum Figure {
     }
   }
 
-  /// Numbers are right-aligned in tables.
+  /// Whether the value is numeric. Numbers are right-aligned in tables.
   package var isNumber: Bool {
     switch self {
     case .flag, .text, .list: false

@@ -33,7 +33,8 @@ package enum FigureText {
     return number(milliseconds / (scale[unit.name] ?? 1), rounding) + " " + unit.name
   }
 
-  /// Formats a fraction as a percentage. Near 100%, shows three digits of the remainder.
+  /// Formats a fraction as a percentage. Near 100%, the result shows three digits of the difference
+  /// from 100%.
   static func percent(_ fraction: Double) -> String {
     let rest = 1 - fraction
     guard rest > 0, rest < 0.1 else { return number(fraction * 100) + "%" }

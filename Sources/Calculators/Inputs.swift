@@ -2,7 +2,8 @@ import Diagnostics
 import Knowledge
 import SystemModel
 
-/// Parses options with units, applies defaults, and records both for the output.
+/// Parses options that have units and applies defaults. Both the parsed values and the defaults are
+/// recorded for the output.
 struct Inputs {
   /// The value to use for an omitted option.
   enum Default {
@@ -17,7 +18,7 @@ struct Inputs {
     let value: String
     /// A short reason, or the id of an entry in `knowledge/defaults.yaml`.
     let because: String
-    /// That entry, if `because` is an id.
+    /// The entry in `knowledge/defaults.yaml`, if `because` is the ID of such an entry.
     let known: AssumedNumber?
   }
 
@@ -34,7 +35,7 @@ struct Inputs {
     try read(option, text, label, fallback, Self.milliseconds) { .milliseconds($0) }
   }
 
-  /// Returns `nil`, meaning unbounded, if the option is omitted.
+  /// Parses a duration in milliseconds. Returns `nil`, meaning unbounded, if the option is omitted.
   mutating func milliseconds(
     _ option: String, _ text: String?, _ label: String, orNone remark: String
   ) throws(DiagnosticError) -> Double? {
@@ -64,7 +65,7 @@ struct Inputs {
     try read(option, text, label, nil, Self.perSecond) { .perSecond($0) }
   }
 
-  /// An integer within `range`.
+  /// Reads an integer option, which must be within `range`.
   mutating func count(
     _ option: String, _ number: Int?, _ label: String, in range: ClosedRange<Int>,
     default fallback: Default? = nil
@@ -82,7 +83,7 @@ struct Inputs {
     }
   }
 
-  /// A positive number without a unit.
+  /// Reads an option that is a positive number without a unit.
   mutating func number(
     _ option: String, _ number: Double?, _ label: String, default fallback: Default? = nil
   ) throws(DiagnosticError) -> Double {

@@ -1,7 +1,8 @@
 import Diagnostics
 import SystemModel
 
-/// The text of an option or argument, kept so that errors can point into it.
+/// The text of an option or argument, which is kept so that errors can refer to positions within
+/// it.
 package struct OptionText {
   /// A substring and its byte offset.
   package struct Part {

@@ -30,12 +30,14 @@ struct PhiDetector {
     }
   }
 
-  /// How many consecutive heartbeats must be lost for the next one to arrive after `silence`.
+  /// Returns the number of consecutive heartbeats that must be lost for the next heartbeat to
+  /// arrive later than `silence`.
   private func losses(silence: Double) -> Double {
     (silence / intervalMilliseconds + 1e-9).rounded(.down)
   }
 
-  /// Sums two causes: consecutive lost heartbeats, and the tail of the fitted distribution as
+  /// Returns the number of false positives per month. This is the sum of those caused by
+  /// consecutive lost heartbeats and those caused by the tail of the fitted distribution, as
   /// defined in the φ accrual paper.
   private func falsePerMonth(silence: Double, loss: Double) -> Double {
     let beats = Downtime.minutesPerMonth * 60_000 / intervalMilliseconds
@@ -91,7 +93,8 @@ struct PhiDetector {
     for divisor in 1...50 {
       var detector = self
       detector.intervalMilliseconds = silence / Double(divisor)
-      // Above 15, φ only means that the fitted distribution treats the silence as impossible.
+      // Cap φ at 15. A higher value means only that the fitted distribution treats such a long gap
+      // between heartbeats as impossible.
       detector.threshold = min(15, detector.distribution.phi(afterMilliseconds: silence))
       guard let reached = detector.distribution.silenceMilliseconds(threshold: detector.threshold)
       else { continue }

@@ -9,10 +9,11 @@ struct QuorumNotation {
     !withLatency.isEmpty && nodes.allSatisfy { withLatency.contains($0.name) }
   }
   private var withLatency: Set<String> = []
-  /// If any nodes are declared, expressions can refer only to those nodes.
+  /// Whether any nodes are declared. If so, expressions can refer only to the declared nodes.
   private let isClosed: Bool
 
-  /// - Parameter texts: Such as `a:read=4000,write=2000,latency=1s`, `a:4000` and `a`.
+  /// - Parameter texts: The node declarations, such as `a:read=4000,write=2000,latency=1s`,
+  ///   `a:4000` or `a`.
   init(nodes texts: [String]) throws(DiagnosticError) {
     isClosed = !texts.isEmpty
     for text in texts {
@@ -133,7 +134,8 @@ extension QuorumExpression {
     }
   }
 
-  /// Formats as a sum, a product or a function call, whichever is shortest.
+  /// Formats a choice of `count` parts as a sum, a product or a function call, whichever is
+  /// shortest.
   private static func choice(
     _ count: Int, _ parts: [QuorumExpression], _ names: [String]
   ) -> (text: String, isSum: Bool) {

@@ -187,7 +187,8 @@ struct QuorumOutput {
     }
   }
 
-  /// The metrics are empty if the system has no strategy within the limits.
+  /// Returns the comparison row for a quorum system. The metrics are empty if the system has no
+  /// strategy within the limits.
   private func row(
     _ name: String, _ system: QuorumSystem, _ strategy: QuorumStrategy?
   ) throws(QuantityError) -> [Figure] {

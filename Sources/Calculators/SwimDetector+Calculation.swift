@@ -2,7 +2,7 @@ import Knowledge
 import Quantities
 
 extension SwimDetector {
-  /// False positives per month for one member, raised by any other member.
+  /// Returns the number of times per month that any other member falsely suspects a given member.
   private func falsePerMonth(loss: Double) throws(QuantityError) -> Double {
     let windows = Downtime.minutesPerMonth * 60_000 / meanDetectionMilliseconds
     return windows * (try falseSuspicionProbability(delivery: 1 - loss))

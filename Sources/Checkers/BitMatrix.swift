@@ -34,7 +34,7 @@ struct Graph {
 
   mutating func add(_ from: Int, _ to: Int) { successors[from].append(to) }
 
-  /// Returns `nil` if the graph has a cycle.
+  /// Returns the nodes in topological order, or `nil` if the graph has a cycle.
   func topologicalOrder() -> [Int]? {
     var incoming = [Int](repeating: 0, count: successors.count)
     for targets in successors { for target in targets { incoming[target] += 1 } }
@@ -50,7 +50,7 @@ struct Graph {
     return order.count == successors.count ? order : nil
   }
 
-  /// For each node, the nodes from which it is reachable.
+  /// Returns a matrix that gives, for each node, the nodes from which it is reachable.
   ///
   /// - Precondition: `order` is a topological order.
   func ancestors(_ order: [Int]) -> BitMatrix {
@@ -64,8 +64,8 @@ struct Graph {
     return matrix
   }
 
-  /// A shortest path, including both endpoints; `nil` if there is none. If `start` equals `goal`,
-  /// the result is the shortest cycle through that node.
+  /// Returns a shortest path, including both endpoints, or `nil` if there is none. If `start`
+  /// equals `goal`, the result is the shortest cycle through that node.
   func path(from start: Int, to goal: Int) -> [Int]? {
     var previous = [Int](repeating: -1, count: successors.count)
     var queue = [start]

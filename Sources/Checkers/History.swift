@@ -2,14 +2,14 @@
 /// clock (virtual time or a recorder's clock).
 package struct History<Call: Sendable, Answer: Sendable>: Sendable {
   package struct Operation: Sendable {
-    /// The client. Each client has at most one operation in flight.
+    /// The client that issued the operation. Each client has at most one operation in flight.
     package var process: Int
     package var call: Call
-    /// The response; `nil` if it is unknown whether the operation took effect.
+    /// The response, or `nil` if it is unknown whether the operation took effect.
     package var answer: Answer?
     /// The invocation time, in nanoseconds or as an event index.
     package var called: Int64
-    /// The response time; `Int64.max` if there was no response.
+    /// The response time, or `Int64.max` if there was no response.
     package var answered: Int64
 
     package init(process: Int, call: Call, answer: Answer?, called: Int64, answered: Int64) {
@@ -21,8 +21,8 @@ package struct History<Call: Sendable, Answer: Sendable>: Sendable {
     }
   }
 
-  /// The operations in order of invocation. Those that are known to have failed without effect are
-  /// omitted.
+  /// The operations in order of invocation. Operations that are known to have failed without effect
+  /// are omitted.
   package var operations: [Operation]
 
   package init(_ operations: [Operation]) { self.operations = operations }

@@ -1,11 +1,12 @@
 /// Minimizes a list while preserving a property (delta debugging).
 enum Shrinking {
-  /// Removes chunks of a list, largest first, while `isKept` holds for the remainder. In the end,
-  /// no single removable element can be removed.
+  /// Removes chunks of a list, largest first, as long as `isKept` holds for the remainder. No
+  /// single removable element can be removed from the final list.
   ///
   /// - Parameters:
   ///   - isRemovable: Whether an element may be removed, given the elements that would remain.
-  ///   - isKept: Called with each smaller list. `nil` stops shrinking because a limit was reached.
+  ///   - isKept: A predicate that is called with each smaller list. It returns `nil` to stop
+  ///     shrinking when a limit is reached.
   /// - Complexity: Typically O(n log n) calls to `isKept`, and O(n²) at worst.
   /// - Source: based on Zeller & Hildebrandt, Simplifying and isolating failure-inducing input,
   ///   2002.

@@ -18,14 +18,14 @@ package struct CheckLimits: Sendable {
   package var maximumVisits: Int
   /// The maximum memory for memoized states per object.
   package var maximumBytes: Int
-  /// The budget for shrinking a witness, in visits. 0 disables shrinking, which is fine if only the
-  /// verdict matters.
+  /// The maximum number of states to visit while shrinking a witness. A value of 0 disables
+  /// shrinking, which is sufficient if only the verdict is needed.
   package var maximumShrinking: Int
-  /// Polled periodically; `true` stops the search. The caller supplies it, because this module has
-  /// no clock.
+  /// A callback that is polled periodically and returns `true` to stop the search. The caller
+  /// supplies it because this module does not read the clock.
   package var isExpired: @Sendable () -> Bool
 
-  /// The defaults are 100 million visits and 1 GiB.
+  /// Creates limits. The defaults are 100 million visited states and 1 GiB of memory.
   package init(
     maximumVisits: Int = 100_000_000, maximumBytes: Int = 1 << 30,
     maximumShrinking: Int = 300_000, isExpired: @escaping @Sendable () -> Bool = { false }

@@ -1,12 +1,13 @@
-/// The states that a search has reached, in the order of (path cost, depth).
+/// The states that a search has reached, ordered by path cost and then by depth.
 package struct Frontier: ~Copyable {
-  /// Memory in which a transition system builds a successor before it calls `add`.
+  /// A buffer in which a transition system builds a successor state before it calls `add`.
   package let scratch: UnsafeMutablePointer<UInt64>
 
   private let words: Int
   private let stateLimit: Int
   private var table: StateTable
-  /// A copy of the state being expanded, because insertions can move the table.
+  /// A copy of the state being expanded. The copy is needed because insertions can reallocate the
+  /// table.
   private let current: UnsafeMutablePointer<UInt64>
   /// The index of the next state to expand, and the end of its breadth-first layer.
   private var cursor = 0
@@ -20,7 +21,8 @@ package struct Frontier: ~Copyable {
   /// origin and the state's words.
   private var deferred: [[UInt64]] = []
   private var deferredCount = 0
-  /// Offsets into `deferred[cost]` that are not yet in the table, deepest first.
+  /// The offsets of the entries in `deferred[cost]` that are not yet in the table, with the deepest
+  /// entry first.
   private var seeds: [Int] = []
 
   init(wordsPerState: Int, stateLimit: Int) {
@@ -39,8 +41,8 @@ package struct Frontier: ~Copyable {
   /// Adds the state in `scratch` as a successor of the state being expanded.
   ///
   /// - Parameters:
-  ///   - action: The system's name for the transition, which a counterexample reports.
-  ///   - extraCost: How unusual the transition is; not negative.
+  ///   - action: The identifier of the transition, which is reported in a counterexample.
+  ///   - extraCost: A non-negative cost that expresses how unusual the transition is.
   package mutating func add(action: UInt32, cost extraCost: Int = 0) {
     let origin = UInt64(truncatingIfNeeded: max(cursor &- 1, 0)) << 32 | UInt64(action)
     if extraCost > 0 {
@@ -74,7 +76,7 @@ package struct Frontier: ~Copyable {
     deferredCount += 1
   }
 
-  /// The next state to expand; `nil` if there is none or the state limit was reached.
+  /// Returns the next state to expand, or `nil` if no state remains or the state limit was reached.
   mutating func next() -> UnsafePointer<UInt64>? {
     guard !isFull, cursor < layerEnd || startLayer() else { return nil }
     current.update(from: table.state(at: cursor), count: words)
@@ -83,7 +85,7 @@ package struct Frontier: ~Copyable {
   }
 
   /// Starts the next breadth-first layer and adds the deferred states of that depth. Moves to the
-  /// next higher cost once the current one is exhausted.
+  /// next higher cost once all states of the current cost have been expanded.
   private mutating func startLayer() -> Bool {
     depth += 1
     insertSeeds()

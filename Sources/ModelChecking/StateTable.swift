@@ -1,14 +1,17 @@
 /// A set of fixed-size states in insertion order, each with the step that first reached it.
 ///
-/// The states are contiguous, and an open-addressing index with linear probing finds them. The
-/// loops use `while` because `for` over a range allocates in unoptimized builds.
+/// The states are stored contiguously and are looked up through an open-addressing index with
+/// linear probing. The loops use `while` because `for` over a range allocates in unoptimized
+/// builds.
 struct StateTable: ~Copyable {
   private let words: Int
   private(set) var count = 0
   private var capacity = 64
-  /// For each state: its words, then `parent << 32 | action`.
+  /// One record for each state, consisting of the state's words followed by
+  /// `parent << 32 | action`.
   private var records: UnsafeMutablePointer<UInt64>
-  /// `2 * capacity` slots, each zero or `hash << 32 | index + 1`.
+  /// The hash index, which has `2 * capacity` slots. Each slot holds either zero or
+  /// `hash << 32 | index + 1`.
   private var slots: UnsafeMutablePointer<UInt64>
 
   init(wordsPerState: Int) {
@@ -23,7 +26,7 @@ struct StateTable: ~Copyable {
     slots.deallocate()
   }
 
-  /// The pointer is valid until the next insertion.
+  /// Returns a pointer to the state at `index`. The pointer is valid until the next insertion.
   func state(at index: Int) -> UnsafePointer<UInt64> {
     UnsafePointer(records + index &* (words &+ 1))
   }

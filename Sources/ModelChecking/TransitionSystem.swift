@@ -3,7 +3,7 @@
 /// Two states are the same if their words are equal, so a system must zero the bits that it does
 /// not use.
 package protocol TransitionSystem {
-  /// The size of every state; at least 1.
+  /// The number of 64-bit words in every state, which must be at least 1.
   var wordsPerState: Int { get }
 
   /// Writes the initial state into zeroed memory.
@@ -21,22 +21,23 @@ package struct SearchResult: Equatable, Sendable {
   package enum Verdict: Equatable, Sendable {
     /// No reachable state violates the invariant.
     case holds
-    /// The actions of a cheapest path to a violation; the shortest one among equally cheap paths.
+    /// The invariant is violated. `actions` is a lowest-cost path to a violation, and is the
+    /// shortest of all paths with that cost.
     case violated(actions: [UInt32], cost: Int)
-    /// The state limit was reached first.
+    /// The search reached the state limit before it reached a verdict.
     case undecided
   }
 
   package let verdict: Verdict
-  /// Distinct states that were reached.
+  /// The number of distinct states that the search reached.
   package let states: Int
 }
 
 extension TransitionSystem {
   /// Explores the reachable states by ascending path cost, and breadth-first within each cost.
   ///
-  /// The search runs on one thread and counts states, not time, so its result is the same on every
-  /// machine.
+  /// The search runs on one thread and is limited by the number of states rather than by time, so
+  /// its result is the same on every machine.
   /// - Complexity: O(`stateLimit` × `wordsPerState`) memory.
   package func search(stateLimit: Int) -> SearchResult {
     var frontier = Frontier(wordsPerState: wordsPerState, stateLimit: stateLimit)

@@ -7,9 +7,9 @@ package struct TwoPhaseCommitModel: TransitionSystem {
   private let managers: Int
   private let waitsForAllVotes: Bool
 
-  // Each resource manager has four bits: its state (two), its Prepared message, and whether the
-  // transaction manager has received that message. The transaction manager's state also says which
-  // of its own messages was sent.
+  // Each resource manager has four bits. Two hold its state, one records whether it has sent its
+  // Prepared message, and one records whether the transaction manager has received that message.
+  // The transaction manager's state also indicates which of its own messages was sent.
   private static var prepared: UInt64 { 1 }
   private static var committed: UInt64 { 2 }
   private static var aborted: UInt64 { 3 }
@@ -19,8 +19,9 @@ package struct TwoPhaseCommitModel: TransitionSystem {
   private static var abortSent: UInt64 { 1 << 63 }
 
   /// - Parameters:
-  ///   - resourceManagers: From 1 to 15.
-  ///   - waitsForAllVotes: `false` plants a bug: the first vote is enough to commit.
+  ///   - resourceManagers: The number of resource managers, from 1 to 15.
+  ///   - waitsForAllVotes: Pass `false` to inject a bug in which the first vote is enough to
+  ///     commit.
   package init(resourceManagers: Int, waitsForAllVotes: Bool = true) {
     precondition((1...15).contains(resourceManagers), "\(resourceManagers) managers do not fit")
     managers = resourceManagers

@@ -1,5 +1,5 @@
 enum Combinations {
-  /// The binomial coefficient C(n, k); `Int.max` on overflow.
+  /// Returns the binomial coefficient C(n, k), or `Int.max` on overflow.
   static func count(of n: Int, taking k: Int) -> Int {
     guard k >= 0, k <= n else { return 0 }
     var result = 1

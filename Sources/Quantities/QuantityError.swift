@@ -1,6 +1,6 @@
 /// An invalid numeric argument.
 public struct QuantityError: Error, Sendable, Equatable, CustomStringConvertible {
-  /// The name of the parameter, as the rejecting function calls it.
+  /// The name of the parameter in the function that rejected it.
   public let parameter: String
   /// A description of the problem, which completes a sentence that starts with `parameter`.
   public let problem: String
@@ -13,7 +13,7 @@ public struct QuantityError: Error, Sendable, Equatable, CustomStringConvertible
   public var description: String { "\(parameter) \(problem)" }
 }
 
-/// Throws unless the condition holds. Comparisons with NaN are false, so they throw too.
+/// Throws unless the condition holds. A comparison with NaN is false, so it also throws.
 func require(
   _ condition: Bool, _ parameter: String, _ problem: @autoclosure () -> String
 ) throws(QuantityError) {

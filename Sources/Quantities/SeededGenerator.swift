@@ -1,10 +1,11 @@
-/// xoshiro256++ seeded with SplitMix64. A seed gives the same sequence on every platform.
+/// A xoshiro256++ random number generator that is seeded with SplitMix64. A seed gives the same
+/// sequence on every platform.
 ///
 /// - Source: Blackman & Vigna, Scrambled Linear Pseudorandom Number Generators, 2021.
 package struct SeededGenerator: RandomNumberGenerator, Sendable {
   private var state: (UInt64, UInt64, UInt64, UInt64)
 
-  /// Any seed is valid, including 0.
+  /// Creates a generator. Any seed is valid, including 0.
   package init(seed: UInt64) {
     var seed = seed
     func splitMix() -> UInt64 {
@@ -30,9 +31,9 @@ package struct SeededGenerator: RandomNumberGenerator, Sendable {
     return result
   }
 
-  /// Uniform in [0, 1), with 53 bits.
+  /// Returns a uniformly distributed value in [0, 1) with 53 bits of precision.
   package mutating func nextUnit() -> Double { Double(next() >> 11) * 0x1p-53 }
 
-  /// Uniform in (0, 1], with 53 bits.
+  /// Returns a uniformly distributed value in (0, 1] with 53 bits of precision.
   mutating func nextTail() -> Double { Double((next() >> 11) + 1) * 0x1p-53 }
 }

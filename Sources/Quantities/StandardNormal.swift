@@ -1,14 +1,15 @@
 /// The normal distribution with mean 0 and standard deviation 1.
 package enum StandardNormal {
-  /// P(Z > z), with full precision in the far tail.
+  /// Returns the probability P(Z > z), with full precision in the far tail.
   package static func upperTail(_ z: Double) -> Double {
     0.5 * Elementary.erfc(z / 2.0.squareRoot())
   }
 
-  /// P(Z <= z).
+  /// Returns the cumulative probability P(Z <= z).
   package static func cumulative(_ z: Double) -> Double { upperTail(-z) }
 
-  /// The z with `cumulative(z) == probability`; infinite at 0 and 1.
+  /// Returns the value z for which `cumulative(z) == probability`. The result is infinite if the
+  /// probability is 0 or 1.
   ///
   /// - Source: Acklam's rational approximation (relative error 1.15e-9) and one step of Halley's
   ///   method.
@@ -50,7 +51,7 @@ package enum StandardNormal {
         ], r)
   }
 
-  /// Coefficients are in order of descending power.
+  /// Evaluates a polynomial whose coefficients are in order of descending power.
   private static func polynomial(_ coefficients: [Double], _ x: Double) -> Double {
     coefficients.reduce(0) { $0 * x + $1 }
   }

@@ -10,9 +10,9 @@ extension Linearizability {
     check(history, by: { _ in 0 }, against: model, limits: limits)
   }
 
-  /// Checks a history of many registers, each separately.
+  /// Checks a history that covers many registers by checking each register separately.
   ///
-  /// - Parameter key: The register of the operation at an index.
+  /// - Parameter key: A function that returns the register accessed by the operation at an index.
   package static func check<Value: Hashable & Sendable, Key: Hashable>(
     _ history: History<RegisterCall<Value>, RegisterAnswer<Value>>, by key: (Int) -> Key,
     against model: RegisterModel<Value>, limits: CheckLimits = CheckLimits()
@@ -31,8 +31,8 @@ extension Linearizability {
       registers: RegisterModel<Int>(initial: initial), limits: limits)
   }
 
-  /// Checks a register with the zone check first, and searches only if that is inconclusive or a
-  /// witness is needed.
+  /// Checks registers with the fast algorithm in `RegisterZones` first. Falls back to a search only
+  /// if that algorithm is inconclusive or a witness is needed.
   private static func check(
     _ history: History<RegisterCall<Int>, RegisterAnswer<Int>>, parts: [[Int]],
     registers model: RegisterModel<Int>, limits: CheckLimits

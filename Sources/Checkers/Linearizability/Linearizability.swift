@@ -23,7 +23,7 @@ package enum Linearizability {
   /// `check(_:by:against:limits:)`.
   ///
   /// The witness is sound: if the whole history were linearizable, the witness would be too. Only
-  /// these operations are omitted, because they preserve that property:
+  /// the following operations are omitted, because omitting them preserves that property:
   /// - operations invoked after the blocked one returned, and responses after that point, because
   ///   every prefix of a linearizable history is linearizable;
   /// - reads, because a linearization remains valid without them;
@@ -31,8 +31,8 @@ package enum Linearizability {
   /// - everything before an instant at which no completed operation was pending, if the rest is not
   ///   linearizable from any state.
   ///
-  /// Each smaller candidate is checked again. In the end, no single operation can be removed by
-  /// these rules, unless shrinking ran out of budget (`CheckLimits.maximumShrinking`).
+  /// Each smaller candidate is checked again. No single operation can be removed from the final
+  /// witness by these rules, unless shrinking ran out of budget (`CheckLimits.maximumShrinking`).
   package static func check<Model: SequentialModel>(
     _ history: History<Model.Call, Model.Answer>, against model: Model,
     limits: CheckLimits = CheckLimits()
@@ -40,11 +40,12 @@ package enum Linearizability {
     check(history, by: { _ in 0 }, against: model, limits: limits)
   }
 
-  /// Checks a history of many objects, each separately.
+  /// Checks a history that covers many objects by checking each object separately.
   ///
-  /// - Parameter key: The object of the operation at an index.
-  /// - Returns: A violation if any object has one, even if another is undecided. If there are
-  ///   several, it is one that was quick to find.
+  /// - Parameter key: A function that returns the object accessed by the operation at an index.
+  /// - Returns: A violation if any object has one, even if the check of another object is
+  ///   undecided. If several objects have violations, the result is a violation that was found
+  ///   quickly.
   /// - Source: locality, Herlihy & Wing 1990, theorem 1.
   package static func check<Model: SequentialModel, Key: Hashable>(
     _ history: History<Model.Call, Model.Answer>, by key: (Int) -> Key, against model: Model,
@@ -76,7 +77,8 @@ package enum Linearizability {
       LinearizabilityCheck(history.operations, part, model: model, limits: limits)
     }
     var undecided: Verdict<Witness>?
-    // Start with a small budget per object. If one is hard, another may quickly show a violation.
+    // Start with a small search budget for each object. If one object is expensive to check,
+    // another may quickly reveal a violation.
     var visits = checks.count > 1 ? 4_096 : limits.maximumVisits
     while !checks.isEmpty {
       var unfinished: [LinearizabilityCheck<Model>] = []
@@ -95,7 +97,7 @@ package enum Linearizability {
   }
 }
 
-/// Checks one object: searches, then shrinks any violation.
+/// Searches for a linearization of one object's history, and minimizes any violation that it finds.
 private final class LinearizabilityCheck<Model: SequentialModel> {
   typealias Operation = History<Model.Call, Model.Answer>.Operation
 
@@ -104,9 +106,9 @@ private final class LinearizabilityCheck<Model: SequentialModel> {
   private var limits: CheckLimits
   /// The budget spent on searches so far.
   private var cost = 0
-  /// The blocked operation of the smallest witness so far.
+  /// The operation that cannot be linearized in the smallest witness found so far.
   private var blocked = 0
-  /// The total budget.
+  /// The total amount of work that the searches may perform.
   private var budget = Int.max
 
   struct Item {
@@ -133,8 +135,8 @@ private final class LinearizabilityCheck<Model: SequentialModel> {
     self.items = items.sorted { ($0.called, $0.index) < ($1.called, $1.index) }
   }
 
-  /// Returns the verdict, or `nil` if the search needs more than `visits` visits and the overall
-  /// limit allows more.
+  /// Returns the verdict, or `nil` if the search needs to visit more than `visits` states and the
+  /// overall limit would allow it to.
   func verdict(within visits: Int) -> Verdict<Linearizability.Witness>? {
     let maximum = limits.maximumVisits
     limits.maximumVisits = min(visits, maximum)
@@ -152,8 +154,8 @@ private final class LinearizabilityCheck<Model: SequentialModel> {
     }
   }
 
-  /// Searches from each initial state. The result is `stuck` only if every search is stuck, and it
-  /// then names the latest blocked response.
+  /// Searches from each initial state. The result is `stuck` only if every search is stuck, in
+  /// which case it identifies the latest response that could not be linearized.
   private func search(
     _ items: [Item], from states: [Model.State]
   ) -> LinearizationSearch<Model>.Outcome {
@@ -199,8 +201,8 @@ private final class LinearizabilityCheck<Model: SequentialModel> {
       blocked: blocked, startsAnywhere: states.count > 1)
   }
 
-  /// The operations invoked before the given one returned. Those that returned later become
-  /// pending.
+  /// Returns the operations that were invoked before the operation at `position` returned.
+  /// Operations that returned later are marked as pending.
   private func prefix(_ items: [Item], until position: Int) -> [Item] {
     let end = items[position].answered ?? .max
     return items.enumerated().compactMap { place, item in
@@ -247,8 +249,9 @@ private final class LinearizabilityCheck<Model: SequentialModel> {
     return Set(readers.map(\.index))
   }
 
-  /// A suffix that is not linearizable from any state. It starts at an instant at which no
-  /// completed operation was pending. Such instants are tried from the end, in doubling steps.
+  /// Returns a suffix of the history that is not linearizable from any state. The suffix starts at
+  /// an instant at which no completed operation was pending. The search tries such instants
+  /// backward from the end, doubling the distance each time.
   private func suffix(_ items: [Item]) -> ([Item], [Model.State])? {
     guard model.states(before: []) != nil else { return nil }
     let answered = items.filter { $0.answered != nil }

@@ -5,9 +5,9 @@
 /// calls before the first remaining return are the candidates for the next operation.
 ///
 /// Optimizations beyond the papers:
-/// - A *configuration* is memoized by only what distinguishes it: the first remaining return, the
-///   unlinearized calls before it, the state, and how many indeterminate operations (those with no
-///   response) were used.
+/// - A *configuration* is memoized using only the fields that distinguish it: the first remaining
+///   return, the unlinearized calls before it, the state, and how many indeterminate operations
+///   (those with no response) were used.
 /// - A read is linearized as soon as it is possible. It changes nothing, so delaying it cannot
 ///   help.
 /// - Among pending operations of the same kind, the one that returns first is linearized first. By
@@ -15,7 +15,8 @@
 ///   return, so they only need to be counted by kind.
 /// - An indeterminate operation is linearized only if it changes the state and is followed by a
 ///   possible operation that is not a blind write. Otherwise, omitting it is just as good. A
-///   configuration is skipped if an otherwise equal one was visited that used no more of them.
+///   configuration is skipped if the search has visited an otherwise equal configuration that used
+///   no more indeterminate operations.
 ///
 /// - Source: Wing & Gong, JPDC 1993; Lowe, Testing for linearizability, CCPE 2017; Horn & Kroening
 ///   (partitioning by object), FORTE 2015.
@@ -30,7 +31,7 @@ struct LinearizationSearch<Model: SequentialModel> {
   struct Item {
     var kind: Int32
     var called: Int64
-    /// `nil` if the operation is indeterminate.
+    /// The response time, or `nil` if the operation is indeterminate.
     var answered: Int64?
   }
 
@@ -39,7 +40,7 @@ struct LinearizationSearch<Model: SequentialModel> {
     /// The list node of the call that was removed from the list, or 0 for an indeterminate
     /// operation.
     var node: Int32
-    /// The group of the indeterminate operation.
+    /// The index in `groups` of the indeterminate operation that was linearized.
     var group: Int32
     var stateBefore: Int32
     var wasUnanswered: Bool
@@ -66,7 +67,7 @@ struct LinearizationSearch<Model: SequentialModel> {
   /// The index in the input of each operation in the linked list.
   private let itemOfNode: [Int]
   private var groups: [Group] = []
-  /// The groups that are not blind writes.
+  /// The indices of the groups whose operations are not blind writes.
   private var guardedGroups: [Int] = []
 
   /// For a model with lookahead, the number of blind writes invoked before each operation returned.
@@ -184,7 +185,8 @@ struct LinearizationSearch<Model: SequentialModel> {
     }
   }
 
-  /// The work done: visits, plus the computed states weighted by size.
+  /// The amount of work done, which is the number of visits plus the computed states weighted by
+  /// their size.
   var cost: Int { visits + table.bytes / 128 }
 
   private func limitReached() -> LimitReached? {
@@ -199,7 +201,8 @@ struct LinearizationSearch<Model: SequentialModel> {
   @inline(__always)
   private func operation(_ node: Int32) -> Int { Int(node - 1) / 2 }
 
-  /// Linearizes every possible read, including those that become candidates as a result.
+  /// Linearizes every read that is valid in the current state, including reads that become
+  /// candidates as a result.
   private mutating func linearizeReads() {
     var node = next[0]
     while node > 0, isCall(node) {
@@ -283,7 +286,7 @@ struct LinearizationSearch<Model: SequentialModel> {
     return false
   }
 
-  /// Whether a pending operation of the same kind returns before this one.
+  /// Returns whether another pending operation of the same kind returns before the given operation.
   private func hasEarlierEquivalent(_ node: Int32, _ kind: Int32) -> Bool {
     let returns = rank[Int(node) + 1]
     var other = next[0]
@@ -322,8 +325,8 @@ struct LinearizationSearch<Model: SequentialModel> {
     if table.looksAhead, table.kinds[Int(kind)].isBlindWrite { blindWritesPlaced += change }
   }
 
-  /// Whether every pending read can still become possible. Those that are possible now have already
-  /// been linearized.
+  /// Returns whether every pending read can still become valid in a later state. Reads that are
+  /// valid in the current state have already been linearized.
   private mutating func readsMayBecomePossible() -> Bool {
     guard table.looksAhead else { return true }
     var node = next[0]
@@ -369,7 +372,8 @@ struct LinearizationSearch<Model: SequentialModel> {
     if after >= 0 { previous[Int(after)] = node }
   }
 
-  /// Records the configuration. Returns false if a visited one dominates it.
+  /// Records the current configuration. Returns `false` if a configuration that was already visited
+  /// dominates it.
   private mutating func rememberConfiguration() -> Bool {
     visited.begin()
     visited.add(state)

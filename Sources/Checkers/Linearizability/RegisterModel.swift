@@ -17,7 +17,7 @@ package enum RegisterAnswer<Value: Hashable & Sendable>: Hashable, Sendable {
 
 /// A register that supports read, write and compare-and-set.
 package struct RegisterModel<Value: Hashable & Sendable>: SequentialModel {
-  /// `other` represents any value that no operation mentions.
+  /// The state of the register. `other` represents any value that no operation mentions.
   package enum State: Hashable, Sendable {
     case value(Value)
     case other
@@ -59,8 +59,9 @@ package struct RegisterModel<Value: Hashable & Sendable>: SequentialModel {
     if case .write = call { answer == .done } else { false }
   }
 
-  /// A write is observed by operations that need its value. A failed compare-and-set needs the
-  /// expected value to be *absent*, so it observes every write.
+  /// Returns whether `other` observes the write. An operation observes a write if it depends on the
+  /// written value. A failed compare-and-set depends on the expected value being *absent*, so it
+  /// observes every write.
   package func isSeen(
     _ write: (call: RegisterCall<Value>, answer: RegisterAnswer<Value>),
     by other: (call: RegisterCall<Value>, answer: RegisterAnswer<Value>)
@@ -78,7 +79,8 @@ package struct RegisterModel<Value: Hashable & Sendable>: SequentialModel {
     }
   }
 
-  /// Every value that an operation needs, plus one that no operation mentions.
+  /// Returns a state for every value that an operation depends on, plus one state for a value that
+  /// no operation mentions.
   package func states(
     before operations: [(call: RegisterCall<Value>, answer: RegisterAnswer<Value>)]
   ) -> [State]? {

@@ -24,12 +24,13 @@ struct RegisterZones {
 
   /// A write and its reads.
   private struct Cluster {
-    /// `nil` until the write is encountered, and for the initial value.
+    /// The index of the write. This is `nil` for the initial value, and for any other value until
+    /// its write is encountered.
     var write: Int?
     var firstRead: Int?
-    /// The earliest return and its operation.
+    /// The time of the earliest return in the cluster, and the operation that returned.
     var firstReturn: (time: Int64, operation: Int?) = (.max, nil)
-    /// The latest call and its operation.
+    /// The time of the latest call in the cluster, and the operation that was called.
     var lastCall: (time: Int64, operation: Int?) = (.min, nil)
 
     var isForward: Bool { firstReturn.time < lastCall.time }
@@ -51,8 +52,8 @@ struct RegisterZones {
   private var clusters: [Int: Cluster] = [:]
   private var order: [Int] = []
 
-  /// The outcome for one register; `nil` if a value is written twice or there are operations other
-  /// than reads and writes.
+  /// Returns the outcome for one register, or `nil` if a value is written twice or there are
+  /// operations other than reads and writes.
   ///
   /// - Complexity: O(n log n).
   static func outcome(

@@ -13,8 +13,8 @@ package protocol SequentialModel: Sendable {
   /// The state after the call, or `nil` if the object could not have given this response.
   func step(_ state: State, _ call: Call, _ answer: Answer) -> State?
 
-  /// The response of a call that takes effect; `nil` if the call never has an effect. An
-  /// indeterminate operation either took effect with this response or did not happen.
+  /// Returns the response that a call gives if it takes effect, or `nil` if the call never has an
+  /// effect. An indeterminate operation either took effect with this response or did not happen.
   func answerWithEffect(_ call: Call) -> Answer?
 
   /// Whether the operation leaves the state unchanged in *every* state in which it is possible.
@@ -29,11 +29,11 @@ package protocol SequentialModel: Sendable {
     _ write: (call: Call, answer: Answer), by other: (call: Call, answer: Answer)
   ) -> Bool
 
-  /// Representatives of all states in which these operations could start; `nil` if there is no such
-  /// list.
+  /// Returns a representative of every state in which the given operations could start, or `nil` if
+  /// the model cannot provide such a list.
   func states(before operations: [(call: Call, answer: Answer)]) -> [State]?
 
-  /// Whether `mayBecomePossible` is worth calling.
+  /// Whether the search benefits from calling `mayBecomePossible`.
   var looksAhead: Bool { get }
 
   /// Whether a read that is impossible in a state could become possible without a blind write.

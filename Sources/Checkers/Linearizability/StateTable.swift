@@ -2,7 +2,7 @@
 struct StateTable<Model: SequentialModel> {
   typealias Operation = (call: Model.Call, answer: Model.Answer)
 
-  /// Operations with equal calls and equal responses are of the same kind.
+  /// A class of equivalent operations, which have equal calls and equal responses.
   struct Kind {
     var operation: Operation
     var isRead: Bool
@@ -18,7 +18,7 @@ struct StateTable<Model: SequentialModel> {
   private var stateNumbers: [Model.State: Int32] = [:]
   private var steps = StepTable()
   private var lookaheadCache = StepTable()
-  /// Whether `mayBecomePossible` can be false.
+  /// Whether the model's `mayBecomePossible` can return `false`.
   let looksAhead: Bool
 
   init(_ model: Model) {
@@ -47,7 +47,8 @@ struct StateTable<Model: SequentialModel> {
     return number
   }
 
-  /// The state after an operation of this kind; negative if the operation is impossible.
+  /// Returns the state after an operation of the given kind, or a negative value if the operation
+  /// is impossible.
   @inline(__always)
   mutating func step(_ state: Int32, _ kind: Int32) -> Int32 {
     let key = UInt64(UInt32(bitPattern: state)) << 32 | UInt64(UInt32(bitPattern: kind))
@@ -78,7 +79,7 @@ struct StateTable<Model: SequentialModel> {
   }
 }
 
-/// An insert-only hash table with open addressing, from pairs of integers to an integer.
+/// An insert-only hash table with open addressing that maps pairs of integers to integers.
 private struct StepTable {
   private var keys = [UInt64](repeating: .max, count: 64)
   private var values = [Int32](repeating: 0, count: 64)

@@ -34,7 +34,7 @@ package struct TextModel: SequentialModel {
   /// Returns `done` for a put or an append, and `nil` for a get.
   package func answerWithEffect(_ call: TextCall) -> TextAnswer? { call == .get ? nil : .done }
 
-  /// True for gets and for appending the empty string.
+  /// Returns `true` for a get, or for an append of the empty string.
   package func isRead(_ call: TextCall, _ answer: TextAnswer) -> Bool {
     call == .get || call == .append(ByteText())
   }
@@ -43,8 +43,9 @@ package struct TextModel: SequentialModel {
     if case .put = call { answer == .done } else { false }
   }
 
-  /// Between a write and the next put, the value contains the written string. A get whose result
-  /// does not contain it cannot be in that interval.
+  /// Returns whether `other` may observe the write. Between a write and the next put, the value
+  /// contains the written string, so a get whose result lacks that string cannot be in that
+  /// interval.
   package func isSeen(
     _ write: (call: TextCall, answer: TextAnswer), by other: (call: TextCall, answer: TextAnswer)
   ) -> Bool {

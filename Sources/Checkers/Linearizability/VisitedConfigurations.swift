@@ -6,16 +6,17 @@ struct VisitedConfigurations {
   private struct Entry {
     var hash: UInt64
     var start: Int
-    /// The offset of its counts in `countWords`.
+    /// The offset of the configuration's counts in `countWords`.
     var counts: Int
-    /// The length of its key.
+    /// The length of the configuration's key.
     var length: Int32
-    /// The next entry in the bucket's chain; -1 for none.
+    /// The index of the next entry in the bucket's chain, or -1 if there is none.
     var next: Int32
   }
 
   private var words: [Int32] = []
-  /// Counts rarely change between consecutive configurations, so equal ones share storage.
+  /// The storage for the counts. Counts rarely change between consecutive configurations, so equal
+  /// lists of counts share storage.
   private var countWords: [Int32] = []
   private var entries: [Entry] = []
   private var buckets = [Int32](repeating: -1, count: 256)
@@ -27,7 +28,7 @@ struct VisitedConfigurations {
       + MemoryLayout<Entry>.stride * entries.count
   }
 
-  /// Starts a configuration.
+  /// Starts building the key of a new configuration.
   @inline(__always)
   mutating func begin() {
     start = words.count

@@ -13,11 +13,12 @@ package enum MutualExclusion {
     }
   }
 
-  /// The effects of stale holders: each effect that followed one with a larger token, paired with
-  /// the first effect that had the largest token so far.
+  /// Returns the effects of stale lock holders. An effect is stale if it follows an effect with a
+  /// larger token. Each stale effect is paired with the first effect that had the largest token so
+  /// far.
   ///
-  /// With fencing there are none, even if the holders' leases overlap.
-  /// - Parameter effects: In the order in which they took effect.
+  /// With fencing, there are no stale effects, even if the holders' leases overlap.
+  /// - Parameter effects: The actions, in the order in which they took effect.
   /// - Source: Gray & Cheriton 1989 on leases; Kleppmann 2016 on fencing.
   package static func staleEffects(_ effects: [Effect]) -> [(stale: Effect, newer: Effect)] {
     var newest: Effect?

@@ -6,19 +6,20 @@ package struct CheckReport: Sendable {
 
   /// One operation of a witness, as shown in a timeline.
   package struct Operation: Sendable {
-    /// The client.
+    /// The client that issued the operation.
     package var process: String
-    /// The call and its result: `write 3`, `read -> nil`.
+    /// The call and its result, such as `write 3` or `read -> nil`.
     package var label: String
-    /// The index of its invocation among the history's events.
+    /// The index of the operation's invocation among the history's events.
     package var called: Int64
-    /// The index of its response; `nil` if there was none or it is irrelevant.
+    /// The index of the operation's response, or `nil` if there was no response or it is
+    /// irrelevant.
     package var answered: Int64?
-    /// The 1-based line of its invocation.
+    /// The 1-based line number of the operation's invocation.
     package var line: Int
-    /// The line of its response.
+    /// The line number of the operation's response.
     package var answerLine: Int?
-    /// Whether its response came after the part of the history that is shown.
+    /// Whether the operation's response came after the part of the history that is shown.
     package var isAnsweredLater = false
   }
 
@@ -26,9 +27,10 @@ package struct CheckReport: Sendable {
   package struct Finding: Sendable {
     /// The anomaly's name in the literature, followed by the common name of its pattern, if any.
     package var name: String
-    /// One sentence per line. `(1)`, `(2)`, … refer to `operations` by position.
+    /// The explanation, with one sentence per line. The markers `(1)`, `(2)`, … refer to
+    /// `operations` by position.
     package var explanation: [String]
-    /// The operations that demonstrate it, in order of invocation.
+    /// The operations that demonstrate the anomaly, in order of invocation.
     package var operations: [Operation]
   }
 
@@ -38,7 +40,7 @@ package struct CheckReport: Sendable {
   package var consistency: String
   /// The number of operations in the history.
   package var operationCount: Int
-  /// Why the result is undecided; otherwise empty.
+  /// The reason that the result is undecided, or an empty string for any other result.
   package var reason: String
   /// The findings, most severe first.
   package var findings: [Finding]

@@ -9,7 +9,7 @@ package struct CheckedConsistency: Sendable, Hashable {
     case transactional(ConsistencyModel)
   }
 
-  /// The name that users write.
+  /// The name by which users select the model.
   package let id: String
   let kind: Kind
 

@@ -57,7 +57,7 @@ private struct HistoryParser {
     }
   }
 
-  /// Returns all lines if the first starts with a process and a type.
+  /// Returns all lines of the file if the first line starts with a process and an event type.
   private func bareLines(_ bytes: UnsafeBufferPointer<UInt8>, _ start: Int) -> [Range<Int>]? {
     let first = bytes[start...].drop { $0 <= 0x20 }.prefix { $0 != 0x0A }
     var reader = EDNReader(bytes, first.startIndex..<first.endIndex)
@@ -70,8 +70,8 @@ private struct HistoryParser {
   private static let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
   private static let marker = Array("jepsen.util".utf8)
 
-  /// The text after `jepsen.util` on each line that contains it; `nil` if none of the first lines
-  /// do.
+  /// Returns the text after `jepsen.util` on each line that contains that marker, or `nil` if the
+  /// marker does not appear near the start of the file.
   private static func logLines(
     _ bytes: UnsafeBufferPointer<UInt8>, _ start: Int
   ) -> [Range<Int>]? {
@@ -81,7 +81,7 @@ private struct HistoryParser {
     while offset < bytes.count {
       let end = bytes[offset...].firstIndex(of: 0x0A) ?? bytes.count
       if let found = find(marker, in: bytes, offset..<end) {
-        // Make sure that it is a logger name and not part of an EDN or JSON value.
+        // Make sure that the match is a logger name and not part of an EDN or JSON value.
         let first = bytes[offset..<end].first { $0 > 0x20 }
         if lines.isEmpty, first == UInt8(ascii: "{") || first == UInt8(ascii: "[") {
           let isThread = find(Array("INFO".utf8), in: bytes, offset..<found) != nil
@@ -114,7 +114,7 @@ private struct HistoryParser {
   }
 
   /// Whether the file starts with an object, possibly inside an array, whose first key is in double
-  /// quotes. EDN would have a keyword there, or no colon after the string.
+  /// quotes. In EDN, the first key would be a keyword, or a string that is not followed by a colon.
   private static func looksLikeJSON(_ bytes: UnsafeBufferPointer<UInt8>, _ start: Int) -> Bool {
     var rest = bytes[start...].drop { $0 <= 0x20 }
     if rest.first == UInt8(ascii: "[") { rest = rest.dropFirst().drop { $0 <= 0x20 } }
@@ -298,7 +298,8 @@ private struct HistoryParser {
     return events.indices.sorted { (keys[$0], $0) < (keys[$1], $1) }.map { events[$0] }
   }
 
-  /// Drops non-client events. Jepsen's clients are numbered, but other histories may name theirs.
+  /// Removes events that do not come from clients. Jepsen identifies clients by number, but other
+  /// histories may identify them by name.
   private mutating func keepClients() {
     guard events.contains(where: { Self.integer($0.process) != nil }) else { return }
     let callers = Set(events.lazy.filter { $0.kind == .invoke }.map(\.process))

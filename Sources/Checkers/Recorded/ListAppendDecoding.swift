@@ -8,7 +8,7 @@ enum ListAppendDecoding {
   /// An operation whose function is `append` or `r` is a single-step transaction. Its key is in
   /// `key`, or is the first of the two items in its value.
   ///
-  /// - Returns: `nil` and the errors if an operation is not such a transaction.
+  /// - Returns: `nil` and the errors if an operation is not a valid list-append transaction.
   static func transactions(
     _ operations: [RecordedOperation], of file: SourceFile
   ) -> (ListAppendHistory?, [Diagnostic]) {

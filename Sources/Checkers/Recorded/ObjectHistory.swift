@@ -5,7 +5,7 @@ package struct ObjectHistory<Call: Sendable, Answer: Sendable>: Sendable {
   /// The history, without operations that are known to have had no effect and that carry no
   /// information.
   package var history: History<Call, Answer>
-  /// The key of each operation. All are `null` if the history has only one object.
+  /// The key of each operation. All keys are `null` if the history has only one object.
   package var keys: [RecordedValue]
   /// The recorded form of each operation.
   package var recorded: [RecordedOperation]
@@ -123,8 +123,8 @@ package struct ObjectDecoding: Sendable {
     }
   }
 
-  /// - Parameter parse: Takes the argument and result without the key. Returns the call and its
-  ///   response if it succeeded.
+  /// - Parameter parse: A function that receives the argument and the result with the key removed.
+  ///   It returns the call, and the response that the call gives on success.
   private func decode<Call, Answer>(
     _ operations: [RecordedOperation], of file: SourceFile,
     _ parse: (RecordedOperation, RecordedValue, RecordedValue) -> Result<(Call, Answer), Problem>
@@ -157,10 +157,11 @@ package struct ObjectDecoding: Sendable {
     return (decoded, [])
   }
 
-  /// A response; `value` is `nil` if the operation is indeterminate.
+  /// The response to an operation. `value` is `nil` if the operation is indeterminate.
   private struct Known<Answer> { var value: Answer? }
 
-  /// Interprets an operation's outcome; `nil` if it had no effect and carries no information.
+  /// Interprets an operation's outcome. Returns `nil` if the operation had no effect and carries no
+  /// information.
   private func known<Call, Answer>(
     _ operation: RecordedOperation, _ result: RecordedValue, _ call: Call, _ answer: Answer
   ) -> Known<Answer>? {
@@ -170,7 +171,7 @@ package struct ObjectDecoding: Sendable {
     case .unknown: return isRead ? nil : Known(value: nil)
     case .failed:
       if isRead { return nil }
-      // Old Jepsen logs record an indeterminate write this way.
+      // Old Jepsen logs record an indeterminate write as a failure with a timeout value.
       if let word = result.word, ["timed-out", "timeout"].contains(word) {
         return Known(value: nil)
       }

@@ -9,8 +9,8 @@ package struct RecordedCheck: Sendable {
   package var failedCompareAndSet: ObjectDecoding.FailedCompareAndSet
   package var limits: CheckLimits
 
-  /// By default, registers start as `nil`, and a failed compare-and-set means that it did not find
-  /// the expected value.
+  /// Creates a check. By default, registers start as `nil`, and a failed compare-and-set is assumed
+  /// not to have found the expected value.
   package init(
     model: RecordedModel, consistency: CheckedConsistency? = nil, initial: RecordedValue = .null,
     failedCompareAndSet: ObjectDecoding.FailedCompareAndSet = .mismatch,
@@ -92,7 +92,7 @@ package struct RecordedCheck: Sendable {
     return report
   }
 
-  /// A value that was read but that no operation wrote, not even an indeterminate one.
+  /// Returns a value that was read but never written, not even by an indeterminate operation.
   private func unwrittenValue(
     _ history: ObjectHistory<RegisterCall<RecordedValue>, RegisterAnswer<RecordedValue>>
   ) -> RecordedValue? {
@@ -325,7 +325,7 @@ extension CheckReport {
 }
 
 extension Linearizability.Witness {
-  /// Explains the witness.
+  /// Returns the sentences that explain why the operations cannot be linearized.
   fileprivate func lines(place: (Int) -> Int) -> [String] {
     var lines = [
       "These operations cannot be linearized: no order that places each between its invocation "

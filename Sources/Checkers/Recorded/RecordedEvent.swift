@@ -8,7 +8,7 @@ struct RecordedEvent: Sendable {
 
   var process: RecordedValue
   var kind: Kind
-  /// The function: `read`, `cas`, `txn`, …
+  /// The name of the function, such as `read`, `cas` or `txn`.
   var function: String
   var value: RecordedValue
   /// The key, if the history gives it separately from the value.
@@ -32,13 +32,13 @@ package struct RecordedOperation: Sendable {
     case unknown
   }
 
-  /// The client.
+  /// The client that issued the operation.
   package var process: RecordedValue
-  /// The function: `read`, `cas`, `txn`, …
+  /// The name of the function, such as `read`, `cas` or `txn`.
   package var function: String
   /// The value of the invocation.
   package var argument: RecordedValue
-  /// The value of the response; `null` if there is none.
+  /// The value of the response, or `null` if there is none.
   package var result: RecordedValue
   /// The key, if the history gives it separately from the value.
   package var key: RecordedValue?
@@ -47,7 +47,7 @@ package struct RecordedOperation: Sendable {
   package var hasError: Bool
   /// The index of the invocation among the events.
   package var called: Int64
-  /// The index of the response among the events; `Int64.max` if there is none.
+  /// The index of the response among the events, or `Int64.max` if there is none.
   package var answered: Int64
   package var callSpan: SourceSpan
   package var answerSpan: SourceSpan?

@@ -3,7 +3,7 @@ package indirect enum RecordedValue: Hashable, Sendable {
   case null
   case bool(Bool)
   case integer(Int64)
-  /// Any other number, as written.
+  /// A number that `integer` does not represent, stored as its source text.
   case number(String)
   case text(ByteText)
   /// An EDN keyword without its colon, or a symbol.

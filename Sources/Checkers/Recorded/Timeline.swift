@@ -71,7 +71,7 @@ struct Timeline {
     for event in events {
       if event.isEnd {
         let least = columns[event.operation].start + labels[event.operation].utf8.count + 1
-        // Bars with no return all extend to the right margin.
+        // Bars for operations that never returned all extend to the right margin.
         column = max(column + (event.time == .max ? 0 : 1), least)
         columns[event.operation].end = column
       } else {

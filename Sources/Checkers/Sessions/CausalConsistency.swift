@@ -3,18 +3,21 @@
 /// `memory` and `convergence` each imply `weak`, and neither implies the other.
 /// - Source: Bouajjani, Enea, Guerraoui & Hamza, On verifying causal consistency, POPL 2017.
 package enum CausalConsistency: String, Sendable, CaseIterable {
-  /// CC: each read is explained by some order of its causal past.
+  /// Weak causal consistency (CC), in which each read is explained by some order of its causal
+  /// past.
   case weak = "causal"
-  /// CM, causal memory (Ahamad et al. 1995): for each session, one order explains all its reads.
+  /// Causal memory (CM; Ahamad et al. 1995), in which a single order for each session explains all
+  /// of that session's reads.
   case memory = "causal-memory"
-  /// CCv, causal convergence: one order of all writes explains all reads.
+  /// Causal convergence (CCv), in which a single order of all writes explains all reads.
   case convergence = "causal-convergence"
   /// Each session sees every other session's writes in the order in which they were issued.
   case pram
 
   /// The maximum number of reads and writes. The result for a longer history is undecided.
   static let maximumSteps = 20_000
-  /// The limit for the variants that need an additional closure per session.
+  /// The maximum number of reads and writes for the variants that compute an additional transitive
+  /// closure for each session.
   static let maximumStepsOfClosures = 4_000
 
   /// Searches for the bad patterns in POPL 2017, table 2, which exactly characterize each variant.
@@ -101,8 +104,8 @@ private struct CausalCheck<Value: Hashable & Sendable> {
         + history.explainEdges(cycle, in: 0))
   }
 
-  /// WriteCOInitRead and WriteCORead: a read returned a value that was overwritten in its causal
-  /// past.
+  /// Finds a read that returned a value that was overwritten in its causal past. These are the
+  /// WriteCOInitRead and WriteCORead patterns.
   private func staleRead(_ past: BitMatrix) -> SessionFinding? {
     for (read, step) in history.steps.enumerated() {
       guard let source = step.source else { continue }
@@ -132,7 +135,8 @@ private struct CausalCheck<Value: Hashable & Sendable> {
     return nil
   }
 
-  /// CyclicCF: the orders in which readers saw writes form a cycle when combined.
+  /// Finds a cycle in the union of the orders in which readers saw writes. This is the CyclicCF
+  /// pattern.
   private func conflictCycle(_ past: BitMatrix) -> SessionFinding? {
     var full = graph
     var isConflict: Set<[Int]> = []

@@ -5,13 +5,13 @@
 /// is written once (Gibbons & Korach, SIAM J. Comput. 1997), so the check may hit a limit.
 /// - Source: Lamport, IEEE Trans. Computers 1979.
 package enum SequentialConsistency {
-  /// Operations that no order explains.
+  /// A set of operations that has no sequentially consistent order.
   package struct Witness: Sendable {
     /// Indices into the history's operations, in order of invocation.
     package var operations: [Int]
   }
 
-  /// Searches for such an order.
+  /// Searches for a sequentially consistent order of the operations.
   ///
   /// An indeterminate operation may take effect at any point after its process's earlier
   /// operations, or never. The witness is shrunk by removing reads and unobserved writes (see
@@ -103,7 +103,8 @@ private struct SequentialSearch<Model: SequentialModel> {
     var key: Int
   }
 
-  /// An operation with no response. It is possible once its process has completed `after` steps.
+  /// An operation with no response. It can take effect once its process has completed `after`
+  /// steps.
   private struct IndeterminateStep {
     var step: Step
     var process: Int

@@ -4,9 +4,9 @@
 /// only where that is certain: the initial version comes first, a compare-and-set's new value
 /// follows its old one, and a session's writes are in program order.
 ///
-/// The last two guarantees concern writes, and a reader needs two reads to detect a violation. They
-/// count as violated if a reader sees the later write and then misses the earlier one. A history
-/// cannot distinguish this from the reader's own reads being non-monotonic.
+/// The last two guarantees concern writes, and a reader needs two reads to detect a violation.
+/// These guarantees count as violated if a reader sees the later write and then misses the earlier
+/// one. A history cannot distinguish this from the reader's own reads being non-monotonic.
 /// - Source: Terry et al., Session guarantees for weakly consistent replicated data, PDIS 1994.
 package enum SessionGuarantee: String, Sendable, CaseIterable {
   case readYourWrites = "read-your-writes"
@@ -38,7 +38,7 @@ package enum SessionGuarantee: String, Sendable, CaseIterable {
 }
 
 extension SessionHistory {
-  /// Whether a version is certainly older than what a step wrote.
+  /// Returns whether a version is known to be older than the version that the step `write` wrote.
   ///
   /// - Complexity: O(versions of the key) at worst.
   private func isOlder(_ source: Source, than write: Int, _ newer: [[Int]]) -> Bool {
@@ -170,8 +170,8 @@ extension SessionHistory {
     return nil
   }
 
-  /// The last version of a key that a session wrote or read before its step `later`, and the step
-  /// that wrote or read it.
+  /// Returns the last version of a key that a session wrote or read before the step `later`,
+  /// together with the step that wrote or read that version.
   private func lastKnown(
     _ key: Int, before later: Int, of session: Int, isRead: Bool
   ) -> (write: Int, evidence: Int)? {

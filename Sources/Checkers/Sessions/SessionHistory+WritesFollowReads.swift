@@ -42,7 +42,7 @@ extension SessionHistory {
     return nil
   }
 
-  /// Any of `writes` that follows `write`.
+  /// Returns any element of `writes` that follows `write` in the version order.
   private func successor(
     of write: Int, among writes: [Int: Int], _ graph: Graph, _ rank: [Int]
   ) -> Int? {
@@ -62,7 +62,7 @@ extension SessionHistory {
   /// Explains a path between two writes. The steps are the first write, then each read and the
   /// write that follows it.
   private func explainPath(_ path: [Int], isCycle: Bool) -> (steps: [Int], words: [String]) {
-    // Start a cycle at its lowest node, which is a write.
+    // Rotate a cycle so that it starts at its lowest-numbered node, which is a write.
     let start = isCycle ? path.min().flatMap(path.firstIndex) ?? 0 : 0
     let path = Array(path[start...]) + (isCycle ? Array(path[..<(start + 1)].dropFirst()) : [])
     var shown = Array(path.prefix(1))

@@ -2,10 +2,10 @@
 ///
 /// This requires each value to be written only once per key (Bouajjani et al. call such histories
 /// differentiated). A successful compare-and-set counts as a read immediately followed by a write,
-/// and a failed one is ignored. An indeterminate write counts only if it was read. It follows its
-/// session's earlier operations, but nothing is known to follow it.
+/// and a failed compare-and-set is ignored. An indeterminate write counts only if it was read. It
+/// follows its session's earlier operations, but nothing is known to follow it.
 package struct SessionHistory<Value: Hashable & Sendable>: Sendable {
-  /// A read, a write, or both.
+  /// An operation that reads a key, writes it, or does both.
   struct Step: Sendable {
     var session: Int
     var key: Int
@@ -16,7 +16,7 @@ package struct SessionHistory<Value: Hashable & Sendable>: Sendable {
     var previous: Int?
     /// The operation, as an index into the history.
     var operation: Int
-    /// Whether it received a response.
+    /// Whether the operation received a response.
     var isAnswered: Bool
   }
 
@@ -27,7 +27,7 @@ package struct SessionHistory<Value: Hashable & Sendable>: Sendable {
     case unwritten
   }
 
-  /// Why reads cannot be matched to writes.
+  /// An error that explains why reads cannot be matched to writes.
   package struct Ambiguity: Error, Sendable {
     /// A message for the user.
     package var reason: String
@@ -71,8 +71,8 @@ package struct SessionHistory<Value: Hashable & Sendable>: Sendable {
     for keyedValue in isRead {
       let count = (writers[keyedValue] ?? []).count
       if count > 1 || count == 1 && keyedValue.value == initial {
-        // Report the first such value in the history, so that the message does not depend on hash
-        // order.
+        // Report the first ambiguous value in the history, so that the message does not depend on
+        // hash order.
         let all = accesses.compactMap { access -> KeyedValue? in
           access.read.map { KeyedValue(key: keys[access.operation], value: $0) }
         }
@@ -146,8 +146,9 @@ private struct ValueOfKey<Value: Hashable>: Hashable {
 package struct SessionFinding: Sendable {
   /// The pattern's name, such as `WriteCORead` or `read-your-writes`.
   package var pattern: String
-  /// One sentence per line. `{0}`, `{1}`, … refer to `operations` by index.
+  /// The explanation, with one sentence per line. The placeholders `{0}`, `{1}`, … refer to
+  /// `operations` by index.
   package var explanation: [String]
-  /// The operations that demonstrate it, as indices into the history.
+  /// The operations that demonstrate the violation, as indices into the history.
   package var operations: [Int]
 }

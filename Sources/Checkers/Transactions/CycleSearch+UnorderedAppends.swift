@@ -12,9 +12,9 @@ extension CycleSearch {
     var anomalies: Set<ListAppendAnomaly>
     var kinds: Kinds
     var component: [Int]
-    /// The assumed edges, keyed by their source.
+    /// The assumed edges, keyed by their source transaction.
     var assumed: [Int: [Edge]] = [:]
-    /// The last forbidden cycle found, preferring one with an rw edge.
+    /// The last forbidden cycle that was found. Cycles that contain an rw edge are preferred.
     var cycle: [Edge] = []
   }
 

@@ -16,8 +16,8 @@ struct CycleSearch {
   typealias Edge = DependencyGraph.Edge
   typealias Kinds = Set<DependencyGraph.Kind>
 
-  /// One cycle for each of these anomalies that occurs, most severe first. Among cycles with rw
-  /// edges, only the most severe is reported.
+  /// Returns one cycle for each of the given anomalies that occurs, most severe first. Among cycles
+  /// with rw edges, only the most severe is reported.
   ///
   /// Cycles are classified by their rw edges. G0 has no rw or wr edges, G1c has no rw edges,
   /// G-single has one, G-nonadjacent has several that are not adjacent, and G2-item has any number.
@@ -36,7 +36,7 @@ struct CycleSearch {
     return findings
   }
 
-  /// - Returns: An empty array if there is no such cycle.
+  /// Returns a cycle that demonstrates the anomaly, or an empty array if there is none.
   private mutating func cycle(_ anomaly: ListAppendAnomaly, in order: TransactionOrder) -> [Edge] {
     let all = Self.kinds(in: order)
     let forward = all.subtracting([.readWrite])
@@ -64,8 +64,8 @@ struct CycleSearch {
     return kinds
   }
 
-  /// The strongly connected component of each transaction, using all edges of an order. Every cycle
-  /// is within one component.
+  /// Returns the strongly connected component of each transaction, using all edges that `order`
+  /// includes. Every cycle lies within one component.
   mutating func componentIndices(in order: TransactionOrder) -> [Int] {
     let known = componentIndices[order] ?? components(Self.kinds(in: order))
     componentIndices[order] = known
@@ -87,7 +87,8 @@ struct CycleSearch {
     return result
   }
 
-  /// The index of each transaction's strongly connected component; -1 if it is not on a cycle.
+  /// Returns the index of each transaction's strongly connected component, or -1 if the transaction
+  /// is not on a cycle.
   private func components(_ kinds: Kinds) -> [Int] {
     var component = [Int](repeating: -1, count: graph.leaving.count)
     for (index, members) in subgraph(kinds).components().enumerated() where members.count > 1 {
@@ -96,8 +97,9 @@ struct CycleSearch {
     return component
   }
 
-  /// Finds a transaction that missed an append that it should have seen. The writer precedes it
-  /// through an optional path of edges that satisfy `extend`, then an edge of `kind`.
+  /// Finds a transaction that missed an append that it should have seen. The writer precedes that
+  /// transaction through zero or more edges that satisfy `extend`, followed by one edge of the
+  /// given `kind`.
   private mutating func missedAncestor(
     _ component: [Int], by kind: DependencyGraph.Kind, extend: (_ last: Edge, Edge) -> Bool
   ) -> [Edge] {
@@ -186,8 +188,9 @@ struct CycleSearch {
     return nil
   }
 
-  /// Finds a cycle with several rw edges, no two of them adjacent. It searches a doubled graph in
-  /// which a transaction entered by an rw edge cannot be left by another.
+  /// Finds a cycle with several rw edges, no two of them adjacent. The search uses a graph with two
+  /// nodes per transaction, in which a path that enters a transaction by an rw edge cannot leave it
+  /// by another rw edge.
   private func nonadjacent(_ kinds: Kinds) -> [Int]? {
     let count = graph.leaving.count
     var doubled = Graph(count: 2 * count)

@@ -56,8 +56,8 @@ struct DependencyGraph {
     }
   }
 
-  /// An rw edge, if a read by `reader` lacks an append by `writer`. ``edges`` contains only the rw
-  /// edges to the next version.
+  /// Returns an rw edge if a read by `reader` lacks an append by `writer`. The edge may not be in
+  /// ``edges``, which contains only the rw edges to the next version.
   func missed(by reader: Int, of writer: Int) -> Edge? {
     for read in reads[reader] {
       guard let element = versions.appended(by: writer, to: read.key).last,
@@ -120,8 +120,8 @@ struct DependencyGraph {
     }
   }
 
-  /// Adds only the edges that others do not imply: those from the most recently completed
-  /// transactions.
+  /// Adds the real-time edges from the most recently completed transactions. The other real-time
+  /// edges are implied by transitivity.
   private mutating func addRealtime() {
     var events: [(time: Int64, isEnd: Bool, transaction: Int)] = []
     for (index, transaction) in history.transactions.enumerated()

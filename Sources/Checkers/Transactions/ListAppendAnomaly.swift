@@ -23,7 +23,7 @@ package enum ListAppendAnomaly: String, Sendable, Hashable, CaseIterable {
   case lostUpdate = "lost-update"
   case g0 = "G0"
   case g1c = "G1c"
-  /// A transaction saw some but not all of another's appends.
+  /// A transaction saw some but not all of another transaction's appends.
   case fracturedRead = "fractured-read"
   /// A cycle of wr edges and one rw edge.
   case causalReadSkew = "G-single-wr"
@@ -70,12 +70,12 @@ package enum TransactionOrder: Int, Sendable, Comparable, CaseIterable {
 }
 
 /// The anomalies that a model forbids in list-append histories. If one anomaly is a special case of
-/// another, only the general one is listed.
+/// another, only the general anomaly is listed.
 struct ForbiddenAnomalies: Sendable {
   var anomalies: Set<ListAppendAnomaly>
   var order: TransactionOrder
 
-  /// - Returns: `nil` for a model that these histories cannot check.
+  /// - Returns: `nil` if list-append histories cannot be checked against the model.
   init?(_ model: ConsistencyModel) {
     let uncommitted: Set<ListAppendAnomaly> = [
       .unwrittenElement, .duplicateElements, .futureRead, .reorderedAppends, .g0,
@@ -111,13 +111,13 @@ struct ForbiddenAnomalies: Sendable {
     self.order = order
   }
 
-  /// What can be inferred about versions from reads under this model.
+  /// The inferences about the version order that this model allows from reads.
   var inference: ListAppendVersions.Inference {
     if anomalies.contains(.lostUpdate) { return .exclusiveUpdates }
     return anomalies.contains(.g1a) ? .committedReads : .dirtyReads
   }
 
-  /// The models that list-append histories can check, strongest first.
+  /// The models that list-append histories can be checked against, strongest first.
   static var models: [ConsistencyModel] {
     ConsistencyModel.all.filter { ForbiddenAnomalies($0) != nil }
   }
@@ -128,12 +128,14 @@ package struct ListAppendFinding: Sendable {
   package var anomaly: ListAppendAnomaly
   /// The order whose edges are needed to form the anomaly's cycle.
   package var order: TransactionOrder
-  /// The common name of its shape, such as `write skew`; empty if there is none.
+  /// The common name of the anomaly's pattern, such as `write skew`, or an empty string if there is
+  /// none.
   package var shape: String
-  /// One sentence per line. `{0}`, `{1}`, … refer to `transactions` by index.
+  /// The explanation, with one sentence per line. The placeholders `{0}`, `{1}`, … refer to
+  /// `transactions` by index.
   package var explanation: [String]
-  /// The transactions that demonstrate it, as indices into the history. For a cycle, they are in
-  /// cycle order.
+  /// The transactions that demonstrate the anomaly, as indices into the history. For a cycle, they
+  /// are in cycle order.
   package var transactions: [Int]
 
   /// The name, such as `G-single-realtime`.

@@ -5,13 +5,14 @@ package enum ListAppend {
   /// Searches for every kind of anomaly that the model forbids.
   ///
   /// A history is valid if some order of its appends explains it. Reads determine the version
-  /// order. A committed append that was never read follows all appends that were. An indeterminate
-  /// transaction counts as committed if any of its appends was read. A read depends on the
-  /// transaction that appended its last element. Keys with contradictory reads impose no order.
+  /// order. A committed append that was never read follows all appends that were read. An
+  /// indeterminate transaction counts as committed if any of its appends was read. A read depends
+  /// on the transaction that appended its last element. Keys with contradictory reads impose no
+  /// order.
   ///
   /// - Returns: One finding of each kind that occurs, most severe first. The result is `undecided`
-  ///   if these histories cannot check the model, if an element was appended twice to one key, or
-  ///   if a limit was reached.
+  ///   if list-append histories cannot be checked against the model, if an element was appended
+  ///   twice to one key, or if a limit was reached.
   /// - Complexity: O(n log n) for histories without cycles.
   package static func check(
     _ history: ListAppendHistory, against model: ConsistencyModel,
@@ -31,7 +32,7 @@ package enum ListAppend {
   }
 }
 
-/// The analysis of a history, shared between models.
+/// The analysis of a history, which is reused when checking several consistency models.
 private struct Analysis {
   private let reads: ListAppendReads
   private let limits: CheckLimits
@@ -61,7 +62,8 @@ private struct Analysis {
     }
     for order in TransactionOrder.allCases where order <= forbidden.order {
       findings += search.cycles(forbidden.anomalies, in: order)
-      // Stop at the weakest order that shows an anomaly, because stronger ones would repeat it.
+      // Stop at the weakest order that shows an anomaly, because stronger orders would report the
+      // same anomaly.
       if !findings.isEmpty { return .violation(findings) }
     }
     if let finding = search.unorderable(forbidden) { return .violation([finding]) }

@@ -17,13 +17,13 @@ package struct ListAppendHistory: Sendable {
   }
 
   package struct Transaction: Sendable {
-    /// The client.
+    /// The client that ran the transaction.
     package var process: Int
     package var steps: [Step]
     package var outcome: Outcome
     /// The invocation time.
     package var called: Int64
-    /// The response time; `Int64.max` if there was no response.
+    /// The response time, or `Int64.max` if there was no response.
     package var answered: Int64
 
     package init(process: Int, steps: [Step], outcome: Outcome, called: Int64, answered: Int64) {
@@ -37,9 +37,9 @@ package struct ListAppendHistory: Sendable {
 
   /// The transactions in order of invocation.
   package var transactions: [Transaction]
-  /// The names of keys in explanations. A key without one is shown as its number.
+  /// The names of keys in explanations. A key without a name is shown as its number.
   package var keyNames: [String]
-  /// The names of elements in explanations. An element without one is shown as its number.
+  /// The names of elements in explanations. An element without a name is shown as its number.
   package var elementNames: [String]
 
   package init(

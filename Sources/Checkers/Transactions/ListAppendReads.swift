@@ -29,7 +29,7 @@ struct ListAppendReads {
   private(set) var reads: [Read] = []
   private(set) var appends: [KeyElement: Append] = [:]
   private(set) var appendedTwice: (key: Int, element: Int)?
-  /// Indeterminate transactions with at least one append that was read.
+  /// The indeterminate transactions for which at least one append was observed by a read.
   private(set) var seen: Set<Int> = []
   /// The first finding of each kind.
   private(set) var findings: [ListAppendFinding] = []

@@ -1,6 +1,6 @@
 /// The version order of each key, as far as reads reveal it.
 struct ListAppendVersions {
-  /// What a model allows to be inferred from a read.
+  /// The inferences that a consistency model allows from a read.
   enum Inference {
     /// A value that was read may be rolled back, so only appends known to be committed are ordered.
     case dirtyReads
@@ -23,7 +23,7 @@ struct ListAppendVersions {
   let source: ListAppendReads
   /// The reads of keys in `lists`. Each is a prefix of its key's list.
   private(set) var reads: [ListAppendReads.Read]
-  /// Indexed by key. Keys with contradictory reads have no entry.
+  /// The appends to each key. Keys with contradictory reads have no entry.
   private(set) var lists: [Int: List] = [:]
   private(set) var findings: [ListAppendFinding] = []
 

@@ -4,7 +4,7 @@ import Quantities
 import Simulation
 import SystemModel
 
-/// A reference algorithm that stores numbered writes.
+/// A simulated replication protocol whose writes are identified by number.
 protocol ReplicatedStore: Process {
   static func request(writing number: Int, to key: Int) -> Request
   static func isAcknowledgment(_ response: Response) -> Bool
@@ -102,7 +102,7 @@ struct Cluster<P: ReplicatedStore> {
 
   var acknowledged: [Write] { writes.filter { $0.acknowledged != nil } }
 
-  /// The acknowledged writes that none of these nodes has.
+  /// Returns the acknowledged writes that are missing from all of the surviving nodes.
   func lost(by survivors: [NodeID]) -> [Int] {
     acknowledged.map(\.number).filter { number in !survivors.contains { nodes[$0].has(number) } }
   }

@@ -3,7 +3,8 @@ import Knowledge
 import Verification
 
 extension CounterexampleRun {
-  /// The properties whose violations demonstrate this scenario; empty if it is simulated instead.
+  /// The properties whose violations demonstrate this scenario. The list is empty if the scenario
+  /// is simulated instead of model checked.
   var checkedProperties: [Property] {
     switch part {
     case .race: [.noLostUpdate, .invariant]
@@ -19,7 +20,7 @@ extension CounterexampleRun {
 }
 
 extension CounterexampleSearch {
-  /// The model checker's result for a scenario's subject.
+  /// Runs the model checker on a scenario's subject and returns the result as a counterexample.
   func modelChecked(
     _ id: CounterexampleID, scenario: String, _ run: CounterexampleRun, finding: Finding?,
     changes: [ParameterChange], in analysis: Analysis
@@ -62,7 +63,7 @@ extension Counterexample {
   /// Creates a counterexample from the model checker's trace, in the same form as a simulated
   /// trace.
   ///
-  /// - Parameter states: The size of the search that found no violation, if `violation` is `nil`.
+  /// - Parameter states: The number of states that the search explored, if `violation` is `nil`.
   ///
   /// - Parameter fixText: Text to show instead of the lines of the verified fix.
   init?(

@@ -1,4 +1,4 @@
-/// A run that exhibits a finding, and the same run with the fix.
+/// A run that demonstrates a finding, paired with the same run after the fix is applied.
 package struct Counterexample: Sendable {
   /// Identifies a finding that the counterexample demonstrates.
   package struct Place: Sendable, Hashable {
@@ -18,7 +18,8 @@ package struct Counterexample: Sendable {
   package var kind: SimulatedViolation
   /// The run of the design as specified.
   package var specified: SimulatedTrace
-  /// The fix, as a phrase that can follow the word "with". Names are marked as they are in a trace.
+  /// The fix, as a phrase that can follow the word "with". Names from the spec are delimited in the
+  /// same way as in a `SimulatedTrace`.
   package var remedy: String
   /// The run of the fixed design, with the same faults and seed.
   package var fixed: SimulatedTrace
@@ -26,7 +27,7 @@ package struct Counterexample: Sendable {
   /// diagram instead of this trace.
   package var isModelChecked = false
 
-  /// The command that replays it.
+  /// Returns the command that replays the counterexample.
   package func command(_ file: String) -> String {
     "dsdesign simulate \(Trial.input(file)) --replay \(Trial.quoted(id.text))"
   }
@@ -37,9 +38,10 @@ package struct Counterexample: Sendable {
 /// These values and the spec determine the run, so a replay on a corrected spec shows whether the
 /// fix works.
 package struct CounterexampleID: Sendable, Hashable {
-  /// A scenario's ID, or a rule's ID if findings of one scenario recommend different fixes.
+  /// The ID of the scenario, or the ID of a rule if findings that share one scenario recommend
+  /// different fixes.
   package var scenario: String
-  /// The store, operation or lock.
+  /// The name of the store, operation or lock that the counterexample applies to.
   package var subject: String
   package var seed: UInt64
 
@@ -58,6 +60,6 @@ package struct CounterexampleID: Sendable, Hashable {
     self.seed = seed
   }
 
-  /// The form that reports print.
+  /// The ID in the form in which reports print it.
   package var text: String { "\(scenario):\(subject):\(seed)" }
 }

@@ -1,7 +1,7 @@
 import Analysis
 import Knowledge
 
-/// Produces counterexamples for findings, as specified and with the fix.
+/// Produces counterexamples for findings by running the design both as specified and with the fix.
 package struct CounterexampleSearch: Sendable {
   private let analysis: Analysis
 
@@ -42,7 +42,8 @@ package struct CounterexampleSearch: Sendable {
     return example
   }
 
-  /// The finding whose fix the second run applies; `nil` if the spec has been fixed.
+  /// Returns the finding whose fix is applied in the second run, or `nil` if the spec has already
+  /// been fixed.
   private func finding(of id: CounterexampleID) -> Finding? {
     analysis.findings.first {
       $0.subject.name == id.subject && [$0.rule.counterexample, $0.rule.id].contains(id.scenario)
@@ -63,7 +64,8 @@ package struct CounterexampleSearch: Sendable {
     return (name, run)
   }
 
-  /// Runs a counterexample on this spec, whether or not it still has a violation.
+  /// Replays a counterexample against the current spec, whether or not the spec still has the
+  /// violation.
   ///
   /// - Parameter changes: Parameters that override the spec.
   package func replay(_ id: CounterexampleID, changes: [ParameterChange] = []) throws(RunError)
@@ -110,7 +112,8 @@ package struct CounterexampleSearch: Sendable {
     throw RunError("'--set \(idle.text)' has no effect on '\(id.scenario)'; it accepts \(known)")
   }
 
-  /// The run with the settings that a finding recommends, if it has no violation.
+  /// Reruns the scenario with the settings that a finding recommends, and returns that run if it
+  /// has no violation.
   private func withSettings(
     of finding: Finding?, _ context: ScenarioContext, _ part: CounterexampleRun.Part, fault: String
   ) -> (String, SimulatedTrace)? {
@@ -133,7 +136,7 @@ package struct CounterexampleSearch: Sendable {
 }
 
 extension Counterexample {
-  /// Whether both show the same violating run, regardless of their fixes.
+  /// Returns whether two counterexamples show the same violating run, regardless of their fixes.
   package func isRun(of other: Counterexample) -> Bool {
     id.subject == other.id.subject && specified == other.specified
   }

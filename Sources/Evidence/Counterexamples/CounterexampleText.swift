@@ -1,14 +1,15 @@
 import Analysis
 
 extension Counterexample {
-  /// The run as specified, with one line for each event and one for the outcome.
+  /// The trace of the design as specified, with one line for each event and one line for the
+  /// outcome.
   package var trace: [String] {
     let lines = zip(specified.marks, specified.events).map { "\($0)  \($1.lane): \($1.text)" }
     return (lines + ["in the end  \(specified.outcome)"]).map(ValueText.unmarked)
   }
 
-  /// The text of both runs for a terminal, with a column for each lane. The fixed run is omitted if
-  /// the specified run has no violation.
+  /// Both runs formatted for a terminal, with a column for each node or client. The run with the
+  /// fix is omitted if the run of the specified design has no violation.
   package var text: String { ValueText.unmarked(markedText) }
 
   private var markedText: String {

@@ -3,15 +3,18 @@ import Analysis
 import Knowledge
 import SystemModel
 
-/// One fault, injected into one part of a spec. It can be simulated with any set of protections.
+/// A scenario that injects one fault into one part of a spec. The scenario can be simulated with
+/// any set of protections.
 protocol FailureScenario {
   /// The protections that the spec declares.
   var specified: Set<Protection> { get }
   /// The parameters that `--set` can change.
   var parameters: [Parameter] { get }
-  /// - Returns: `nil` if the fault does not apply to this part.
+  /// Simulates the scenario with the given protections. Returns `nil` if the fault does not apply
+  /// to this part of the spec.
   func run(with protections: Set<Protection>) -> SimulatedTrace?
-  /// Describes a protection in this scenario, as a phrase that follows "with".
+  /// Returns a description of a protection in this scenario, as a phrase that can follow the word
+  /// "with".
   func words(for protection: Protection) -> String
 }
 
@@ -29,7 +32,7 @@ struct ScenarioContext {
   /// The design as specified. Faults are derived from this design, so that a fixed design is tested
   /// against the same faults.
   private let original: SimulationInputs
-  /// The finding's subject.
+  /// The name of the component that the finding is about.
   let subject: String
   let fault: InjectedFault
   let kind: SimulatedViolation
@@ -52,7 +55,7 @@ struct ScenarioContext {
   /// The store as specified, without the fix.
   func unchanged(_ store: StoreInputs) -> StoreInputs { original.store(store.name) ?? store }
 
-  /// A duration that was set on the command line.
+  /// Returns the duration that the command line sets for a parameter, if any.
   func set(_ parameter: Parameter) -> Nanoseconds? {
     changes.last { $0.parameter == parameter }.map { max(1_000_000, nanoseconds($0.value)) }
   }
@@ -64,7 +67,8 @@ struct ScenarioContext {
     return inputs.store(name) ?? inputs.operation(name)?.stores.first.flatMap(inputs.store)
   }
 
-  /// - Returns: `nil` if the spec has no such part, or if the model checker covers it.
+  /// Returns the scenario for a part of the spec, or `nil` if the spec has no such part or the
+  /// model checker handles it.
   func scenario(_ part: CounterexampleRun.Part) -> (any FailureScenario)? {
     switch part {
     case .store where kind == .unavailableWrites: return OutageScenario(self)

@@ -1,4 +1,4 @@
-/// A fault that a simulation injects, by its name in `scenarios.yaml`.
+/// A fault that a simulation injects. The raw value is its name in `scenarios.yaml`.
 enum InjectedFault: String, Sendable {
   case leaderLoss = "leader-loss"
   case leaderCrash = "leader-crash"
@@ -15,27 +15,27 @@ enum InjectedFault: String, Sendable {
   case concurrentWrites = "same-moment"
 }
 
-/// What a counterexample counts, by its name in `scenarios.yaml`.
+/// A kind of violation that a counterexample counts. The raw value is its name in `scenarios.yaml`.
 package enum SimulatedViolation: String, Sendable {
   case lostWrites = "lost-writes"
   /// Writes that are acknowledged during a split brain and then lost.
   case splitBrain = "two-leaders"
-  /// A healthy leader is replaced, or a failed one is not.
+  /// A healthy leader is replaced, or a failed leader is not replaced.
   case wrongFailover = "wrong-failover"
   case unavailableWrites = "no-writes"
   case lostUpdates = "lost-updates"
   case staleReads = "stale-reads"
   case ownWriteMissed = "own-write-missed"
-  // The model checker, not the simulator, finds this violation and the ones that follow.
+  // This case and the following cases are found by the model checker instead of the simulator.
   case doubleAllocation = "given-twice"
-  /// Writes of a former lock holder.
+  /// A former lock holder performs writes after losing the lock.
   case staleEffects = "stale-effects"
   case twoHolders = "two-holders"
   case partialFailure = "half-done"
   case lostEvents = "lost-events"
   case repeatedEffects = "repeated-effects"
 
-  /// The protection to simulate if a scenario names none.
+  /// The protection to simulate if a scenario does not specify one.
   var defaultProtection: Protection? {
     switch self {
     case .lostWrites: .waitsForCopies

@@ -4,15 +4,15 @@ import Knowledge
 import SystemModel
 import Verification
 
-/// What the model checker needs to replay a scenario about a lock, an active instance or a
-/// controller.
+/// The inputs that the model checker needs to replay a scenario that involves a lock, an active
+/// instance or a controller.
 struct LeaseReplay {
   let timing: LeaseTiming
-  /// The spec line that adds fencing against a former holder.
+  /// The line to add to the spec in order to fence off a former lease holder.
   let fix: String
   private let isFenced: Bool
 
-  /// Returns `nil` if the subject holds no lease or anything equivalent to one.
+  /// Returns `nil` if the subject holds neither a lease nor an equivalent of a lease.
   init?(
     _ subject: String, _ run: CounterexampleRun, changes: [ParameterChange], in analysis: Analysis
   ) {
@@ -40,8 +40,8 @@ struct LeaseReplay {
     timing = LeaseTiming(lock: subject, term: set(.term) ?? term, pause: set(.pause) ?? longest)
   }
 
-  /// Checks a generic holder that makes one write. This is used if no operation in the spec runs
-  /// under the subject.
+  /// Model checks a generic lease holder that makes one write. This is a fallback for specs in
+  /// which no operation runs under the subject's lease.
   func genericReport(_ knowledge: KnowledgeBase) -> VerificationReport? {
     let file = SourceFile(
       name: "lease.yaml",

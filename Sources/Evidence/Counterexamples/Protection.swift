@@ -1,5 +1,5 @@
-/// A protection against an injected fault. A spec declares it, or a finding recommends it; the raw
-/// values are those of `remedy` in rules and scenarios.
+/// A protection against an injected fault. A spec can declare a protection, or a finding can
+/// recommend it. The raw values match the `remedy` field of rules and scenarios.
 enum Protection: String, Sendable {
   // Protections for replication and failover.
   case waitsForCopies = "waits-for-copies"

@@ -9,7 +9,8 @@ struct ReplicaSet {
   var places: [Place]
   /// The minimum number of replicas that have an acknowledged write, including the leader.
   var minAcks: Int
-  /// How long a write waits for acknowledgments beyond `minAcks`, or `nil` if it waits for no more.
+  /// How long a write waits for acknowledgments beyond `minAcks`, or `nil` if it does not wait for
+  /// any additional acknowledgments.
   var ackTimeout: Nanoseconds?
   /// The failover timeout.
   var failover: Nanoseconds
@@ -51,7 +52,7 @@ struct ReplicaSet {
       100_000_000, context.set(.failover) ?? nanoseconds(store?.failover.milliseconds ?? 30_000))
   }
 
-  /// The prefix of a zone that the spec does not name.
+  /// The prefix of the placeholder name for a zone that is not named in the spec.
   private static let unnamed = "?"
 
   /// Pads the locations to `count`, first with other zones from the spec and then with unnamed
@@ -69,10 +70,10 @@ struct ReplicaSet {
 
   var all: [NodeID] { Array(places.indices) }
 
-  /// The term of the leader's lease, if it needs one.
+  /// The duration of the leader's lease, if the leader uses one.
   var lease: Nanoseconds { failover / 5 * 4 }
 
-  /// The reference algorithm with the same acknowledgment policy.
+  /// The name of the simulated protocol that has the same acknowledgment policy as these replicas.
   var model: String {
     let led: ProtocolKind =
       ackTimeout != nil ? .semiSynchronous : minAcks > 1 ? .synchronous : .asynchronous
@@ -94,7 +95,7 @@ struct ReplicaSet {
     (minAcks, ackTimeout) = (min(other.minAcks, places.count), other.ackTimeout)
   }
 
-  /// Puts the nodes of a region first, so that one of them leads.
+  /// Moves the nodes in a region to the front of the list, so that one of them is the leader.
   ///
   /// - Returns: The number of nodes in that region.
   mutating func lead(from region: String) -> Int {
@@ -102,7 +103,7 @@ struct ReplicaSet {
     return places.count { $0.region == region }
   }
 
-  /// The lane name for some nodes, such as `leader (east/a)`.
+  /// Returns the label of the trace column that shows the given nodes, such as `leader (east/a)`.
   func lane(_ nodes: [NodeID]) -> String {
     let part =
       switch (hasLeader && nodes.contains(0), nodes.count) {
@@ -121,7 +122,7 @@ struct ReplicaSet {
     return known.isEmpty ? part : "\(part) (\(names(known)))"
   }
 
-  /// Returns the text that describes a failover, for the lane that shows these nodes.
+  /// Returns the text that describes a failover, for the trace column that shows these nodes.
   static func takeover(among nodes: [NodeID]) -> String {
     nodes.count == 1 ? "becomes leader" : "one of them becomes leader"
   }
@@ -141,7 +142,8 @@ struct ReplicaSet {
     return regions.count <= 3 ? regions.joined(separator: ", ") : "\(regions.count) regions"
   }
 
-  /// The most common key; the first one in case of a tie.
+  /// Returns the most common key among the locations. If there is a tie, returns the key that
+  /// appears first.
   static func mostCommon(_ places: [Place], by key: (Place) -> String) -> String? {
     let keys = places.map(key)
     let counts = Dictionary(keys.map { ($0, 1) }, uniquingKeysWith: +)

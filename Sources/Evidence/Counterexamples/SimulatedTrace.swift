@@ -1,32 +1,33 @@
 import Algorithms
 import Analysis
 
-/// A short run, reduced to the events that matter.
+/// A summary of a short simulation run that contains only the relevant events.
 ///
-/// Names from the spec are delimited by `ValueText.nameMarks` in texts, but not in lanes.
+/// Names from the spec are delimited by `ValueText.nameMarks` in descriptive text, but not in lane
+/// labels.
 package struct SimulatedTrace: Sendable, Hashable {
-  /// Something that happens in one lane.
+  /// An event at one node or client. Each node or client has its own lane, or column, in the trace.
   package struct Event: Sendable, Hashable {
     package enum Tone: String, Sendable { case plain, fault, harm, safe }
 
     /// The time of the event, relative to the first event.
     package var time: Nanoseconds
-    /// The node or client at which it happens.
+    /// The node or client at which the event occurs.
     package var lane: String
-    /// A description of the event, as a predicate whose subject is the lane.
+    /// A description of the event, as a verb phrase that follows the name of the node or client.
     package var text: String
     package var tone: Tone
   }
 
   /// The reference algorithm or the model that was run.
   package var model: String
-  /// The injected fault, as a clause that follows "when".
+  /// A description of the injected fault, as a clause that can follow the word "when".
   package var fault = ""
   /// The events in chronological order.
   package var events: [Event] = []
   /// The number of violations in the final state.
   package var violations = 0
-  /// The result, as a clause.
+  /// A clause that describes the result of the run.
   package var outcome = ""
   /// The number of client operations.
   package var operations = 1
@@ -34,13 +35,13 @@ package struct SimulatedTrace: Sendable, Hashable {
   /// Whether the times of the events matter, as opposed to only their order.
   package var isTimed = true
 
-  /// Lanes that are shown first, regardless of when they act.
+  /// The lanes to show first, regardless of when their events occur.
   var firstLanes: [String] = []
 
   /// The column heading for `marks`.
   package var scale: String { isTimed ? "time" : "step" }
 
-  /// The time or the number of each event.
+  /// The label of each event, which is its time or, in an untimed trace, its step number.
   package var marks: [String] {
     events.enumerated().map { place, event in
       guard isTimed else { return "\(place + 1)" }
@@ -66,8 +67,8 @@ package struct SimulatedTrace: Sendable, Hashable {
       ? MetricValue.time(Double(span) / 1e6) : BuiltRun.text(Double(span) / 1e6)
   }
 
-  /// Describes how many writes a duration represents at the store's specified write rate, if that
-  /// is more than the run shows.
+  /// Describes how many writes occur in `span` at the store's specified write rate. Returns an
+  /// empty string unless that number exceeds the number of writes shown in the run.
   static func atRate(of store: StoreInputs, for span: Nanoseconds, shown: Int, _ more: String = "")
     -> String
   {
@@ -86,7 +87,7 @@ package struct SimulatedTrace: Sendable, Hashable {
 }
 
 extension String {
-  /// A name from the spec, marked so that reports can format it.
+  /// This string wrapped in markers that let reports format it as a name from the spec.
   var named: String {
     "\(ValueText.nameMarks.start)\(ValueText.unmarked(self))\(ValueText.nameMarks.end)"
   }

@@ -1,8 +1,8 @@
-/// An item, as the list of changes applied to it.
+/// A data item, represented as the list of changes that were applied to it.
 struct VersionedItem {
   var changes: [Int] = []
 
-  /// Writes the value that was read, plus one change.
+  /// Replaces the item with the previously read value plus one new change.
   ///
   /// - Returns: Whether the write was accepted.
   @discardableResult

@@ -33,7 +33,8 @@ struct CandidateRows {
       target: RunTarget(subject, built.run.kind, changes: changes + load), added: built.added)
   }
 
-  /// The row for the current design. If the spec does not specify one, assumes no protection.
+  /// Returns the row for the current design. If the spec does not state the current approach, the
+  /// row assumes that there is no protection.
   ///
   /// - Returns: `nil` if the current design cannot be simulated.
   func inUse(_ family: ProtocolKind.Family) -> Comparison.Row? {
@@ -45,7 +46,8 @@ struct CandidateRows {
     }
     guard var row = row("As specified", nil, nil) else { return nil }
     row.isInUse = true
-    // Use the option's title only if its configuration really behaves like the option's protocol.
+    // Use the option's title only if the specified configuration behaves like the option's
+    // protocol.
     if let current, run(current).map({ $0.protocolName == row.kind.rawValue }) ?? true {
       let option = decision.topic.options[current]
       (row.title, row.option) = (option.title, option.id)
@@ -65,7 +67,8 @@ struct CandidateRows {
     }
   }
 
-  /// The options that are neither ruled out nor design flaws, best score first.
+  /// The rows for the options that are not ruled out and are not design flaws, with the highest
+  /// score first.
   var alternatives: [Comparison.Row] {
     let verdicts = decision.verdicts
     return verdicts.indices.filter {
@@ -75,8 +78,8 @@ struct CandidateRows {
       isDistinctAlternative)
   }
 
-  /// Whether the row is worth showing. It must not be equivalent to a majority quorum, and must not
-  /// add nodes in regions that the store does not use.
+  /// Returns whether the row is a meaningful alternative. Such a row is not equivalent to a
+  /// majority quorum, and does not add nodes in regions that the store does not use.
   private func isDistinctAlternative(_ row: Comparison.Row) -> Bool {
     guard let site = try? builder.run(row.target).run.deployment else { return false }
     // With three voters, the smallest Flexible Paxos quorum is a majority.

@@ -2,7 +2,7 @@ import Benchmarks
 
 /// Simulation results for the options of a decision on the spec's topology.
 package struct Comparison: Sendable {
-  /// A table column: one or two metrics from one trial.
+  /// A table column, which shows one or two metrics from one trial.
   package struct Column: Sendable, Hashable {
     package var title: String
     package var measures: [Metric]
@@ -16,7 +16,8 @@ package struct Comparison: Sendable {
   package struct Row: Sendable {
     /// The option's title, or `As specified`.
     package var title: String
-    /// The option's ID; `nil` for the current design if it matches no option.
+    /// The option's ID, or `nil` if the row is for the current design and that design matches no
+    /// option.
     package var option: String?
     /// The simulated protocol.
     package var kind: ProtocolKind
@@ -29,7 +30,8 @@ package struct Comparison: Sendable {
     package var added: [String]
     /// The results of the option, indexed by column.
     package var figures: [[MetricValue]] = []
-    /// For an alternative, a clause that says where it beats the recommended option.
+    /// A clause that describes how this option is better than the recommended option. It is set
+    /// only for an alternative.
     package var ahead: String?
 
     package var all: [MetricValue] { figures.flatMap(\.self) }
@@ -45,13 +47,15 @@ package struct Comparison: Sendable {
   package var about: RunSubject
   /// The columns of the table. There are at most three.
   package var columns: [Column]
-  /// The current design, then the recommended option, then its strongest alternative.
+  /// The rows of the table, which are the current design, the recommended option and its strongest
+  /// alternative, in that order.
   package var rows: [Row]
-  /// Describes the network partition, for the columns that inject one.
+  /// A description of the network partition, for columns that simulate a partition.
   package var partitionText: String
   /// The benefit and the cost of the recommended option.
   package var verdict: String
-  /// A sentence on an advantage over the alternative that the simulations do not show.
+  /// A sentence that describes an advantage of the recommended option over the alternative, if the
+  /// simulations do not show that advantage.
   package var advantage: String?
   /// Caveats about the results, one sentence each.
   package var remarks: [String]
@@ -60,7 +64,8 @@ package struct Comparison: Sendable {
   /// The first seed.
   package var seed: UInt64
 
-  /// The commands that repeat the runs behind `verdict`: the baseline, then the recommendation.
+  /// Returns the commands that reproduce the runs on which `verdict` is based. The baseline comes
+  /// first, followed by the recommended option.
   package func commands(_ file: String) -> [String] {
     let gain = OptionTradeOff(advised: rows[1], other: rows[0]).gain
     let figures = gain.map { [$0.theirs, $0.ours] } ?? rows.prefix(2).compactMap(\.all.first)
@@ -70,7 +75,8 @@ package struct Comparison: Sendable {
 
 /// All simulation results for an analysis.
 package struct EvidenceReport: Sendable {
-  /// One for each decision that simulation helps to make, in decision order.
+  /// One comparison for each decision to which simulation results are relevant, in the order of the
+  /// decisions.
   package var comparisons: [Comparison] = []
   /// Runs that demonstrate findings.
   package var counterexamples: [Counterexample] = []

@@ -8,11 +8,12 @@ struct ComparisonColumns {
 
   init(_ built: BuiltRun, depth: EvidenceDepth) { (self.built, self.depth) = (built, depth) }
 
-  /// The columns for the faults to try. The fault that best distinguishes the options is shown.
+  /// One column for each candidate fault. The table shows only the fault that best distinguishes
+  /// the options.
   private var candidateFaults: [Comparison.Column] {
     guard built.run.kind.family == .replication else { return [] }
-    // If faults tie, the earlier one is chosen. Without a leader, a partition causes conflicts
-    // rather than data loss.
+    // If two faults distinguish the options equally well, the earlier fault is chosen. Without a
+    // leader, a partition causes conflicts rather than data loss.
     let first: [FaultKind] =
       built.run.kind == .leaderlessQuorum
       ? [.lagAndLoss, .leaderPartition] : [.leaderPartition, .lagAndLoss]
@@ -30,7 +31,7 @@ struct ComparisonColumns {
     }
   }
 
-  /// The columns that every table for this family has.
+  /// The columns that appear in every table for this protocol family.
   private var standard: [Comparison.Column] {
     switch built.run.kind.family {
     case .replication:
@@ -83,8 +84,8 @@ struct ComparisonColumns {
   /// Every column that is simulated for the first two rows.
   var tried: [Comparison.Column] { candidateFaults + standard + latencies }
 
-  /// The columns to show: the worst fault if any distinguishes the rows, the standard columns, and
-  /// the latency from one region.
+  /// Returns the columns to show. These are the fault that best distinguishes the rows (if any
+  /// fault does), the standard columns, and the latency from one region.
   ///
   /// - Returns: Each column with its index in `tried`.
   func discriminating(_ one: Comparison.Row, _ other: Comparison.Row)
@@ -108,9 +109,10 @@ struct ComparisonColumns {
 
 /// How much simulation to run.
 package enum EvidenceDepth: String, Sendable, Hashable, CaseIterable {
-  /// Short runs with one or two seeds, only for decisions that change the design.
+  /// Performs short runs with one or two seeds, and only for decisions that change the design.
   case quick
-  /// Enough seeds for stable medians, including for decisions that keep the current design.
+  /// Uses enough seeds to produce stable medians, and also covers decisions that keep the current
+  /// design.
   case full
 
   var steadySeeds: Int { self == .quick ? 1 : 5 }

@@ -1,7 +1,7 @@
 import Benchmarks
 import JSONDocument
 
-/// Encodes the cost of one operation as JSON, rounded as in comparisons.
+/// Encodes the cost of one operation as JSON, with the same rounding as in comparison tables.
 enum CostsJSON {
   private static let measures: [Metric] = [.messages, .bytes, .roundTrips, .flushes, .metadata]
 
@@ -13,7 +13,7 @@ enum CostsJSON {
     return object
   }
 
-  /// Decodes the output of `write`; `nil` if the value is not in that format.
+  /// Decodes the output of `write`. Returns `nil` if the value is not in that format.
   static func read(_ json: JSONValue) -> ProtocolCosts? {
     func number(_ measure: Metric) -> Double? { json[measure.id]?.number }
     guard let messages = number(.messages), let bytes = number(.bytes) else { return nil }

@@ -66,7 +66,7 @@ package struct EvidenceJSON {
     return .object(object)
   }
 
-  /// Decodes a `run` object; `nil` if it is not in the expected format.
+  /// Decodes a `run` object. Returns `nil` if it is not in the expected format.
   static func trial(_ run: JSONValue) -> Trial? {
     guard let kind = run["protocol"]?.text.flatMap({ ProtocolKind(rawValue: $0) }) else {
       return nil

@@ -28,8 +28,9 @@ package struct EvidencePlanner: Sendable {
     adding(decisionsBySeverity, to: counterexamples(depth == .quick ? 20 : 200), isBrief: false)
   }
 
-  /// Produces what the default report shows: counterexamples for the first `count` rules, and a
-  /// comparison with the current design for each change to the subject of a serious finding.
+  /// Produces the evidence for the default report. This consists of counterexamples for the first
+  /// `count` rules, and a comparison with the current design for each recommended change to a
+  /// component that has a serious finding.
   package func summary(_ count: Int) -> EvidenceReport {
     let serious = analysis.findings.filter { !$0.isAccepted && $0.rule.severity >= .high }
     let subjects = Set(serious.map(\.subject.name))
@@ -64,7 +65,8 @@ package struct EvidencePlanner: Sendable {
     return report
   }
 
-  /// Produces only counterexamples: up to three for each of the first `count` rules.
+  /// Produces a report without comparisons, containing up to three counterexamples for each of the
+  /// first `count` rules.
   package func counterexamples(_ count: Int) -> EvidenceReport {
     var seen: [String: Int] = [:]
     let first = analysis.findings.filter { finding in

@@ -7,9 +7,9 @@ import Simulation
 package enum Metric: Sendable, Hashable {
   /// A latency percentile for a region's clients, in milliseconds.
   case latency(from: String, percent: Int)
-  /// Messages per operation. For a failure detector, per member per second.
+  /// The number of messages per operation or, for a failure detector, per member per second.
   case messages
-  /// Bytes per operation. For a failure detector, per member per second.
+  /// The number of bytes per operation or, for a failure detector, per member per second.
   case bytes
   /// The round trips between nodes that an operation waits for.
   case roundTrips
@@ -17,23 +17,25 @@ package enum Metric: Sendable, Hashable {
   case flushes
   /// Bytes of metadata per item.
   case metadata
-  /// The time without a response, in milliseconds: the median across seeds.
+  /// The median across seeds of the time without a response, in milliseconds.
   case unavailable
-  /// The time without a response, in milliseconds: the maximum across seeds.
+  /// The maximum across seeds of the time without a response, in milliseconds.
   case unavailableLongest
   /// The fraction of requests that got a response during the fault, for a region or a
   /// comma-separated list of locations.
   case answered(from: String)
   /// The number of violations of one kind.
   case harm(ProtocolMetrics.ProtocolViolationKind)
-  /// The time until the first observer detects a failure, in milliseconds: the median across seeds.
+  /// The median across seeds of the time until the first observer detects a failure, in
+  /// milliseconds.
   case noticedFirst
-  /// Like `noticedFirst`, for a majority of observers.
+  /// The median across seeds of the time until a majority of observers detect a failure, in
+  /// milliseconds.
   case noticedByMajority
-  /// Like `noticedFirst`, for all observers.
+  /// The median across seeds of the time until all observers detect a failure, in milliseconds.
   case noticedByAll
 
-  /// Matches the clients in every location.
+  /// A wildcard that matches the clients in every location.
   static let everywhere = "*"
 
   /// The ID used in JSON.
@@ -97,7 +99,7 @@ package enum Metric: Sendable, Hashable {
   /// Whether higher values are better.
   var isHigherBetter: Bool { if case .answered = self { true } else { false } }
 
-  /// Extracts the metric's value; `nil` if the results do not include it.
+  /// Extracts the metric's value. Returns `nil` if the results do not include it.
   func value(_ result: TrialResult?, _ costs: ProtocolCosts?) -> Double? {
     switch self {
     case .messages: return costs.map { Self.rounded($0.messages, to: 10) }
@@ -134,7 +136,7 @@ package enum Metric: Sendable, Hashable {
     }
   }
 
-  /// The range of the per-seed values; `nil` if the metric has none.
+  /// Returns the range of the values across seeds, or `nil` if the metric has no per-seed values.
   func spread(_ result: TrialResult) -> ClosedRange<Double>? {
     let values: [Nanoseconds] =
       switch self {
@@ -177,7 +179,7 @@ package struct MetricValue: Sendable, Hashable {
   package var trial: Trial
   /// The value in the metric's unit, or `nil` if there is none.
   package var value: Double?
-  /// The total number of operations or items, if the value counts some of them.
+  /// The total number of operations or items, if the value counts a subset of them.
   package var of: Int?
   /// The range of the per-seed values, if any, which indicates the variation between runs.
   package var spread: ClosedRange<Double>?
@@ -193,7 +195,8 @@ package struct MetricValue: Sendable, Hashable {
     if case .harm(let kind) = measure { of = result?.harm(kind)?.of }
     spread = result.flatMap(measure.spread)
     if measure == .unavailable, let gap = result?.medianUnavailable, let span = result?.faultSpan {
-      // Responses that were in flight still arrive shortly after the fault begins.
+      // Allow a small margin, because responses that were in flight still arrive shortly after the
+      // fault begins.
       lastsWholeFault = Double(gap) >= 0.95 * Double(span.upperBound - span.lowerBound)
       if lastsWholeFault { value = nil }
     }

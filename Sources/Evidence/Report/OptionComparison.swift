@@ -36,7 +36,8 @@ struct OptionComparison {
     if family == .transaction, !Self.has(.partialFailure, decision.subject.name, in: analysis) {
       return nil
     }
-    // If two-phase commit cannot be simulated, a row of sequential steps would misrepresent it.
+    // If two-phase commit cannot be simulated, skip the comparison, because showing it as
+    // sequential steps would be misleading.
     if case .steps(let name) = subject, inUse.kind == .stepAfterStep,
       builder.inputs.operation(name)?.coordination == .twoPhaseCommit
     {
@@ -44,14 +45,15 @@ struct OptionComparison {
     }
     if case .store(_, operation: nil) = subject, depth == .quick { return nil }
     if decision.isKept, Self.has(.lostWrites, decision.subject.name, in: analysis) {
-      // The recommendation keeps the current option, so compare the number of replicas that a write
-      // waits for.
+      // The recommendation keeps the current option, so compare configurations that differ in the
+      // number of replicas that a write waits for.
       let store = builder.inputs.store(decision.subject.name)
       Self.name(&inUse, and: &advised, byCopiesOf: store)
       rivals = []
       baseline = inUse
     } else if decision.isKept, inUse.kind == advised.kind {
-      // An unchanged option needs no decision, so compare it only at full depth.
+      // If the current option is kept, there is no decision to make, so run the comparison only at
+      // full depth.
       guard depth == .full, !rivals.isEmpty else { return nil }
       (advised, baseline) = (inUse, rivals.removeFirst())
     } else {
@@ -122,8 +124,8 @@ struct OptionComparison {
     columns.map { Trial(row.target, $0.faults, seed: seed, seeds: $0.seeds) }
   }
 
-  /// The estimated number of simulated events. The alternative runs fewer faults than the first two
-  /// rows.
+  /// The estimated number of simulated events. The alternative is simulated with fewer faults than
+  /// the baseline and the recommended option.
   var estimatedEvents: Int {
     let events = [baseline, advised].flatMap { row -> [Int] in
       guard let built = try? builder.run(row.target) else { return [] }
@@ -149,8 +151,8 @@ struct OptionComparison {
   }
 
   /// - Parameter withAlternative: Whether to look for a third option that is better in some way.
-  /// - Returns: `nil` if the runs show neither a benefit of the recommended option nor a violation
-  ///   that only it causes.
+  /// - Returns: `nil` if the runs show no benefit of the recommended option, and no violation that
+  ///   only the recommended option causes.
   func comparison(withAlternative: Bool) -> Comparison? {
     let tried = columns.tried
     var rows = measured([baseline, advised], in: tried)
@@ -179,7 +181,7 @@ struct OptionComparison {
       advantage: advantage(rows), remarks: remarks(rows), parameters: parameters(rows), seed: seed)
   }
 
-  /// A cost of the recommended option that no column shows.
+  /// A cost of the recommended option that does not appear in the table.
   private var unmeasuredCost: String? {
     guard advised.kind == .outbox else { return nil }
     let wait = SimulatedTrace.span(built.run.settings.pollingInterval)
@@ -187,7 +189,7 @@ struct OptionComparison {
       "events wait up to \(wait) for the next poll and can be duplicated, and polling adds load to the store"
   }
 
-  /// A drawback of the alternative that no column shows.
+  /// Returns a drawback of the alternative that does not appear in the table.
   private func advantage(_ rows: [Comparison.Row]) -> String? {
     if rows.count > 2, rows[2].kind == .leaderlessQuorum {
       return

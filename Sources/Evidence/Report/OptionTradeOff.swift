@@ -17,7 +17,8 @@ struct OptionTradeOff {
   var gain: (ours: MetricValue, theirs: MetricValue)? {
     pairs.first { $0.ours.beats($0.theirs) }
   }
-  /// For each metric, the first result in which the other option is better.
+  /// For each metric, the first pair of results in which the other option beats the recommended
+  /// option.
   private var drawbacks: [(ours: MetricValue, theirs: MetricValue)] {
     pairs.filter { $0.theirs.beats($0.ours) }.reduce(into: []) { found, pair in
       if !found.contains(where: { $0.ours.measure == pair.ours.measure }) { found.append(pair) }
@@ -27,10 +28,11 @@ struct OptionTradeOff {
   /// Whether the options differ by more than the variation between runs.
   var differ: Bool { gain != nil || !drawbacks.isEmpty }
 
-  /// Whether the other option causes a violation that the recommended one avoids.
+  /// Whether the other option causes a violation that the recommended option avoids.
   var otherHasViolation: Bool { gain.map { $0.ours.weight >= 5 } ?? false }
 
-  /// The benefit and its cost; `nil` if the runs do not help with the decision.
+  /// Returns a summary of the benefit and the cost of the recommendation, or `nil` if the runs
+  /// provide no evidence for the decision.
   ///
   /// - Parameter price: A cost that the runs do not measure.
   func verdict(price: String?) -> String? {
@@ -63,7 +65,7 @@ struct OptionTradeOff {
     return wait == nil ? "\(text) The recommended option is no slower." : text
   }
 
-  /// One or two clauses that say where the other option is better.
+  /// One or two clauses that describe how the other option is better.
   var otherAdvantage: String? {
     let clauses = drawbacks.prefix(2).map { Self.words($0.theirs, $0.ours) }
     return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
@@ -73,7 +75,8 @@ struct OptionTradeOff {
     figure.faultClause.map { "When \($0): " } ?? "Without faults: "
   }
 
-  /// - Parameter told: A result whose fault the preceding text has already named.
+  /// - Parameter told: A result that the preceding text already describes, so that its fault does
+  ///   not need to be named again.
   private static func words(
     _ figure: MetricValue, _ instead: MetricValue, after told: MetricValue? = nil
   )
@@ -119,8 +122,8 @@ extension MetricValue {
       return false
     }
     switch measure {
-    // A single violation proves that the option allows this harm. The count only reflects the load
-    // of the run.
+    // A single violation proves that the option permits this kind of violation. The count reflects
+    // only the load of the run.
     case .harm: return ours == 0 && theirs > 0
     case .answered: return ours >= theirs + 0.2
     case .unavailable, .noticedByMajority: return theirs > 1.5 * ours && theirs > ours + 1_000
@@ -129,8 +132,8 @@ extension MetricValue {
     }
   }
 
-  /// How well the result distinguishes two options: 0 if it does not, and more for higher-ranked
-  /// metrics.
+  /// Returns a score for how well this metric distinguishes two options. The score is 0 if it does
+  /// not distinguish them, and is higher for more important metrics.
   func distance(to other: MetricValue) -> Double {
     // Unreplicated writes are already reported in the leader-loss column.
     guard weight > 0, !dependsOnAssumedLag, !other.dependsOnAssumedLag,
@@ -142,7 +145,7 @@ extension MetricValue {
     return Double(1 << weight)
   }
 
-  /// The injected fault, as a clause to follow "when".
+  /// A description of the injected fault, as a clause that can follow the word "when".
   fileprivate var faultClause: String? {
     switch (trial.faults.first, trial.target.subject) {
     case (.outageAndRestart?, .event): "the service crashes while the broker is unreachable"

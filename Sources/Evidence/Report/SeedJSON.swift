@@ -36,7 +36,7 @@ package enum SeedJSON {
     ]
   }
 
-  /// Decodes the output of `write`; `nil` if the value is not in that format.
+  /// Decodes the output of `write`. Returns `nil` if the value is not in that format.
   package static func read(_ value: JSONValue) -> (seed: UInt64, figures: ProtocolMetrics)? {
     guard let seed = value["seed"]?.whole.flatMap({ UInt64(exactly: $0) }),
       case .array(let regions)? = value["regions"], case .array(let harms)? = value["harms"],

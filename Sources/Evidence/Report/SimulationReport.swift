@@ -6,11 +6,11 @@ import Simulation
 
 /// The output of `dsdesign simulate`: a trial, its results and the checks that apply.
 package struct SimulationReport: Sendable {
-  /// For example, `orders-db as primary-backup-async`.
+  /// The title of the report, such as `orders-db as primary-backup-async`.
   package var title: String
   /// Each node's role and location.
   package var nodes: [String]
-  /// Describes the injected faults; empty if there are none.
+  /// A description of the injected faults, or an empty string if there are none.
   package var faults: String
   package var parameters: [ParameterInUse]
   /// The violations that the requirements forbid.
@@ -20,7 +20,8 @@ package struct SimulationReport: Sendable {
   /// The measurements for each seed.
   package var figures: [(seed: UInt64, figures: ProtocolMetrics)]
   package var kind: ProtocolKind
-  /// The cost of one operation, without network distance or faults; `nil` if it was not measured.
+  /// The cost of one operation without network latency or faults, or `nil` if the cost was not
+  /// measured.
   package var costs: ProtocolCosts?
 
   package init(
@@ -116,7 +117,7 @@ extension SimulationReport {
     return object
   }
 
-  /// Decodes the output of `json`; `nil` if the value is not in that format.
+  /// Decodes the output of `json`. Returns `nil` if the value is not in that format.
   package init?(json: JSONValue) {
     guard json["dsdesign_simulation"]?.whole == 1,
       let kind = json["protocol"]?.text.flatMap({ ProtocolKind(rawValue: $0) }),

@@ -3,7 +3,7 @@ import JSONDocument
 
 /// Recomputes the results in an earlier report against the current spec.
 package struct Verification: Sendable {
-  /// One result, as reported and as recomputed.
+  /// A single result, with both its reported value and its recomputed value.
   package struct Entry: Sendable {
     /// The topic, subject and option that locate the result in the report.
     package var place: String

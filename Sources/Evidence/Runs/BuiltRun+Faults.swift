@@ -9,14 +9,14 @@ extension BuiltRun {
   /// The maximum number of operations per client region in a run with faults.
   private static let operationsAtMost = 500.0
 
-  /// The run with faults injected: five fault-free seconds, then the faults, then enough time to
-  /// recover.
+  /// Returns the run with faults injected. The faults begin after five seconds, and the run
+  /// continues long enough afterward for the protocol to recover.
   package func injecting(_ kinds: [FaultKind], seed: UInt64) -> ProtocolRun {
     var run = run
     run.seed = seed
     guard !kinds.isEmpty else { return run }
     for kind in kinds { run.faults += faults(kind) }
-    // Observe a permanent fault for as long as the protocol may need to recover.
+    // If a fault is permanent, keep the run going for as long as the protocol may need to recover.
     let lasting =
       run.faults.map { ($0.lasting ?? recoverableFaultDuration) + $0.at - Self.faultsBegin }.max()
       ?? 0
@@ -60,7 +60,7 @@ extension BuiltRun {
     // partitioned.
     let isAboutLeader = run.faults.contains { $0.what == .leaderCrash || $0.what == .leaderLoss }
     if isAboutLeader, run.load.judged != .reads { (run.load.reads, run.load.judged) = (0, .all) }
-    // Use distinct keys, so that a later write to the same item cannot mask a lost one.
+    // Use distinct keys, so that a later write to the same item cannot mask a lost write.
     if run.faults.contains(where: { $0.what == .leaderLoss }) { run.load.keys = 1_000_000 }
     return run
   }
@@ -76,7 +76,7 @@ extension BuiltRun {
     case .leaderLoss: return one(.leaderLoss, nil)
     case .leaderPause:
       return one(.leaderPause, max(1_000_000, nanoseconds(pauseMilliseconds)))
-    // The partition is too short for a manual failover.
+    // Keep the partition short enough that it ends before a manual failover.
     case .leaderPartition: return one(.leaderCut, min(recoverableFaultDuration, partitionDuration))
     case .lagAndLoss:
       let span = min(run.settings.semiSynchronousTimeout, 55 * Self.second) + 5 * Self.second
@@ -106,9 +106,9 @@ extension BuiltRun {
       ?? Topology.SimulatedSite("nowhere")
   }
 
-  /// The two sides of a partition. If all nodes are in the zones of one region, it separates zones,
-  /// because losing the leader matters more than cutting off distant clients. Otherwise it
-  /// separates regions.
+  /// The two sides of a network partition. If all nodes are in the zones of one region, the
+  /// partition separates zones, because losing the leader matters more than cutting off distant
+  /// clients. Otherwise, it separates regions.
   package var sides: [[Fault.Target]] {
     let used = Set(run.deployment.nodes + run.deployment.clients).sorted().map {
       run.deployment.places[$0]
@@ -129,7 +129,7 @@ extension BuiltRun {
   /// Whether a partition is possible, which requires nodes or clients in more than one zone.
   var canBePartitioned: Bool { sides.allSatisfy { !$0.isEmpty } }
 
-  /// Names the two sides of the partition: `us-east and eu-west`.
+  /// The names of the two sides of the partition, such as `us-east and eu-west`.
   package var partitionSidesText: String {
     canBePartitioned ? sideNames.joined(separator: " and ") : "\(first.zone) and no other location"
   }
@@ -150,8 +150,8 @@ extension BuiltRun {
     }
   }
 
-  /// Describes the partition for a table, including its duration. If it separates the zones of one
-  /// region, also says which side the clients are on.
+  /// A description of the partition for a table, including its duration. If the partition separates
+  /// the zones of one region, the description also says which side the clients are on.
   var partitionText: String {
     let text = "\(partitionSidesText) for \(partitionDuration / Self.second) s"
     guard canBePartitioned, case .zone(let zone)? = sides[0].first else { return text }

@@ -7,7 +7,7 @@ package enum FaultKind: String, Sendable, Hashable, CaseIterable {
   case leaderCrash = "leader-crash"
   /// The leader is permanently lost, with its disk and its unreplicated writes.
   case leaderLoss = "leader-loss"
-  /// The leader pauses for the longest possible process pause.
+  /// The leader pauses for the duration of the longest possible process pause.
   case leaderPause = "leader-pause"
   /// The leader is partitioned from the other nodes, but not from nearby clients.
   case leaderPartition = "leader-cut"

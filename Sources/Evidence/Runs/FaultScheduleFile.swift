@@ -15,7 +15,8 @@ import YAMLDocument
 /// - {at: 50s, for: 5s, slow_disk: us-east/a, times: 20}
 /// ```
 package struct FaultScheduleFile: Sendable {
-  /// In file order. Times are relative to the end of the warm-up.
+  /// The faults, in the order in which they appear in the file. Times are relative to the end of
+  /// the warm-up.
   package private(set) var faults: [ProtocolFault] = []
   package private(set) var diagnostics: [Diagnostic] = []
 

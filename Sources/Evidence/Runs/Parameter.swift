@@ -83,9 +83,10 @@ package struct ParameterInUse: Sendable, Hashable {
   package var name: String
   /// The value with its unit.
   package var value: String
-  /// The path of the spec field that sets the value, or that would set it if it is assumed.
+  /// The path of the spec field that sets the value, or that would set it if the value is currently
+  /// assumed.
   package var field: String
-  /// The `defaults.yaml` key of the assumed value; `nil` if the spec sets it.
+  /// The `defaults.yaml` key of the assumed value, or `nil` if the spec sets the value.
   package var assumption: String?
 
   /// Whether the timings in a comparison depend on this parameter.

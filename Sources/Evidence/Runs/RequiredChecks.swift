@@ -1,7 +1,7 @@
 import Analysis
 import Benchmarks
 
-/// Derives from the spec's requirements which violations a run must not have.
+/// Determines which kinds of violation the spec's requirements forbid.
 package enum RequiredChecks {
   package static func kinds(
     of subject: RunSubject, in analysis: Analysis

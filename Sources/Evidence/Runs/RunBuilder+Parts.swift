@@ -60,7 +60,8 @@ extension RunBuilder {
     return built
   }
 
-  /// External participants, which only respond to calls and cannot vote.
+  /// Returns the names of the external participants, which only respond to calls and cannot vote in
+  /// a two-phase commit.
   private static func externalParticipants(_ operation: OperationInputs) -> [String] {
     operation.participants.filter { $0.place == nil && $0.latency != nil }.map(\.name)
   }
@@ -177,7 +178,7 @@ extension RunBuilder {
     return built
   }
 
-  /// Records the parameter that triggers suspicion.
+  /// Records the parameter that determines when the failure detector suspects a member.
   private func note(_ detection: DetectionInputs, _ built: inout BuiltRun) {
     let settings = built.run.settings
     let field = "failure_detection.\(detection.name)"

@@ -7,7 +7,7 @@ import Simulation
 import SystemModel
 
 extension RunBuilder {
-  /// - Parameter copies: Overrides the number of replicas of each item.
+  /// - Parameter copies: The number of replicas of each item, which overrides the spec.
   func storeRun(
     _ name: String, _ operationName: String?, _ wanted: ProtocolKind?, copies: Int? = nil
   ) throws(RunError) -> BuiltRun {
@@ -55,8 +55,8 @@ extension RunBuilder {
     return built
   }
 
-  /// Sets the load for the half second before a fault, which determines the writes lost with a
-  /// leader.
+  /// Sets the load for the half second before a fault. This load determines how many writes are
+  /// lost when the leader fails.
   private func setPreFaultLoad(
     of store: StoreInputs, _ operation: OperationInputs?, _ built: inout BuiltRun
   ) {
@@ -83,7 +83,8 @@ extension RunBuilder {
   /// The protocol that most closely matches the store as configured.
   static func protocolKind(of store: StoreInputs) -> ProtocolKind {
     switch store.replication {
-    // The leader is elected, but acknowledges like a primary, without waiting for a majority.
+    // The leader is elected, but it acknowledges writes as a primary does, without waiting for a
+    // majority.
     case _ where store.answersEarly: (store.writeQuorum ?? 1) > 1 ? .synchronous : .asynchronous
     case "raft", "zab": .raft
     case "paxos": .multiPaxos
@@ -124,8 +125,8 @@ extension RunBuilder {
   /// The store's nodes, plus any extra nodes that the protocol needs, placed in unused zones.
   ///
   /// - Parameter isAsked: Whether the protocol was requested explicitly, even if it is the store's
-  ///   own. If so, the validators are topped up to four. Otherwise the store runs as specified or
-  ///   not at all.
+  ///   own. If so, validators are added until there are four. Otherwise, the store is simulated as
+  ///   specified or not at all.
   private func nodes(
     _ members: [Place], of store: StoreInputs, for kind: ProtocolKind, isAsked: Bool
   ) -> [Place] {
@@ -134,7 +135,7 @@ extension RunBuilder {
       switch kind {
       case .pbft: places.count >= 4
       case .raft, .multiPaxos, .flexiblePaxos: places.count >= 3 && places.count % 2 == 1
-      // Two standbys, so that commits continue if one fails.
+      // Use two standbys, so that commits continue if one standby fails.
       case .synchronous: places.count >= 3
       case .asynchronous, .semiSynchronous, .leaderlessQuorum, .multiLeader:
         places.count >= 2
@@ -142,7 +143,7 @@ extension RunBuilder {
       }
     }
     let described = Self.protocolKind(of: store)
-    // Compare majority-based protocols on the same voters, however many there are.
+    // Compare majority-based protocols on the same set of voters, regardless of its size.
     let voting: [ProtocolKind] = [.raft, .multiPaxos, .flexiblePaxos]
     let isDescribed =
       kind == described && !(kind == .pbft && isAsked)
@@ -162,7 +163,8 @@ extension RunBuilder {
     let early = store.countsTicks ? min(beat, timeout / 2) : 0
     settings.electionTimeout = timeout - early...2 * timeout - early
     if let stated = statedElection(store, kind) {
-      // Apply the specified election time to every protocol that could replace this store's.
+      // Apply the specified election time to every protocol that could replace this store's
+      // protocol.
       let span = max(1_000_000, nanoseconds(stated.milliseconds))
       settings.electionTimeout = span / 10 * 9...span / 10 * 11
       settings.heartbeat = max(settings.heartbeat, span / 30)
@@ -195,7 +197,8 @@ extension RunBuilder {
     return settings
   }
 
-  /// The replica count per region, if there are several regions: ` (3 in us-east, 2 in eu-west)`.
+  /// Formats the number of replicas in each region, such as ` (3 in us-east, 2 in eu-west)`.
+  /// Returns an empty string unless there are several regions.
   private static func spread(_ site: ProtocolDeployment) -> String {
     let regions = site.nodes.map { site.places[$0].region }
     let names = BuiltRun.unique(regions)
@@ -218,8 +221,8 @@ extension RunBuilder {
     return store.usualFailover
   }
 
-  /// Uses the configured quorums for a quorum store, and otherwise majorities of up to three
-  /// replicas.
+  /// Sets the quorum sizes. A quorum store keeps its configured sizes, and any other store uses
+  /// majorities of up to three replicas.
   private func quorums(
     of store: StoreInputs, isDescribed: Bool, nodes: Int, _ settings: inout ProtocolSettings
   ) {

@@ -57,7 +57,7 @@ package struct RunBuilder: Sendable {
 
 /// The reason that a run cannot be built.
 package struct RunError: Error, Sendable, Hashable {
-  /// A sentence without a final period.
+  /// The error message, as a sentence without a final period.
   package let message: String
 
   init(_ message: String) { self.message = message }
@@ -116,7 +116,7 @@ package struct BuiltRun: Sendable {
       ParameterInUse(name: change.parameter.words, value: value, field: "--set", assumption: nil))
   }
 
-  /// Explains why an override is invalid; `nil` if all are valid.
+  /// Returns the reason that a parameter override is invalid, or `nil` if all overrides are valid.
   func problem(with changes: [ParameterChange]) -> String? {
     let (settings, nodes) = (run.settings, run.deployment.nodes.count)
     let copies = min(settings.copies ?? nodes, nodes)
@@ -167,8 +167,8 @@ package struct BuiltRun: Sendable {
     Self.unique(run.deployment.clients.map(name))
   }
 
-  /// Two representative client regions: the first one, and the other region that is farthest from
-  /// the initial leader.
+  /// Two representative client regions. These are the first region and, among the others, the
+  /// region that is farthest from the initial leader.
   var representativeRegions: [String] {
     let site = run.deployment
     guard let first = clientRegions.first, clientRegions.count > 2, let leader = site.nodes.first
@@ -212,7 +212,8 @@ package struct BuiltRun: Sendable {
     run.load.settling = run.load.deadline + 1_000_000_000
     if let calls { shorten(to: calls) }
     if run.kind.family == .lock {
-      // One holder does all the work, and it must be busy when it pauses.
+      // A single lock holder does all the work, so keep it busy enough to be working when it
+      // pauses.
       run.load.perSecond = 20 / Double(max(1, run.deployment.clients.count))
       run.load.perSecondBeforeFault = 3 * run.load.perSecond
     }

@@ -2,8 +2,8 @@ import Benchmarks
 
 /// The component of the spec that a run simulates, identified by name.
 package enum RunSubject: Sendable, Hashable {
-  /// A store, used by an operation's clients. Without an operation, the clients are in the store's
-  /// regions.
+  /// A store that an operation's clients use. If no operation is given, the clients are in the
+  /// store's regions.
   case store(String, operation: String?)
   /// The steps of an operation.
   case steps(operation: String)

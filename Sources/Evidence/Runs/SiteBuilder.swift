@@ -5,7 +5,8 @@ import Quantities
 import Simulation
 import SystemModel
 
-/// Collects the locations of a run and converts the analysis's latencies to the simulator's model.
+/// Collects the locations in a run, and converts the latencies from the analysis to the simulator's
+/// network model.
 struct SiteBuilder {
   enum Endpoint: Hashable {
     /// A location that has nodes.
@@ -41,9 +42,9 @@ struct SiteBuilder {
   ///
   /// - Parameters:
   ///   - isOwn: Whether each region has its own instance of the store, so that only local clients
-  ///     use this one.
+  ///     use this instance.
   ///   - isServedThere: Whether `near` is an instance of the service. Clients that are closer to
-  ///     another instance use that one.
+  ///     another instance use that instance instead.
   mutating func addClients(
     of operation: OperationInputs, near: Place?, isOwn: Bool = false, isServedThere: Bool = false
   ) {

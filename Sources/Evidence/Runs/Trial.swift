@@ -1,7 +1,7 @@
 /// A simulation target and its faults, run once for each seed in a range.
 package struct Trial: Sendable, Hashable {
   package var target: RunTarget
-  /// The faults to inject; empty for a fault-free run.
+  /// The faults to inject. The list is empty for a fault-free run.
   package var faults: [FaultKind]
   /// The first seed.
   package var seed: UInt64

@@ -12,9 +12,9 @@ package struct TrialResult: Sendable, Hashable {
   package var detections: [[Nanoseconds]] = []
   /// The violations, summed over all seeds.
   package var harms: [ProtocolMetrics.ViolationCount] = []
-  /// For each seed that has violations, a description of the first one.
+  /// For each seed that has violations, a description of its first violation.
   package var firstHarms: [(seed: UInt64, text: String)] = []
-  /// Operations over time, summed over all seeds.
+  /// The operation counts in each time bucket, summed over all seeds.
   package var timeline: [ProtocolMetrics.Bucket] = []
   /// The width of a timeline bucket.
   package var bucket: Nanoseconds = 1

@@ -77,7 +77,7 @@ package struct TrialResults: Sendable {
 
   /// Returns the result of a trial, or `nil` if the trial could not be run.
   package func result(_ trial: Trial) -> TrialResult? { results[trial] }
-  /// The cost of one operation.
+  /// Returns the cost of one operation for a simulation target.
   package func costs(_ target: RunTarget) -> ProtocolCosts? { costs[target] }
   /// The run that was built for a target.
   package func built(_ target: RunTarget) -> BuiltRun? { built[target] }

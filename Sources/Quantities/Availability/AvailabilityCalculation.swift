@@ -10,7 +10,8 @@ package struct AvailabilityCalculation: Sendable {
 
   /// Builds the decision diagram. Throws if it needs more than `nodeLimit` nodes.
   ///
-  /// - Complexity: Proportional to the diagram: about n·k for a k-of-n quorum over nested domains.
+  /// - Complexity: Proportional to the size of the diagram, which is about n·k for a k-of-n quorum
+  ///   over nested failure domains.
   package init(
     _ structure: AvailabilityStructure, nodeLimit: Int = 200_000
   ) throws(QuantityError) {
@@ -21,7 +22,8 @@ package struct AvailabilityCalculation: Sendable {
     root = diagram.root
   }
 
-  /// The probability that the structure is down. It keeps full precision for tiny values.
+  /// Returns the probability that the structure is down. The result keeps full precision for tiny
+  /// values.
   ///
   /// - Parameter unavailabilities: The probability that each component is down, by index. A
   ///   component with no entry never fails.
@@ -44,7 +46,7 @@ package struct AvailabilityCalculation: Sendable {
     return index == DecisionDiagram.always
   }
 
-  /// How much the unavailability would drop if this component never failed.
+  /// Returns the amount by which the unavailability would drop if the given component never failed.
   ///
   /// - Source: the improvement potential of reliability engineering (Birnbaum importance times the
   ///   component's unavailability).
@@ -55,10 +57,10 @@ package struct AvailabilityCalculation: Sendable {
     return max(0, unavailability(unavailabilities) - unavailability(perfect))
   }
 
-  /// A minimum cut set: the fewest components whose failure takes the structure down. `nil` if no
-  /// set does.
+  /// Returns a minimum cut set, which is a smallest set of components whose failure takes the
+  /// structure down, or `nil` if there is no such set.
   ///
-  /// - Parameter candidates: The components that may fail; all of them if `nil`.
+  /// - Parameter candidates: The components that may fail, or `nil` if any component may fail.
   package func smallestCut(among candidates: Set<Int>? = nil) -> [Int]? {
     let unreachable = Int.max / 2
     var losses = [Int](repeating: unreachable, count: nodes.count)

@@ -1,4 +1,5 @@
-/// A reliability block diagram: which components must be up for something to work.
+/// A reliability block diagram, which describes the components that must be up for a system to
+/// work.
 ///
 /// A replica in a zone works if its region, its zone and its node are up:
 /// `.all([.component(region), .component(zone), .component(node)])`. To model a common-cause
@@ -6,13 +7,13 @@
 ///
 /// Structures are coherent: a component that recovers never causes a failure.
 package indirect enum AvailabilityStructure: Sendable, Hashable {
-  /// Works while the component with this index is up.
+  /// A block that works while the component with this index is up.
   case component(Int)
-  /// Works while all parts work (in series). With no parts, it always works.
+  /// A series block, which works while all of its parts work. With no parts, it always works.
   case all([AvailabilityStructure])
-  /// Works while any part works (in parallel). With no parts, it never works.
+  /// A parallel block, which works while any of its parts works. With no parts, it never works.
   case any([AvailabilityStructure])
-  /// Works while at least this many parts work (a quorum).
+  /// A quorum block, which works while at least the given number of its parts work.
   case atLeast(Int, [AvailabilityStructure])
 
   /// Whether the structure works when exactly the components in `down` are down.

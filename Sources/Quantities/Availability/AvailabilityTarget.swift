@@ -1,5 +1,5 @@
-/// Checks whether an operation's dependencies allow it to meet an availability SLO, and what would
-/// have to change if not.
+/// Checks whether an operation's dependencies allow it to meet an availability SLO. If they do not,
+/// computes the improvement that is needed.
 package struct AvailabilityTarget: Sendable, Hashable {
   /// A hard dependency of the operation.
   package struct Dependency: Sendable, Hashable {
@@ -17,11 +17,13 @@ package struct AvailabilityTarget: Sendable, Hashable {
   package struct Verdict: Sendable, Hashable {
     /// The product of the dependencies' availabilities, which is an upper bound for the operation.
     package var ceiling: Double
-    /// Whether the ceiling reaches the target.
+    /// Whether the upper bound on availability, `ceiling`, is at least the target.
     package var isFeasible: Bool
-    /// The availability that the rest of the system needs to meet the target; `nil` if infeasible.
+    /// The availability that the rest of the system needs to meet the target, or `nil` if the
+    /// target is infeasible.
     package var neededOfTheRest: Double?
-    /// Monthly downtime at the ceiling in excess of the target's budget; 0 if feasible.
+    /// The minutes of monthly downtime by which an availability of `ceiling` exceeds the error
+    /// budget, or 0 if the target is feasible.
     package var excessMinutesPerMonth: Double
     /// The least available dependency.
     package var costliest: Dependency?
@@ -29,7 +31,7 @@ package struct AvailabilityTarget: Sendable, Hashable {
     /// changes, or `nil` if even 100% is not enough.
     package var neededOfCostliest: Double?
     /// The number of independent, redundant instances of `costliest` that achieve
-    /// `neededOfCostliest`; `nil` if no number does.
+    /// `neededOfCostliest`, or `nil` if no count up to 10 is sufficient.
     package var replicasOfCostliest: Int?
   }
 

@@ -1,17 +1,19 @@
 /// A reduced ordered binary decision diagram of a coherent structure.
 ///
-/// Equal subproblems share a node, so symmetric replicas and zones collapse. The exact probability
-/// of a quorum over dozens of failure domains then takes microseconds instead of 2^n terms.
+/// Equal subproblems share a node, so symmetric replicas and zones collapse. Computing the exact
+/// probability of a quorum over dozens of failure domains then takes microseconds, and does not
+/// require summing 2^n terms.
 ///
 /// - Source: Bryant, Graph-Based Algorithms for Boolean Function Manipulation, 1986; Rauzy, New
 ///   Algorithms for Fault Trees Analysis, 1993.
 struct DecisionDiagram {
-  /// The two terminal nodes: never works and always works.
+  /// The indices of the terminal nodes, which represent a structure that never works and a
+  /// structure that always works.
   static let never = 0
   static let always = 1
 
   struct Node {
-    /// The index in `order`. Terminals come after all components.
+    /// The index of the node's component in `order`. Terminal nodes come after all components.
     var level: Int
     var down: Int
     var up: Int
@@ -27,7 +29,7 @@ struct DecisionDiagram {
   private var memo: [UInt64: Int] = [:]
   private let nodeLimit: Int
 
-  /// Packs three numbers below 2^21 into one, which is much faster to hash.
+  /// Packs three integers below 2^21 into a single key, which is much faster to hash.
   private static func key(_ a: Int, _ b: Int, _ c: Int) -> UInt64 {
     UInt64(a) << 42 | UInt64(b) << 21 | UInt64(c)
   }
@@ -68,8 +70,8 @@ struct DecisionDiagram {
     var row = [Self.always] + Array(repeating: Self.never, count: count)
     for (left, part) in parts.enumerated().reversed() {
       let condition = try build(part, levels)
-      // Skip any k that exceeds the parts seen, or that the remaining parts cannot raise to
-      // `count`.
+      // Skip any k that exceeds the number of parts visited so far, or that is too small to reach
+      // `count` with the remaining parts.
       for k in stride(from: min(count, parts.count - left), through: max(1, count - left), by: -1) {
         row[k] = try ifThenElse(condition, row[k - 1], row[k])
       }

@@ -1,17 +1,18 @@
 /// A fast convolution that treats atoms as points and bins their sums, with 64 cells per octave.
 ///
-/// An estimate adds hundreds of distributions of about forty atoms each. The two thousand sums of a
-/// pair are dense enough for percentiles, so the width of the atoms is ignored. The mean and the
-/// range of each cell's points are kept exactly.
+/// A latency estimate adds hundreds of distributions of about forty atoms each. Adding two
+/// distributions produces about two thousand sums, which are dense enough to compute percentiles,
+/// so the width of the atoms is ignored. The mean and the range of each cell's points are kept
+/// exactly.
 struct CoarseSum {
   private typealias Atom = LatencyDistribution.Atom
-  /// The number of low bits to drop. 46 leaves 64 cells per octave.
+  /// The number of low-order bits to drop from a `Double`. Dropping 46 leaves 64 cells per octave.
   private static let cellBits: UInt64 = 46
   private static let smallest = 1e-6
 
   private let first: Int
-  /// Until `atoms` normalizes them, `mean` holds the weighted sum and `low` is negated, so that one
-  /// vector instruction can update both bounds with a maximum.
+  /// The accumulated cells. Until `atoms` normalizes a cell, its `mean` holds the weighted sum and
+  /// `low` is negated, so that one vector instruction can update both bounds with a maximum.
   private var cells: [Atom]
 
   /// - Parameters:

@@ -1,6 +1,6 @@
 extension DelayModel {
-  /// The quantile function, for models that have one in closed form; `nil` for a mixture or for
-  /// samples.
+  /// Evaluates the quantile function in closed form. Returns `nil` for a mixture or an empirical
+  /// model, which have no closed form.
   ///
   /// `tail` is `1 - probability`. It is passed separately to keep precision near 1.
   func quantileMilliseconds(_ probability: Double, tail: Double) -> Double? {
@@ -21,7 +21,7 @@ extension DelayModel {
     tail < 0.5 ? -StandardNormal.quantile(tail) : StandardNormal.quantile(probability)
   }
 
-  /// Maps a z-score to a delay, for models defined in terms of one; otherwise `nil`.
+  /// A function that maps a z-score to a delay, or `nil` if the model is not defined by z-scores.
   var valueAtScore: ((Double) -> Double)? {
     switch self {
     case .lognormal(let median, let sigma):

@@ -1,21 +1,22 @@
 /// A parametric delay distribution, as users and papers specify it.
 ///
-/// `LatencyDistribution` computes with it numerically, and `StalenessModel` samples from it.
+/// `LatencyDistribution` discretizes the model, and `StalenessModel` samples from it.
 public indirect enum DelayModel: Sendable, Hashable {
   case constant(milliseconds: Double)
   case uniform(lowMilliseconds: Double, highMilliseconds: Double)
-  /// A rate of λ per ms corresponds to a mean of 1/λ ms.
+  /// An exponential distribution. A rate of λ per ms corresponds to a mean of 1/λ ms.
   case exponential(meanMilliseconds: Double)
   /// Pareto type I: P(X > x) = (scale / x)^shape for x >= `scale`.
   case pareto(scaleMilliseconds: Double, shape: Double)
-  /// The logarithm is normal with standard deviation `sigma`.
+  /// A lognormal distribution, whose logarithm is normal with standard deviation `sigma`.
   case lognormal(medianMilliseconds: Double, sigma: Double)
-  /// Passes through the given percentiles and is lognormal between and beyond them. A single point
-  /// is a constant.
+  /// A distribution that passes through the given percentiles and is lognormal between and beyond
+  /// them. A single percentile defines a constant delay.
   case percentiles([Percentile])
-  /// Each sample is equally likely. The samples need not be sorted.
+  /// An empirical distribution in which each sample is equally likely. The samples need not be
+  /// sorted.
   case empirical(samplesMilliseconds: [Double])
-  /// A fixed delay plus a random one.
+  /// A fixed delay plus a random delay.
   case shifted(byMilliseconds: Double, DelayModel)
   /// A weighted mixture of models.
   case mixture([Part])

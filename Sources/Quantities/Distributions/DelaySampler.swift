@@ -7,7 +7,8 @@ package struct DelaySampler: Sendable {
   private static let doublings = 40
   private static let cellBits: UInt64 = 52 - 7
 
-  /// A mixture component, with the end of its range in (0, 1) and the offset of its table.
+  /// A mixture component, with the upper end of its cumulative probability range and the offset of
+  /// its lookup table.
   private struct Part: Sendable {
     var end: Double
     var share: Double
@@ -37,8 +38,8 @@ package struct DelaySampler: Sendable {
     var tail: Double
   }
 
-  /// The negative log of the smallest tail probability used for importance sampling, and that
-  /// probability.
+  /// `smallestLateTail` is the smallest tail probability used for importance sampling, and
+  /// `lateSpan` is its negative logarithm.
   private static let lateSpan = 9.210340371976182
   private static let smallestLateTail = 1e-4
 
@@ -53,7 +54,7 @@ package struct DelaySampler: Sendable {
     return tailDraw(at: random.nextUnit())
   }
 
-  /// Converts a cumulative probability in the mixture to a draw.
+  /// Converts a cumulative probability of the mixture to a component and a tail probability.
   @inline(__always)
   private func tailDraw(at unit: Double) -> TailDraw {
     var index = 0
@@ -78,7 +79,7 @@ package struct DelaySampler: Sendable {
   /// The delay in milliseconds at a cumulative probability. For a mixture, the components occupy
   /// consecutive ranges of probability.
   ///
-  /// - Parameter share: In [0, 1).
+  /// - Parameter share: A cumulative probability in [0, 1).
   package func milliseconds(atShare share: Double) -> Double {
     milliseconds(at: tailDraw(at: share))
   }
@@ -105,7 +106,8 @@ package struct DelaySampler: Sendable {
       Part(end: 0, share: share, shift: shift, table: values.count, samples: samples))
   }
 
-  /// The quantile at each cell's lowest tail probability, in ascending order of tail, and at 1.
+  /// Returns a table of the quantile at each cell's lowest tail probability, in ascending order of
+  /// that probability. The last entry is for a tail probability of 1.
   private static func table(of model: DelayModel) -> [Double] {
     let first = (Double(sign: .plus, exponent: -doublings, significand: 1)).bitPattern >> cellBits
     return (0...doublings * cellsPerDoubling).map { cell in
@@ -114,7 +116,7 @@ package struct DelaySampler: Sendable {
     }
   }
 
-  /// The delay for a draw.
+  /// Returns the delay in milliseconds for a sampled component and tail probability.
   @inline(__always)
   func milliseconds(at tailDraw: TailDraw) -> Double {
     let part = parts[tailDraw.part]

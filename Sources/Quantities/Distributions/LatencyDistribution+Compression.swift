@@ -1,9 +1,9 @@
 extension LatencyDistribution {
-  /// Merges adjacent atoms up to the mass that the grid allows.
+  /// Merges adjacent atoms as long as their combined mass stays within the limit.
   ///
   /// Point masses above the limit remain points, and the mean is preserved exactly.
   ///
-  /// - Parameter atoms: Sorted and non-overlapping.
+  /// - Parameter atoms: The atoms to merge, which must be sorted and must not overlap.
   /// - Parameter total: The sum of their masses.
   /// - Parameter limit: The maximum mass of an atom, given the remaining tail mass.
   static func compressed(
@@ -29,7 +29,8 @@ extension LatencyDistribution {
     return result
   }
 
-  /// An approximation with fewer atoms, which makes estimates with many sums twenty times faster.
+  /// Returns an approximation with fewer atoms, which makes estimates that add many distributions
+  /// twenty times faster.
   ///
   /// Point masses and the mean stay exact. Percentiles up to p99.9 move by 1 or 2%.
   package func coarsened() -> LatencyDistribution {

@@ -1,5 +1,5 @@
 extension LatencyDistribution {
-  /// Discretizes a model. Throws if `DelayModel.validate` does.
+  /// Discretizes a delay model. Throws if the model fails `DelayModel.validate`.
   package init(_ model: DelayModel) throws(QuantityError) {
     try model.validate()
     self = Self.distribution(of: model)
@@ -50,7 +50,7 @@ extension LatencyDistribution {
     for cell in cuts {
       let high = value(cell.end)
       guard low.isFinite, high.isFinite else { break }
-      // Simpson's rule for the mean of the quantile function over the cell.
+      // Use Simpson's rule to compute the mean of the quantile function over the cell.
       let mean = (low + 4 * value(cell.middle) + high) / 6
       atoms.append(
         Atom(
@@ -61,7 +61,7 @@ extension LatencyDistribution {
     return merged(pointsOf: atoms)
   }
 
-  /// The grid's cells, split wherever the quantile function has a kink.
+  /// Returns the grid's cells, split wherever the slope of the quantile function changes abruptly.
   private static func cuts(of model: DelayModel) -> [MassGrid.Cell] {
     guard case .percentiles(let points) = model, points.count > 2 else { return MassGrid.cells }
     let kinks = points.dropFirst().dropLast().map { 1 - $0.quantile }

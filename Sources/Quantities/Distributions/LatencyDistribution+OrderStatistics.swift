@@ -1,7 +1,7 @@
 extension LatencyDistribution {
   /// The time until `count` of several independent responses arrive: the order statistic X(count).
   ///
-  /// - Returns: `zero` if `count` is 0 or less; `nil` if there are fewer than `count` responses.
+  /// - Returns: `zero` if `count` is 0 or less, or `nil` if there are fewer than `count` responses.
   /// - Complexity: O(b·n·k) for b breakpoints (about 500 per operand).
   /// - Source: Poisson binomial recursion over the operands' probabilities at each point.
   package static func waiting(
@@ -18,17 +18,17 @@ extension LatencyDistribution {
     }
   }
 
-  /// The maximum of independent latencies; zero for an empty list.
+  /// Returns the maximum of independent latencies, or zero if the list is empty.
   package static func slowest(of answers: [LatencyDistribution]) -> LatencyDistribution {
     waiting(for: answers.count, of: answers) ?? .zero
   }
 
-  /// The minimum of independent latencies; zero for an empty list.
+  /// Returns the minimum of independent latencies, or zero if the list is empty.
   package static func fastest(of answers: [LatencyDistribution]) -> LatencyDistribution {
     waiting(for: min(1, answers.count), of: answers) ?? .zero
   }
 
-  /// A weighted mixture; zero if no part has a positive weight.
+  /// Returns a weighted mixture of distributions, or zero if no part has a positive weight.
   package static func mixture(
     _ parts: [(weight: Double, latency: LatencyDistribution)]
   ) -> LatencyDistribution {
@@ -45,7 +45,7 @@ extension LatencyDistribution {
   }
 }
 
-/// P(at least `count` of independent events happen).
+/// Returns the probability that at least `count` of the given independent events occur.
 func atLeast(_ count: Int, of probabilities: [Double]) -> Double {
   if count <= 0 { return 1 }
   if count > probabilities.count { return 0 }

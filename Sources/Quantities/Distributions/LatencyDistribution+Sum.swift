@@ -10,7 +10,8 @@ extension LatencyDistribution {
     }
   }
 
-  /// The sum at the resolution of `coarsened`, for estimates that need many sums.
+  /// Returns the sum of two latencies at the lower resolution that `coarsened` uses. This is
+  /// intended for estimates that add many distributions.
   package func coarselyFollowed(by next: LatencyDistribution) -> LatencyDistribution {
     followed(by: next, limit: MassGrid.coarseLimit) { floor, ceiling in
       var cells = CoarseSum(from: floor, to: ceiling)
@@ -20,8 +21,8 @@ extension LatencyDistribution {
   }
 
   /// Prepares the atoms for a sum that treats them as points. If one distribution is much wider
-  /// than the other, its atoms are subdivided, because the narrow one cannot fill the gaps between
-  /// them. The narrow one is reduced to about a dozen atoms.
+  /// than the other, its atoms are subdivided, because the narrow distribution cannot fill the gaps
+  /// between them. The narrow distribution is reduced to about a dozen atoms.
   private func points(beside other: LatencyDistribution) -> [Atom] {
     let (own, others) = (width, other.width)
     if others > 5 * own { return Self.compressed(atoms, total: 1, limit: MassGrid.narrowLimit) }
@@ -59,7 +60,7 @@ extension LatencyDistribution {
     return LatencyDistribution(sorted: sums)
   }
 
-  /// The sum of independent latencies; zero for an empty list.
+  /// Returns the sum of independent latencies, or zero if the list is empty.
   package static func sum(_ parts: [LatencyDistribution]) -> LatencyDistribution {
     parts.reduce(.zero, +)
   }

@@ -45,7 +45,7 @@ package struct LatencyDistribution: Sendable, Hashable {
   package static let zero = LatencyDistribution(constantMilliseconds: 0)
 
   package var minimumMilliseconds: Double { atoms.first?.low ?? 0 }
-  /// The maximum after truncation.
+  /// The maximum latency after the tail of the distribution has been truncated.
   package var maximumMilliseconds: Double { atoms.last?.high ?? 0 }
   package var meanMilliseconds: Double { atoms.reduce(0) { $0 + $1.mass * $1.mean } }
   /// The latency in milliseconds if it is constant, or `nil` otherwise.
@@ -70,7 +70,7 @@ package struct LatencyDistribution: Sendable, Hashable {
     return atom.low + (atom.high - atom.low) * share
   }
 
-  /// P(X <= `milliseconds`).
+  /// Returns the probability that the latency is at most `milliseconds`.
   package func probability(atMostMilliseconds milliseconds: Double) -> Double {
     var (low, high) = (0, atoms.count)
     while low < high {
@@ -85,7 +85,7 @@ package struct LatencyDistribution: Sendable, Hashable {
 }
 
 extension LatencyDistribution: CustomStringConvertible {
-  /// Shows p50, p99 and p99.9.
+  /// A summary that shows the p50, p99 and p99.9 latencies.
   package var description: String {
     let values = [0.5, 0.99, 0.999].map { milliseconds(atQuantile: $0) }
     return "p50 \(values[0]) ms, p99 \(values[1]) ms, p99.9 \(values[2]) ms"

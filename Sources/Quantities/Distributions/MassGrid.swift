@@ -17,7 +17,8 @@ enum MassGrid {
     max(1e-5, min(1.0 / 24, tail / 3))
   }
 
-  /// The limit for a distribution that is added to a much wider one. It gives about a dozen atoms.
+  /// Returns the mass limit for a distribution that is added to a much wider distribution. The
+  /// limit yields about a dozen atoms.
   static func narrowLimit(tail: Double) -> Double {
     max(1e-3, min(1.0 / 6, tail))
   }
@@ -25,7 +26,7 @@ enum MassGrid {
   /// The grid boundaries as tail probabilities, descending from 1.
   static let tails: [Double] = {
     var tails = [1.0]
-    // Refine the lower end too, so that the minimum latency stays visible.
+    // Use a finer grid at the lower end as well, so that the minimum latency is preserved.
     var lower = 1e-4
     while lower < body {
       tails.append(1 - lower)

@@ -1,12 +1,13 @@
 /// Bins the mass of a convolution into narrow cells, indexed by the high bits of a double.
 struct SumCells {
-  /// The number of low bits to drop. 44 leaves 256 cells per octave.
+  /// The number of low-order bits to drop from a `Double`. Dropping 44 leaves 256 cells per octave.
   private static let cellBits: UInt64 = 44
   private typealias Atom = LatencyDistribution.Atom
   private static let smallest = 1e-6
 
   private let first: Int
-  /// The mass of points and of the ends of intervals. `mean` holds the weighted sum.
+  /// The mass that each cell receives from points and from the partial ends of intervals. The
+  /// `mean` field holds the weighted sum.
   private var cells: [LatencyDistribution.Atom]
   /// A difference array for the density of intervals that cover whole cells.
   private var densityChange: [Double]
@@ -26,7 +27,8 @@ struct SumCells {
     Double(bitPattern: UInt64(index + first) << Self.cellBits)
   }
 
-  /// Adds the sum of each pair, centered on the sum of the means and as wide as the wider atom.
+  /// Adds the sum of each pair of atoms, as an interval that is centered on the sum of their means
+  /// and is as wide as the wider atom.
   mutating func addSums(
     of left: [LatencyDistribution.Atom], and right: [LatencyDistribution.Atom]
   ) {
@@ -55,7 +57,7 @@ struct SumCells {
     min(atom.mean - atom.low, atom.high - atom.mean)
   }
 
-  /// An unchecked view of the cells for filling them. Every index is clamped.
+  /// A mutable view of the cells that skips bounds checks. Every index is clamped to a valid range.
   private struct Target {
     let first: Int
     let last: Int
@@ -108,7 +110,7 @@ struct SumCells {
       var atom = cells[index]
       let (low, high) = (start(index), start(index + 1))
       let covered = density * (high - low)
-      // Ignore smaller masses, which are rounding errors in the density.
+      // Ignore masses below this threshold, because they are rounding errors in the density.
       if covered > 1e-18 {
         atom.mass += covered
         atom.mean += covered * (low + high) / 2

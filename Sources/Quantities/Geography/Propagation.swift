@@ -7,12 +7,12 @@ package enum Propagation {
   /// The ratio of a wide-area path's length to the great-circle distance. 1.2 to 2 is typical.
   package static let typicalPathStretch = 1.5
 
-  /// A lower bound on the round trip in any medium.
+  /// Returns a lower bound on the round-trip time over this distance in any medium.
   package static func vacuumRoundTripMilliseconds(kilometres: Double) -> Double {
     2 * kilometres / lightKilometresPerMillisecond
   }
 
-  /// The round trip over straight fiber: 9.8 ms per 1000 km.
+  /// Returns the round-trip time over a straight optical fiber, which is 9.8 ms per 1000 km.
   package static func fibreRoundTripMilliseconds(kilometres: Double) -> Double {
     vacuumRoundTripMilliseconds(kilometres: kilometres) * fibreRefractiveIndex
   }

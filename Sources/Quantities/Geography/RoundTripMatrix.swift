@@ -1,12 +1,12 @@
 /// The round-trip time between every pair of sites, and the source of each value.
 package struct RoundTripMatrix: Sendable {
-  /// The source of a value, from most to least trusted.
+  /// The source of a round-trip time. The cases are ordered from most to least trusted.
   package enum Origin: Int, Sendable, Hashable, Comparable {
-    /// Specified or measured by the user.
+    /// The user specified or measured the value.
     case stated
-    /// A published table of provider regions.
+    /// The value comes from a published table of latencies between provider regions.
     case published
-    /// Estimated from the great-circle distance over fiber.
+    /// The value is estimated from the great-circle distance, assuming an optical fiber.
     case greatCircle
     case assumed
 
@@ -18,7 +18,7 @@ package struct RoundTripMatrix: Sendable {
     /// The index of a site.
     package var from: Int
     package var to: Int
-    /// The round-trip time; never negative.
+    /// The round-trip time, which is never negative.
     package var milliseconds: Double
     package var origin: Origin
 
@@ -33,7 +33,8 @@ package struct RoundTripMatrix: Sendable {
   /// The round trip for one pair of sites.
   package struct Entry: Sendable, Hashable {
     package var milliseconds: Double
-    /// The least trusted origin along the path; `nil` from a site to itself.
+    /// The least trusted origin of any link on the path, or `nil` for the path from a site to
+    /// itself.
     package var origin: Origin?
     /// The intermediate sites, if there is no direct link, or if a path is shorter than a direct
     /// link that the user did not specify.
@@ -55,7 +56,8 @@ package struct RoundTripMatrix: Sendable {
   ///
   /// A link that the user specified is kept even if a path through other sites is shorter. Traffic
   /// takes the direct link, and measured round trips can violate the triangle inequality. If two
-  /// links join the same sites, the more trusted one wins, then the shorter one.
+  /// links join the same sites, the more trusted link is used. If they are equally trusted, the
+  /// shorter link is used.
   ///
   /// - Complexity: O(count³) (Floyd-Warshall).
   package init(count: Int, links: [Link]) throws(QuantityError) {
@@ -119,8 +121,9 @@ package struct RoundTripMatrix: Sendable {
       return through(from, via) + [via] + through(via, to)
     }
     return (0..<count * count).map { cell in
-      // A specified link overrides only its own pair. Longer routes still use the shortest path, so
-      // the result does not depend on the order of the sites.
+      // A user-specified link overrides the shortest path only for the two sites that it joins.
+      // Longer routes still use the shortest path, so the result does not depend on the order of
+      // the sites.
       if let link = direct[cell], link.origin == .stated {
         return Entry(milliseconds: link.milliseconds, origin: .stated, through: [])
       }

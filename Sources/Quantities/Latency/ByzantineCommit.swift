@@ -12,7 +12,8 @@ package struct ByzantineCommit: Sendable, Hashable {
   package var oneWayMilliseconds: [[Double]]
   /// The leader's site.
   package var leader: Int
-  /// The votes needed, including a voter's own: more than two thirds.
+  /// The number of votes needed, including a voter's own vote. This is more than two thirds of all
+  /// votes.
   package var quorum: Int
 
   package init(voters: [Int], oneWayMilliseconds: [[Double]], leader: Int, quorum: Int) {

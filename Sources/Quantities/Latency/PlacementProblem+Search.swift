@@ -1,15 +1,16 @@
 extension PlacementProblem {
-  /// The best sites for `count` voters, one per site, and the best leader among them.
+  /// Returns the best sites for `count` voters, with one voter per site, and the best leader among
+  /// them.
   ///
   /// The search is exhaustive for up to 12 candidates or up to `exhaustiveLimit` combinations.
-  /// Otherwise, it builds a set greedily and swaps sites while that helps, and `isOptimal` is
-  /// false.
+  /// Otherwise, it builds a set greedily and swaps sites as long as that improves the placement,
+  /// and `isOptimal` is false.
   ///
   /// - Parameters:
   ///   - candidates: The sites that may host a voter. Duplicates are ignored.
   ///   - domains: The failure domain of each site, by index. Each domain gets at most `perDomain`
   ///     voters.
-  /// - Returns: `nil` if no placement satisfies that limit and reaches all clients.
+  /// - Returns: `nil` if no placement both satisfies the `perDomain` limit and reaches all clients.
   package func bestPlacement(
     count: Int, candidates: [Int], domains: [Int]? = nil, perDomain: Int = .max,
     exhaustiveLimit: Int = 20_000
@@ -63,8 +64,9 @@ extension PlacementProblem {
   /// The maximum number of round trips that a search may examine.
   private static let stepLimit = 5_000_000
 
-  /// The starting points: the candidates nearest to the clients, as many as the step limit allows.
-  /// Empty if even one would exceed it.
+  /// Returns the starting points of the local search, which are the candidates nearest to the
+  /// clients. The step limit determines how many are returned. The result is empty if a single
+  /// starting point would exceed that limit.
   private func starts(among candidates: [Int], count: Int) -> [Int] {
     let steps = candidates.count * count * count * (count + clients.count)
     let ways = candidates.map { candidate in

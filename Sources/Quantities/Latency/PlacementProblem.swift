@@ -8,7 +8,7 @@ package struct PlacementProblem: Sendable {
   package struct Clients: Sendable, Hashable {
     /// The index of the site.
     package var place: Int
-    /// Operations per second, or any other weight.
+    /// The weight of this group of clients, such as its number of operations per second.
     package var weight: Double
     /// The fraction of operations that are writes, 0 to 1.
     package var writeFraction: Double
@@ -36,9 +36,9 @@ package struct PlacementProblem: Sendable {
     package var voters: [Int]
     /// The leader's site, which is one of `voters`.
     package var leader: Int
-    /// The mean over all operations.
+    /// The mean latency over all operations.
     package var meanMilliseconds: Double
-    /// The mean for the worst group of clients.
+    /// The mean latency of the slowest group of clients.
     package var worstMilliseconds: Double
     /// Whether no other placement has a lower mean.
     package var isOptimal: Bool
@@ -47,7 +47,7 @@ package struct PlacementProblem: Sendable {
   package var roundTrips: RoundTripMatrix
   package var clients: [Clients]
   package var reads: Reads
-  /// The quorum size; `nil` for a majority.
+  /// The quorum size, or `nil` to use a majority.
   package var quorum: Int?
 
   /// Throws if a client group is invalid.
@@ -115,7 +115,7 @@ package struct PlacementProblem: Sendable {
 
   /// The best leader among the given voters; `nil` if none can reach all clients and a quorum.
   ///
-  /// Ties go to the first in `voters`.
+  /// If several leaders tie, the first in `voters` is chosen.
   package func bestLeader(voters: [Int]) -> Placement? {
     var best: (leader: Int, cost: (mean: Double, worst: Double))?
     for leader in voters {

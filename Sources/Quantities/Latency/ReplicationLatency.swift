@@ -14,10 +14,10 @@ package enum ReplicationLatency {
     package var leaderFlush: LatencyDistribution
     /// The time to flush the log on each other voter.
     package var voterFlush: LatencyDistribution
-    /// Whether the leader flushes in parallel with replication, as most do.
+    /// Whether the leader flushes in parallel with replication, as most implementations do.
     package var flushesInParallel: Bool
 
-    /// By default, flushes take no time.
+    /// Creates a commit model. By default, flushes take no time.
     package init(
       clientToLeader: LatencyDistribution, leaderToVoters: [LatencyDistribution], quorum: Int,
       leaderFlush: LatencyDistribution = .zero, voterFlush: LatencyDistribution = .zero,
@@ -45,7 +45,8 @@ package enum ReplicationLatency {
     }
   }
 
-  /// A linearizable read at the leader, which first confirms its leadership with a quorum.
+  /// Returns the latency of a linearizable read at the leader, which first confirms its leadership
+  /// with a quorum.
   ///
   /// - Source: Ongaro 2014, §6.4 (ReadIndex).
   /// - Returns: `nil` if there are fewer voters than the quorum.
@@ -55,14 +56,15 @@ package enum ReplicationLatency {
     LatencyDistribution.waiting(for: quorum - 1, of: leaderToVoters).map { clientToLeader + $0 }
   }
 
-  /// A local read at a leader that holds a lease. It is safe only if clock error is bounded.
+  /// Returns the latency of a local read at a leader that holds a lease. Such a read is safe only
+  /// if clock error is bounded.
   package static func leaseRead(
     clientToLeader: LatencyDistribution, service: LatencyDistribution = .zero
   ) -> LatencyDistribution {
     clientToLeader + service
   }
 
-  /// A possibly stale read at the replica with the lowest median latency.
+  /// Returns the latency of a possibly stale read at the replica with the lowest median latency.
   ///
   /// - Returns: `nil` if there are no replicas.
   package static func followerRead(
@@ -73,8 +75,8 @@ package enum ReplicationLatency {
     }.map { $0 + service }
   }
 
-  /// A read or write that a coordinator sends to all replicas. It completes after `needed`
-  /// responses.
+  /// Returns the latency of a read or write that a coordinator sends to all replicas. The operation
+  /// completes after `needed` responses.
   ///
   /// - Source: DeCandia et al., Dynamo, SOSP 2007, §4.5. The extra replicas act as hedged requests
   ///   (Dean & Barroso 2013).

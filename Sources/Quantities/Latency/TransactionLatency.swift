@@ -9,7 +9,8 @@ package enum TransactionLatency {
     package var lockHold: LatencyDistribution
   }
 
-  /// Two-phase commit with one coordinator that contacts the participants in parallel.
+  /// Returns the latencies of a two-phase commit with one coordinator that contacts the
+  /// participants in parallel.
   ///
   /// - Parameters:
   ///   - clientToCoordinator: The round-trip time.
@@ -29,7 +30,8 @@ package enum TransactionLatency {
       lockHold: decided + LatencyDistribution.slowest(of: coordinatorToParticipants))
   }
 
-  /// A saga with sequential steps, where the client waits for all of them.
+  /// Returns the latency of a saga whose steps run sequentially while the client waits for all of
+  /// them.
   ///
   /// - Source: Garcia-Molina & Salem 1987.
   package static func saga(
@@ -38,7 +40,8 @@ package enum TransactionLatency {
     clientToOrchestrator + LatencyDistribution.sum(steps)
   }
 
-  /// A commit that must wait out the clock uncertainty before it is acknowledged.
+  /// Returns the latency of a commit that must wait out the clock uncertainty before it is
+  /// acknowledged.
   ///
   /// - Parameter uncertainty: ε, half the width of a clock interval. The wait is 2ε and overlaps
   ///   with replication.

@@ -19,7 +19,7 @@ struct LinearProgram {
   var objective: [Double]
   var rows: [Row]
 
-  /// The optimal x, or `nil` when there is none.
+  /// Returns the optimal solution x, or `nil` if there is none.
   func solution() -> [Double]? {
     var tableau = Tableau(self)
     guard tableau.run(phase: 1), tableau.isFeasible else { return nil }
@@ -27,7 +27,7 @@ struct LinearProgram {
     return refined(basis: tableau.basis, artificials: tableau.artificials) ?? tableau.solution
   }
 
-  /// Solves the equations of the basis from the original data by Gaussian elimination.
+  /// Recomputes the basic variables from the original coefficients by Gaussian elimination.
   private func refined(basis: [Int], artificials: Range<Int>) -> [Double]? {
     let size = rows.count
     let columns = objective.count
@@ -63,7 +63,8 @@ struct LinearProgram {
   }
 }
 
-/// The simplex tableau: columns are variables, slacks, artificials, b, and the perturbation.
+/// The simplex tableau. Its columns are the decision variables, the slack variables, the artificial
+/// variables, the right-hand side b and the perturbation.
 private struct Tableau {
   private static let tolerance = 1e-10
   private let columns: Int
@@ -95,7 +96,7 @@ private struct Tableau {
     }
   }
 
-  /// The column that starts in the basis for a row: its slack, or its artificial variable.
+  /// Returns the initial basic column of a row, which is the row's slack or artificial variable.
   private static func column(ofRow row: Int, _ program: LinearProgram) -> Int {
     let relation = program.rows[row].relation
     let before = program.rows[..<row].filter { $0.relation == relation }.count
@@ -120,7 +121,7 @@ private struct Tableau {
     return x
   }
 
-  /// Pivots until no column improves; `false` when the objective is unbounded.
+  /// Pivots until no column improves the objective. Returns `false` if the objective is unbounded.
   mutating func run(phase: Int) -> Bool {
     costs = [Double](repeating: 0, count: columns + 2)
     if phase == 1 {
@@ -142,8 +143,9 @@ private struct Tableau {
     return true
   }
 
-  /// The column that improves the objective most. After very many pivots, the first that improves
-  /// it (Bland's rule, which cannot cycle even if rounding defeats the perturbation).
+  /// Returns the column that improves the objective most. If `first` is true, as it is after very
+  /// many pivots, returns the first column that improves the objective. This is Bland's rule, which
+  /// cannot cycle even if rounding errors cancel the perturbation.
   private func entering(first: Bool) -> Int? {
     var best: Int?
     var least = -Self.tolerance

@@ -1,17 +1,18 @@
-/// Which sets of nodes form a quorum, as a monotone formula over nodes.
+/// A monotone formula over nodes that defines which sets of nodes form a quorum.
 ///
 /// - Source: Whittaker et al., Read-Write Quorum Systems Made Practical, PaPoC 2021 (Quoracle).
 package indirect enum QuorumExpression: Sendable, Hashable {
   /// One node. The index must be below 64.
   case node(Int)
-  /// A quorum of any one part: `a + b`.
+  /// A disjunction, written `a + b`, which requires a quorum of any one part.
   case any([QuorumExpression])
-  /// A quorum of every part: `a * b`.
+  /// A conjunction, written `a * b`, which requires a quorum of every part.
   case all([QuorumExpression])
-  /// A quorum of at least this many parts: `choose(2, a, b, c)`.
+  /// A threshold, written `choose(2, a, b, c)`, which requires a quorum of at least the given
+  /// number of parts.
   case choose(Int, [QuorumExpression])
 
-  /// More than half of the nodes.
+  /// Returns an expression whose quorums contain more than half of the nodes.
   package static func majority(_ nodes: [Int]) -> QuorumExpression {
     .choose(nodes.count / 2 + 1, nodes.map { .node($0) })
   }
@@ -24,7 +25,8 @@ package indirect enum QuorumExpression: Sendable, Hashable {
     .any(rows.map { .all($0.map { .node($0) }) })
   }
 
-  /// Any set of nodes whose votes total at least `threshold`.
+  /// Returns an expression whose quorums are the sets of nodes whose votes total at least
+  /// `threshold`.
   ///
   /// - Source: Gifford 1979.
   package static func weighted(threshold: Int, votes: [Int]) -> QuorumExpression {
@@ -32,14 +34,15 @@ package indirect enum QuorumExpression: Sendable, Hashable {
       threshold, votes.enumerated().flatMap { Array(repeating: .node($0), count: max(0, $1)) })
   }
 
-  /// A majority of groups, and in each of those a majority of its nodes.
+  /// Returns an expression whose quorums contain a majority of the nodes in each of a majority of
+  /// the groups.
   ///
   /// - Source: Kumar, Hierarchical Quorum Consensus, 1991.
   package static func hierarchical(groups: [[Int]]) -> QuorumExpression {
     .choose(groups.count / 2 + 1, groups.map { majority($0) })
   }
 
-  /// The formula whose quorums are the sets that intersect every quorum of this one.
+  /// The formula whose quorums are the sets that intersect every quorum of this formula.
   package var dual: QuorumExpression {
     switch self {
     case .node: self
@@ -69,7 +72,7 @@ package indirect enum QuorumExpression: Sendable, Hashable {
     }
   }
 
-  /// The same condition for an availability calculation whose components are the nodes.
+  /// The equivalent availability structure, with one component for each node.
   package var availabilityStructure: AvailabilityStructure {
     switch self {
     case .node(let index): .component(index)

@@ -9,7 +9,7 @@ package struct QuorumExpressionError: Error, Sendable, Hashable, CustomStringCon
 
 /// A quorum expression as text, such as `a*b + c*d*e` or `majority(a, b, c)`.
 package struct ParsedQuorumExpression: Sendable, Hashable {
-  /// The formula; node i is `names[i]`.
+  /// The parsed formula, in which node `i` has the name `names[i]`.
   package let expression: QuorumExpression
   /// The names of the nodes.
   package let names: [String]

@@ -32,8 +32,8 @@ package struct QuorumSearch: Sendable {
     self.failures = failures
   }
 
-  /// Tries formulas without repeated nodes, flat ones first. Returns `nil` if none is within the
-  /// limits.
+  /// Tries formulas in which no node is repeated, starting with the least nested. Returns `nil` if
+  /// no formula is within the limits.
   ///
   /// Throws for more than seven nodes. In that case, compare the standard families instead
   /// (majority, grid, weighted, hierarchical).
@@ -57,7 +57,7 @@ package struct QuorumSearch: Sendable {
           goal, workload: workload, limits: limits, failures: failures)
       else { continue }
       let value = self.value(strategy)
-      // A later system must be better by more than rounding error.
+      // Replace the best system only if the improvement is larger than rounding error.
       if value < bestValue * (1 - 1e-9) {
         bestValue = value
         best = Found(system: system, strategy: strategy, tried: 0, isComplete: false)
@@ -77,7 +77,8 @@ package struct QuorumSearch: Sendable {
   }
 }
 
-/// Generates formulas that use each node once: a single node, or k of the parts of a partition.
+/// Generates formulas that use each node once. A formula is either a single node, or a choice of k
+/// subformulas over a partition of the nodes.
 private struct Formulas {
   let nodes: [Int]
   let limit: Int

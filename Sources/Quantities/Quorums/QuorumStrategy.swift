@@ -27,7 +27,7 @@ package struct QuorumStrategy: Sendable {
     writeShare = share(writes)
   }
 
-  /// The seconds of work a node does per operation of the system.
+  /// Returns the seconds of work that a node performs for each operation that the system handles.
   package func load(ofNode node: Int, readFraction: Double) -> Double {
     readFraction * readShare[node] / system.nodes[node].readCapacity
       + (1 - readFraction) * writeShare[node] / system.nodes[node].writeCapacity
@@ -60,7 +60,7 @@ package struct QuorumStrategy: Sendable {
     return fraction * size(reads) + (1 - fraction) * size(writes)
   }
 
-  /// The mean time until a quorum of the contacted nodes has responded.
+  /// The mean time until enough of the contacted nodes have responded to form a quorum.
   package func latencyMilliseconds(_ workload: QuorumWorkload) -> Double {
     func mean(_ choices: [Choice], _ expression: QuorumExpression) -> Double {
       choices.reduce(0) {

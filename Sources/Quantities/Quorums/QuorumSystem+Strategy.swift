@@ -6,11 +6,11 @@ extension QuorumSystem {
 
   /// Upper bounds on a strategy's costs, averaged over the workload.
   package struct Limits: Sendable, Hashable {
-    /// Seconds of work on the busiest node per operation.
+    /// The maximum seconds of work per operation on the busiest node.
     package var load: Double?
-    /// Nodes contacted per operation.
+    /// The maximum number of nodes contacted per operation.
     package var network: Double?
-    /// The time until a quorum has responded.
+    /// The maximum time until a quorum has responded.
     package var latencyMilliseconds: Double?
 
     /// Creates limits. A `nil` argument leaves that cost unlimited.
@@ -42,7 +42,7 @@ extension QuorumSystem {
     return program.solve(goal, limits)
   }
 
-  /// Chooses every minimal quorum with equal probability.
+  /// Returns the strategy that chooses every minimal quorum with equal probability.
   package func uniformStrategy(failures: Int = 0) throws(QuantityError) -> QuorumStrategy? {
     let readQuorums = try resilientQuorums(reads, minimal: minimalReads, failures: failures)
     let writeQuorums = try resilientQuorums(writes, minimal: minimalWrites, failures: failures)
@@ -82,7 +82,8 @@ private struct StrategyProgram {
       }
     guard var x = LinearProgram(objective: objective, rows: rows).solution() else { return nil }
     if goal != .load {
-      // Many strategies tie on latency or network load. Choose the one with the lowest node load.
+      // Many strategies tie on latency or network load. Choose the strategy with the lowest node
+      // load.
       let best = zip(objective, x).reduce(0) { $0 + $1.0 * $1.1 }
       rows.append(atMost(best + 1e-12 * abs(best), objective))
       x = LinearProgram(objective: loads, rows: rows).solution() ?? x
@@ -103,7 +104,8 @@ private struct StrategyProgram {
     readQuorums.map(read) + writeQuorums.map(write) + workload.shares.map(load)
   }
 
-  /// For each read fraction, no node's load is above that fraction's load variable.
+  /// Returns the constraints that, for each read fraction, keep every node's load at or below that
+  /// fraction's load variable.
   private func loadRows(_ scale: Double) -> [LinearProgram.Row] {
     let used = system.reads.nodes.union(system.writes.nodes).indices
     return workload.shares.flatMap { share in

@@ -1,9 +1,9 @@
 /// A node's capacity and latency.
 package struct QuorumNode: Sendable, Hashable {
   package var name: String
-  /// Reads per second with no other load.
+  /// The number of reads per second that the node can serve if it has no other load.
   package var readCapacity: Double
-  /// Writes per second with no other load.
+  /// The number of writes per second that the node can serve if it has no other load.
   package var writeCapacity: Double
   /// The node's response time.
   package var latencyMilliseconds: Double
@@ -34,7 +34,8 @@ package struct QuorumSystem: Sendable {
   /// Write quorums that contain no smaller write quorum.
   package let minimalWrites: [NodeSet]
 
-  /// If `reads` or `writes` is omitted, it is the dual of the other.
+  /// Creates a quorum system. If `reads` or `writes` is omitted, it defaults to the dual of the
+  /// other expression.
   ///
   /// Throws if both are omitted, if a read quorum and a write quorum do not intersect, or if a
   /// node's values are invalid.
@@ -80,7 +81,8 @@ package struct QuorumSystem: Sendable {
     min(try readResilience(), try writeResilience())
   }
 
-  /// The smallest set that intersects every quorum is the smallest quorum of the dual.
+  /// Returns the number of failures that the expression tolerates. This relies on the fact that the
+  /// smallest set that intersects every quorum is the smallest quorum of the dual.
   private static func resilience(_ expression: QuorumExpression) throws(QuantityError) -> Int {
     (try expression.dual.minimalQuorums().first?.count ?? 0) - 1
   }

@@ -4,11 +4,12 @@ package struct QuorumWorkload: Sendable, Hashable {
   package struct Share: Sendable, Hashable {
     /// The fraction of operations that are reads, 0 to 1.
     package var readFraction: Double
-    /// The probabilities of all shares sum to 1.
+    /// The probability of this read fraction. The probabilities in a workload sum to 1.
     package var probability: Double
   }
 
-  /// Sorted by read fraction. Entries with weight 0 are omitted.
+  /// The read fractions and their probabilities, sorted by read fraction. Entries with a weight of
+  /// 0 are omitted.
   package let shares: [Share]
 
   /// A workload with a constant read fraction.

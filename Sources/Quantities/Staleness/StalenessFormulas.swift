@@ -1,9 +1,11 @@
 /// Closed-form staleness probabilities.
 package enum StalenessFormulas {
-  /// P(a read's R replicas include none of the last write's W), if writes propagate no further.
+  /// Returns the probability that none of the R replicas that serve a read is among the W replicas
+  /// that received the last write, assuming that writes propagate no further.
   ///
   /// This is an upper bound for a system whose writes eventually reach all replicas.
-  /// - Parameter versions: k. The read is stale if it misses the last k writes, each independently.
+  /// - Parameter versions: The number of versions, k. The read is stale if it misses the last k
+  ///   writes, each independently.
   /// - Source: Bailis et al., VLDB 2012, §3.1: (C(N-W, R) / C(N, R))^k.
   package static func missProbability(
     replicas: Int, read: Int, write: Int, versions: Int = 1
@@ -21,7 +23,8 @@ package enum StalenessFormulas {
     return Elementary.pow(once, Double(versions))
   }
 
-  /// P(an item was written within the replication lag), which makes a replica read stale.
+  /// Returns the probability that an item was written within the replication lag, so that a read
+  /// from the replica is stale.
   ///
   /// - Parameters:
   ///   - writesPerSecond: The rate of writes to this item, as a Poisson process.
@@ -34,7 +37,8 @@ package enum StalenessFormulas {
     return 0 - Elementary.expm1(-writesPerSecond * lagMilliseconds / 1000)
   }
 
-  /// P(a cached item was written after it was cached), for a read at a random time within its TTL.
+  /// Returns the probability that a cached item has been written since it was cached, for a read at
+  /// a random time within its TTL.
   ///
   /// - Parameter ttlSeconds: Expiry is assumed to be the only invalidation.
   /// - Source: derived: the mean of 1 - e^(-λ age) over ages between 0 and the TTL is 1 - (1 -

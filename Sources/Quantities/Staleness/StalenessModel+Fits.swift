@@ -7,14 +7,14 @@ extension StalenessModel.Delays {
     ("LNKD-SSD", linkedInSSD), ("LNKD-DISK", linkedInDisk), ("YMMR", yammer),
   ]
 
-  /// LinkedIn's Voldemort on solid-state disks.
+  /// The delays fitted to LinkedIn's Voldemort deployment on solid-state disks.
   package static let linkedInSSD = Self(write: ssd, others: ssd)
 
-  /// LinkedIn's Voldemort on spinning disks.
+  /// The delays fitted to LinkedIn's Voldemort deployment on spinning disks.
   package static let linkedInDisk = Self(
     write: mixture(0.38, pareto: (1.05, 1.51), rate: 0.183), others: ssd)
 
-  /// Yammer's Riak.
+  /// The delays fitted to Yammer's Riak deployment.
   package static let yammer = Self(
     write: mixture(0.939, pareto: (3, 3.35), rate: 0.0028),
     others: mixture(0.982, pareto: (1.5, 3.8), rate: 0.0217))

@@ -1,9 +1,9 @@
 extension StalenessModel {
   /// The read and write quorum sizes.
   package struct Choice: Sendable, Hashable {
-    /// R, 1 to N.
+    /// The read quorum size R, from 1 to N.
     package var read: Int
-    /// W, 1 to N.
+    /// The write quorum size W, from 1 to N.
     package var write: Int
 
     package init(read: Int, write: Int) {
@@ -19,9 +19,9 @@ extension StalenessModel {
   /// weighted down (importance sampling). Latencies are computed without sampling.
   ///
   /// - Parameters:
-  ///   - choices: Each must have R and W between 1 and N.
-  ///   - trials: Each trial is one write and one read. 100,000 trials give the wait for 99.9%
-  ///     freshness to within 1 or 2%.
+  ///   - choices: The quorum sizes to simulate. R and W must be between 1 and N.
+  ///   - trials: The number of trials, each consisting of one write and one read. With 100,000
+  ///     trials, the time until 99.9% of reads are fresh is accurate to within 1 or 2%.
   /// - Complexity: O(trials · N · (N + choices)).
   package func simulate(
     _ choices: [Choice], trials: Int = 100_000, seed: UInt64 = 1
@@ -57,14 +57,15 @@ extension StalenessModel {
     }
   }
 
-  /// Simulates a single choice.
+  /// Simulates a single combination of read and write quorum sizes.
   package func simulate(
     read: Int, write: Int, trials: Int = 100_000, seed: UInt64 = 1
   ) throws(QuantityError) -> StalenessResult {
     try simulate([Choice(read: read, write: write)], trials: trials, seed: seed)[0]
   }
 
-  /// For each count, the time until that many replicas have responded, mixed over all origins.
+  /// Returns, for each count, the distribution of the time until that many replicas have responded.
+  /// Each distribution is a mixture over all origins.
   private func latencies(
     of counts: [Int], from origins: [Origin], there: DelayModel, back: DelayModel
   ) throws(QuantityError) -> [Int: LatencyDistribution] {

@@ -47,16 +47,16 @@ package struct StalenessModel: Sendable, Hashable {
     }
   }
 
-  /// N.
+  /// The number of replicas, N.
   package let replicas: Int
   /// The delays within a site.
   package let delays: Delays
-  /// Where writes come from.
+  /// The sites from which clients write.
   package let writers: [Origin]
-  /// Where reads come from, independently of the write.
+  /// The sites from which clients read. The site of a read is independent of the site of the write.
   package let readers: [Origin]
 
-  /// Without origins, all replicas are equidistant.
+  /// Creates a model. If no origins are given, all replicas are equally far from the clients.
   package init(
     replicas: Int, delays: Delays, writers: [Origin] = [], readers: [Origin] = []
   ) throws(QuantityError) {
@@ -83,7 +83,8 @@ package struct StalenessModel: Sendable, Hashable {
     self.readers = readers.isEmpty ? here : readers
   }
 
-  /// One replica and one group of clients per site, with the same delay between any two sites.
+  /// Returns a model with one replica and one group of clients per site, and the same delay between
+  /// any two sites.
   package static func wideArea(
     replicas: Int, delays: Delays, oneWayMilliseconds: Double
   ) throws(QuantityError) -> StalenessModel {

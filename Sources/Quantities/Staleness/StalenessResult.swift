@@ -2,15 +2,15 @@
 package struct StalenessResult: Sendable {
   /// A trial in which a read must wait after the commit in order to be fresh.
   struct Wait: Sendable {
-    /// Always positive.
+    /// The time that the read must wait, which is always positive.
     var milliseconds: Double
     /// The importance sampling weight.
     var weight: Double
   }
 
-  /// R and W.
+  /// The read and write quorum sizes, R and W.
   package let choice: StalenessModel.Choice
-  /// N.
+  /// The number of replicas, N.
   package let replicas: Int
   /// The number of simulated write-read pairs.
   package let trials: Int
@@ -18,7 +18,8 @@ package struct StalenessResult: Sendable {
   package let readLatency: LatencyDistribution
   /// The time from a write request to its Wth acknowledgment.
   package let writeLatency: LatencyDistribution
-  /// Waits in descending order, each with the fraction of trials that wait at least that long.
+  /// The waiting times in descending order, each with the fraction of trials that wait at least
+  /// that long.
   private let staleShares: [(milliseconds: Double, share: Double)]
 
   init(
@@ -40,13 +41,15 @@ package struct StalenessResult: Sendable {
   /// Whether read and write quorums always intersect: R + W > N.
   package var isStrictQuorum: Bool { choice.read + choice.write > replicas }
 
-  /// The probability that a read issued this long after the commit sees the write or a later one.
+  /// Returns the probability that a read issued the given time after a commit sees that write or a
+  /// later write.
   package func probabilityFresh(afterMilliseconds milliseconds: Double) -> Double {
     let later = firstIndex { $0.milliseconds <= milliseconds }
     return later == 0 ? 1 : 1 - staleShares[later - 1].share
   }
 
-  /// The time after the commit at which reads are fresh with this probability; 0 if immediately.
+  /// Returns the time after a commit at which reads are fresh with the given probability, or 0 if
+  /// that probability is reached immediately.
   ///
   /// - Parameter probability: Should be below 1. At 1 or above, the result is the longest sampled
   ///   wait.
@@ -55,7 +58,7 @@ package struct StalenessResult: Sendable {
     return index < staleShares.count ? staleShares[index].milliseconds : 0
   }
 
-  /// Binary search for the first index at which a monotonic condition holds.
+  /// Returns the first index at which a monotonic condition holds, using binary search.
   private func firstIndex(
     where condition: ((milliseconds: Double, share: Double)) -> Bool
   ) -> Int {

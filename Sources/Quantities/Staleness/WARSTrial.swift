@@ -17,9 +17,9 @@ struct WARSTrial {
   /// The importance weight: this trial's true probability divided by its sampling probability.
   private(set) var weight = 1.0
 
-  /// The fractions of trials in which zero, one or two writes are deliberately sampled late. One
-  /// late write makes a one-replica read stale, and two make a two-replica read stale. The first
-  /// fraction bounds the weight.
+  /// The fractions of trials in which importance sampling delays zero, one or two write messages.
+  /// One delayed message makes a read from one replica stale, and two make a read from two replicas
+  /// stale. The first fraction bounds the importance weight.
   private static let shares = (none: 0.4, one: 0.3, two: 0.3)
 
   init(_ model: StalenessModel) {
@@ -41,7 +41,7 @@ struct WARSTrial {
     let writer = Self.origin(writers, &random)
     let reader = Self.origin(readers, &random)
     let late = lateReplicas(&random)
-    // The late sampling density ratios, summed over replicas and over pairs of replicas.
+    // Sum the importance sampling density ratios over replicas and over pairs of replicas.
     var (single, pairs) = (0.0, 0.0)
     for replica in 0..<replicas {
       let toWrite = writers[writer].extraMilliseconds[replica]
@@ -70,7 +70,8 @@ struct WARSTrial {
     }
   }
 
-  /// The replicas whose writes are sampled late; -1 for none.
+  /// Returns up to two replicas whose write messages are delayed by importance sampling. A value of
+  /// -1 means no replica.
   private func lateReplicas(_ random: inout SeededGenerator) -> (Int, Int) {
     let mode = random.nextUnit()
     if mode < Self.shares.none { return (-1, -1) }
@@ -92,7 +93,8 @@ struct WARSTrial {
     return origins.count - 1
   }
 
-  /// Inserts into the first `count` sorted times. Insertion sort is fastest for so few replicas.
+  /// Inserts an acknowledgment time into the first `count` entries, which are sorted. Insertion
+  /// sort is fastest for such a small number of replicas.
   private mutating func acknowledge(_ time: Double, _ count: Int) {
     var position = count
     while position > 0, acknowledged[position - 1] > time {

@@ -6,7 +6,8 @@ package struct ClockUncertainty: Sendable, Hashable {
   package var rootDispersionMilliseconds: Double
   /// The round trip to the reference clock.
   package var rootDelayMilliseconds: Double
-  /// The drift between synchronizations: 50 ppm for common crystals, 200 for TrueTime.
+  /// The drift rate between synchronizations. This is 50 ppm for common crystal oscillators and 200
+  /// ppm for TrueTime.
   package var driftPartsPerMillion: Double
 
   /// Throws if a value is out of range.
@@ -32,14 +33,16 @@ package struct ClockUncertainty: Sendable, Hashable {
       + driftPartsPerMillion * 1e-3 * max(0, elapsed)
   }
 
-  /// The mean commit wait, until the commit timestamp is in the past on every clock: 2ε.
+  /// Returns the mean commit wait, 2ε, which lasts until the commit timestamp is in the past on
+  /// every clock.
   ///
   /// - Source: Corbett et al., Spanner, OSDI 2012, §4.2.1.
   package static func commitWaitMilliseconds(boundMilliseconds: Double) -> Double {
     2 * max(0, boundMilliseconds)
   }
 
-  /// Whether clocks with this bound can order two events that are this far apart.
+  /// Returns whether clocks with the given error bound can order two events that are
+  /// `apartMilliseconds` apart.
   package static func orders(apartMilliseconds: Double, boundMilliseconds: Double) -> Bool {
     apartMilliseconds > 2 * boundMilliseconds
   }

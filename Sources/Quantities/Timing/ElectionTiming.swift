@@ -2,13 +2,14 @@
 ///
 /// - Source: Ongaro, Consensus: Bridging Theory and Practice, 2014, chapter 9.
 package struct ElectionTiming: Sendable, Hashable {
-  /// The shortest timeout T; timeouts are drawn from T to `longestMilliseconds`.
+  /// The shortest election timeout, T. Timeouts are drawn between T and `longestMilliseconds`.
   package var shortestMilliseconds: Double
-  /// The longest timeout, usually 2 T.
+  /// The longest election timeout, which is usually 2T.
   package var longestMilliseconds: Double
   /// The one-way latency between voters, including the disk write that a message waits for.
   package var oneWayMilliseconds: Double
-  /// The number of voters that can win: those that are alive and have an up-to-date log.
+  /// The number of voters that can win an election because they are alive and have an up-to-date
+  /// log.
   package var eligible: Int
   /// The leader's heartbeat interval.
   package var heartbeatMilliseconds: Double
@@ -44,21 +45,23 @@ package struct ElectionTiming: Sendable, Hashable {
     self.tickMilliseconds = tickMilliseconds
   }
 
-  /// The recommended range for a network: 10 to 20 times its one-way latency.
+  /// Returns the recommended range of election timeouts, which is 10 to 20 times the network's
+  /// one-way latency.
   package static func recommended(
     oneWayMilliseconds: Double
   ) -> (shortestMilliseconds: Double, longestMilliseconds: Double) {
     (10 * oneWayMilliseconds, 20 * oneWayMilliseconds)
   }
 
-  /// Whether the shortest timeout is at least 10 one-way latencies.
+  /// Whether the shortest timeout is at least 10 times the one-way latency.
   package var isConservative: Bool { shortestMilliseconds >= 10 * oneWayMilliseconds }
 
   /// The maximum recommended heartbeat interval: half the shortest timeout.
   package var longestHeartbeatMilliseconds: Double { shortestMilliseconds / 2 }
 
-  /// An upper bound on the probability of a split vote, where a second voter times out within one
-  /// one-way latency of the first: 1 - (1 - L)^s, with L the latency as a fraction of the range.
+  /// An upper bound on the probability of a split vote, which occurs if a second voter times out
+  /// less than the one-way latency after the first. The bound is 1 - (1 - L)^s, where L is the
+  /// latency as a fraction of the timeout range.
   package var splitProbability: Double {
     let range = longestMilliseconds - shortestMilliseconds
     if eligible == 1 { return 0 }
@@ -66,8 +69,8 @@ package struct ElectionTiming: Sendable, Hashable {
     return 1 - Elementary.pow(1 - share, Double(eligible))
   }
 
-  /// The mean time from a crash until a new leader is elected, using `splitProbability`. Infinite
-  /// if every election splits.
+  /// The mean time from a crash until a new leader is elected, based on `splitProbability`. The
+  /// time is infinite if every election ends in a split vote.
   ///
   /// E = (1 / (1 - p)) (T + range / (s + 1) + L) + L + W - H / 2, where the crash is uniform within
   /// the heartbeat interval H, and W is one more one-way latency for the votes. If time is counted
@@ -81,8 +84,9 @@ package struct ElectionTiming: Sendable, Hashable {
     return term / (1 - split) + 2 * oneWayMilliseconds - heartbeatMilliseconds / 2
   }
 
-  /// The mean time from a crash until the new leader can serve requests: it has been elected, and a
-  /// majority has the first entry of its term (Ongaro and Ousterhout 2014, section 8).
+  /// The mean time from a crash until the new leader can serve requests. The leader must first be
+  /// elected and replicate the first entry of its term to a majority (Ongaro and Ousterhout 2014,
+  /// section 8).
   package var meanInterruptionMilliseconds: Double {
     meanElectionMilliseconds + 2 * oneWayMilliseconds
   }

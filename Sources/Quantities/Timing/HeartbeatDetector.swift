@@ -8,7 +8,7 @@ package struct HeartbeatDetector: Sendable, Hashable {
   package var missed: Int
   /// The maximum delay D of a heartbeat.
   package var longestDelayMilliseconds: Double
-  /// The detector's polling period; 0 if it uses a timer.
+  /// The detector's polling period, or 0 if the detector uses a timer.
   package var checkEveryMilliseconds: Double
 
   /// Throws if a value is out of range.
@@ -33,13 +33,14 @@ package struct HeartbeatDetector: Sendable, Hashable {
     Double(missed) * intervalMilliseconds + longestDelayMilliseconds + checkEveryMilliseconds
   }
 
-  /// The mean over all crash times: (k - 1/2) H + D + half the check period.
+  /// The detection time averaged over all crash times: (k - 1/2) H + D + half the check period.
   package var meanDetectionMilliseconds: Double {
     (Double(missed) - 0.5) * intervalMilliseconds + longestDelayMilliseconds
       + checkEveryMilliseconds / 2
   }
 
-  /// False positives per month for a healthy node, if heartbeats are lost independently.
+  /// Returns the number of false positives per month for a healthy node, assuming that heartbeats
+  /// are lost independently.
   ///
   /// A run of k or more losses starts with probability p^k (1 - p). Real losses are bursty, so also
   /// check `outlivesOutage`.
@@ -61,8 +62,8 @@ package struct HeartbeatDetector: Sendable, Hashable {
   ///   - recoveryMilliseconds: The worst-case time from the crash until service resumes.
   ///   - takeoverMilliseconds: The time from detection until service resumes.
   ///   - loss: The independent loss probability of each heartbeat.
-  ///   - longestOutageMilliseconds: A network outage to tolerate; 0 for none.
-  /// - Returns: `nil` if no threshold of up to 50 missed heartbeats works.
+  ///   - longestOutageMilliseconds: The longest network outage to tolerate, or 0 for none.
+  /// - Returns: `nil` if no threshold of up to 50 missed heartbeats meets the goals.
   package static func reaching(
     recoveryMilliseconds: Double, takeoverMilliseconds: Double, longestDelayMilliseconds: Double,
     loss: Double, longestOutageMilliseconds: Double = 0, falseFailoversPerMonth: Double = 1

@@ -1,6 +1,6 @@
 /// Estimates the writes lost under last-writer-wins conflict resolution.
 package struct LastWriterWins: Sendable, Hashable {
-  /// Writes to one item, as a Poisson process over all writers.
+  /// The rate of writes to one item from all writers, modeled as a Poisson process.
   package var writesPerSecondPerItem: Double
   /// How long a write takes to reach the other writers.
   package var propagationMilliseconds: Double
@@ -24,14 +24,16 @@ package struct LastWriterWins: Sendable, Hashable {
     self.writers = writers
   }
 
-  /// The window within which one of two writes can be silently lost: skew + propagation.
+  /// The time window within which one of two writes can be silently lost. It is the sum of the
+  /// clock skew and the propagation time.
   package var lossWindowMilliseconds: Double { skewMilliseconds + propagationMilliseconds }
 
   private var othersPerMillisecond: Double {
     writesPerSecondPerItem / 1000 * Double(writers - 1) / Double(writers)
   }
 
-  /// P(a write is concurrent with one from another site, so one of the two is dropped).
+  /// The probability that a write is concurrent with a write from another site, so that one of the
+  /// two is dropped.
   ///
   /// Writes are concurrent if they are less than the propagation time apart, in either order.
   /// - Source: derived from the Poisson process: 1 - e^(-2 λ p).
@@ -39,15 +41,17 @@ package struct LastWriterWins: Sendable, Hashable {
     0 - Elementary.expm1(-2 * othersPerMillisecond * propagationMilliseconds)
   }
 
-  /// P(another site overwrites a write that it has not seen), which happens if it writes within the
-  /// propagation time: 1 - e^(-λ p).
+  /// The probability that another site overwrites a write that it has not seen. This happens if
+  /// that site writes within the propagation time, so the probability is 1 - e^(-λ p).
   package var overwrittenProbability: Double {
     0 - Elementary.expm1(-othersPerMillisecond * propagationMilliseconds)
   }
 
-  /// An upper bound on P(a write loses to an *earlier* one whose clock is ahead).
+  /// An upper bound on the probability that a write is discarded in favor of an *earlier* write
+  /// from a site whose clock is ahead.
   ///
-  /// This requires another site to have written less than the skew earlier: 1 - e^(-λ skew).
+  /// This happens only if another site's write precedes it by less than the clock skew, which has a
+  /// probability of 1 - e^(-λ skew).
   package var reversedProbability: Double {
     0 - Elementary.expm1(-othersPerMillisecond * skewMilliseconds)
   }

@@ -1,7 +1,7 @@
 /// The time without a leader after the leader crashes.
 package struct LeaderFailover: Sendable, Hashable {
   package struct Outage: Sendable, Hashable {
-    /// The mean over all crash times.
+    /// The duration of the outage, averaged over all crash times.
     package var meanMilliseconds: Double
     package var worstMilliseconds: Double
 
@@ -11,9 +11,10 @@ package struct LeaderFailover: Sendable, Hashable {
     }
   }
 
-  /// The outage if failover waits for a lease to expire.
+  /// Returns the duration of the outage if failover waits for a lease to expire.
   ///
-  /// The crash is uniform within a renewal interval r, so between T - r and T of the lease remains.
+  /// The crash time is uniformly distributed within the renewal interval r, so the remaining lease
+  /// time is between T - r and T.
   ///
   /// - Parameter takeoverMilliseconds: The sum of the watch delay, lease acquisition (a quorum
   ///   round) and recovery (log replay, warm-up).

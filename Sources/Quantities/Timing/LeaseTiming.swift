@@ -9,7 +9,8 @@ package struct LeaseTiming: Sendable, Hashable {
   package var renewEveryMilliseconds: Double
   /// The round trip between the holder and the grantor.
   package var roundTripMilliseconds: Double
-  /// The maximum drift ρ of each clock from real time; 50 ppm for common crystals.
+  /// The maximum drift ρ of each clock from real time. This is 50 ppm for common crystal
+  /// oscillators.
   package var driftPartsPerMillion: Double
   /// The time from the start of an operation until its effect is final; `nil` if unbounded.
   package var operationMilliseconds: Double?
@@ -50,12 +51,13 @@ package struct LeaseTiming: Sendable, Hashable {
 
   private var drift: Double { driftPartsPerMillion * 1e-6 }
 
-  /// The holder stops acting this long after it sent its last successful renewal:
-  /// T (1 - ρ) / (1 + ρ).
+  /// The time from sending the last successful renewal until the holder must stop acting: T (1 - ρ)
+  /// / (1 + ρ).
   package var holderStopsAfterMilliseconds: Double { ttlMilliseconds * (1 - drift) / (1 + drift) }
 
-  /// The latest time in the lease at which an operation may start. `nil` if an operation or pause
-  /// is unbounded or outlasts the lease, in which case only fencing makes it safe.
+  /// The latest time within the lease at which an operation may start. This is `nil` if an
+  /// operation or a pause is unbounded or outlasts the lease, in which case only fencing makes the
+  /// operation safe.
   package var lastStartMilliseconds: Double? {
     guard let operationMilliseconds, let longestPauseMilliseconds else { return nil }
     let last = holderStopsAfterMilliseconds - operationMilliseconds - longestPauseMilliseconds
@@ -65,24 +67,25 @@ package struct LeaseTiming: Sendable, Hashable {
   /// Whether the lease alone prevents the effects of two holders from overlapping.
   package var isSafeWithoutFencing: Bool { lastStartMilliseconds != nil }
 
-  /// The time after the last renewal within which the next one must succeed. It ends when the
-  /// holder must stop or when its deadline, measured from the first attempt, passes.
+  /// The time after the last renewal within which the next renewal must succeed. This period ends
+  /// when the holder must stop acting, or when the renewal deadline passes. The deadline is
+  /// measured from the first attempt.
   private var renewableForMilliseconds: Double {
     guard let renewDeadlineMilliseconds else { return holderStopsAfterMilliseconds }
     return min(holderStopsAfterMilliseconds, renewEveryMilliseconds + renewDeadlineMilliseconds)
   }
 
-  /// The number of consecutive renewals that can fail: the largest j with (j + 1) r + RTT <= T (1 -
-  /// 2ρ), and j r + RTT <= D if the holder gives up after D. Negative if the lease expires even
-  /// when no renewal fails.
+  /// The number of consecutive renewals that can fail. This is the largest j for which (j + 1) r +
+  /// RTT <= T (1 - 2ρ) and, if the holder gives up after a deadline D, j r + RTT <= D. The number
+  /// is negative if the lease expires even when no renewal fails.
   package var toleratedRenewalFailures: Int {
     let renewals = (renewableForMilliseconds - roundTripMilliseconds) / renewEveryMilliseconds
     // The epsilon keeps rounding from dropping a renewal that fits exactly.
     return Int(max(-1, min(1e9, (renewals + 1e-9).rounded(.down) - 1)))
   }
 
-  /// The longest interval that tolerates `lost` consecutive failed renewals; `nil` if there is
-  /// none.
+  /// Returns the longest renewal interval that tolerates `lost` consecutive failed renewals, or
+  /// `nil` if there is none.
   package func longestRenewalIntervalMilliseconds(lost: Int) -> Double? {
     var interval =
       (holderStopsAfterMilliseconds - roundTripMilliseconds) / Double(max(0, lost) + 1)
@@ -92,13 +95,14 @@ package struct LeaseTiming: Sendable, Hashable {
     return interval > 0 ? interval : nil
   }
 
-  /// Whether the lease survives the longest outage of its link.
+  /// Whether the lease survives the longest network outage between the holder and the grantor.
   package var outlivesOutage: Bool {
     longestOutageMilliseconds + renewEveryMilliseconds + roundTripMilliseconds
       <= renewableForMilliseconds
   }
 
-  /// How long a grantor that lost its timers waits before it grants again: T (1 + ρ) / (1 - ρ).
+  /// The time that a grantor must wait before granting the lease again after losing its timers: T
+  /// (1 + ρ) / (1 - ρ).
   package var waitAfterGrantorRestartMilliseconds: Double {
     ttlMilliseconds * (1 + drift) / (1 - drift)
   }

@@ -1,7 +1,8 @@
 /// The suspicion level of an accrual failure detector: φ = -log₁₀ P(the next heartbeat will still
 /// arrive).
 ///
-/// Products fit different distributions, so the same φ corresponds to different timeouts.
+/// Implementations fit different distributions to the heartbeat intervals, so the same φ
+/// corresponds to different timeouts.
 ///
 /// - Source: Hayashibara et al., The φ Accrual Failure Detector, SRDS 2004.
 package enum PhiAccrual: Sendable, Hashable {
@@ -9,13 +10,14 @@ package enum PhiAccrual: Sendable, Hashable {
   case normal(meanMilliseconds: Double, deviationMilliseconds: Double)
   /// Akka's logistic approximation of the normal distribution.
   ///
-  /// The mean includes the acceptable pause; the deviation is at least the configured floor.
+  /// The mean includes the acceptable heartbeat pause, and the deviation is at least the configured
+  /// minimum.
   case akka(meanMilliseconds: Double, deviationMilliseconds: Double)
   /// Cassandra's exponential distribution.
   case exponential(meanMilliseconds: Double)
 
-  /// φ after this long without a heartbeat. Never negative, and infinite once the probability
-  /// underflows.
+  /// Returns φ after the given time without a heartbeat. The result is never negative, and is
+  /// infinite once the probability underflows.
   package func phi(afterMilliseconds silence: Double) -> Double {
     switch self {
     case .normal(let mean, let deviation):
@@ -30,8 +32,8 @@ package enum PhiAccrual: Sendable, Hashable {
     }
   }
 
-  /// The time without a heartbeat at which φ reaches a threshold, found by bisection. `nil` if the
-  /// threshold is not a positive number or the parameters are invalid.
+  /// Returns the time without a heartbeat at which φ reaches a threshold, found by bisection.
+  /// Returns `nil` if the threshold is not a positive number or the parameters are invalid.
   package func silenceMilliseconds(threshold: Double) -> Double? {
     guard threshold > 0, threshold.isFinite, isValid else { return nil }
     var (low, high) = (0.0, 1.0)

@@ -9,7 +9,8 @@ package enum Queueing {
     package var p99TimeMilliseconds: Double
   }
 
-  /// An M/M/1 queue. `nil` at full utilization or above, where the queue is unbounded.
+  /// Returns the delays in an M/M/1 queue, or `nil` if utilization is 100% or more, in which case
+  /// the queue grows without bound.
   ///
   /// - Parameter utilisation: ρ, the arrival rate divided by the service rate.
   /// - Source: M/M/1: the wait is ρ / (1 - ρ) service times, and the total time is exponential.

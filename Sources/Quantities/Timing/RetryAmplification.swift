@@ -3,11 +3,12 @@
 /// - Source: AWS Builders' Library, Timeouts, retries and backoff with jitter; Bronson et al.,
 ///   Metastable Failures in Distributed Systems, HotOS 2021.
 package struct RetryAmplification: Sendable, Hashable {
-  /// A layer that calls the next.
+  /// A layer in the call chain, which calls the layer below it.
   package struct Layer: Sendable, Hashable {
-    /// The maximum number of attempts per call, including the first; at least 1.
+    /// The maximum number of attempts per call, including the first attempt. This is at least 1.
     package var attempts: Int
-    /// The retry budget: the maximum ratio of retries to first attempts. `nil` if there is none.
+    /// The retry budget, which is the maximum ratio of retries to first attempts, or `nil` if there
+    /// is no budget.
     package var budget: Double?
 
     package init(attempts: Int, budget: Double? = nil) {
@@ -16,7 +17,7 @@ package struct RetryAmplification: Sendable, Hashable {
     }
   }
 
-  /// Outermost first.
+  /// The layers of the call chain, starting with the outermost.
   package var layers: [Layer]
 
   /// Throws if a value is out of range.
@@ -29,13 +30,13 @@ package struct RetryAmplification: Sendable, Hashable {
     self.layers = layers
   }
 
-  /// The calls to the innermost service per top-level call, if all of them fail.
+  /// The number of calls to the innermost service for each top-level call, if every attempt fails.
   package var worstFactor: Double {
     layers.reduce(1) { $0 * min(Double($1.attempts), 1 + ($1.budget ?? .infinity)) }
   }
 
-  /// The amplification if each call to the innermost service fails independently with this
-  /// probability.
+  /// Returns the amplification factor if each call to the innermost service fails independently
+  /// with the given probability.
   ///
   /// A layer's call fails if all its attempts do, with probability p^n. The mean number of attempts
   /// is (1 - p^n) / (1 - p).
@@ -57,15 +58,15 @@ package struct RetryAmplification: Sendable, Hashable {
 /// The delays between attempts.
 package struct BackoffSchedule: Sendable, Hashable {
   package enum Jitter: String, Sendable, Hashable {
-    /// The computed delay, unchanged.
+    /// The computed delay is used without jitter.
     case none
-    /// Uniform between 0 and the computed delay.
+    /// The delay is drawn uniformly between 0 and the computed delay.
     case full
   }
 
   /// The delay before the second attempt.
   package var baseMilliseconds: Double
-  /// The multiplier for each subsequent delay; 1 gives a constant delay.
+  /// The factor by which each subsequent delay grows. A factor of 1 gives a constant delay.
   package var factor: Double
   /// The maximum delay.
   package var capMilliseconds: Double

@@ -1,10 +1,11 @@
-/// SWIM's random probing, whose detection time does not grow with the size of the group.
+/// The SWIM failure detector, which probes members at random. Its detection time does not grow with
+/// the size of the group.
 ///
 /// - Source: Das, Gupta & Motivala, SWIM, DSN 2002, §3 and §4.
 package struct SwimDetector: Sendable, Hashable {
   /// The protocol period T'.
   package var periodMilliseconds: Double
-  /// The number k of members asked to probe on another's behalf.
+  /// The number k of members that are asked to probe a target on behalf of another member.
   package var indirectProbes: Int
   /// The fraction of members that have not failed.
   package var healthyFraction: Double
@@ -24,19 +25,20 @@ package struct SwimDetector: Sendable, Hashable {
     self.healthyFraction = healthyFraction
   }
 
-  /// The mean time until some member suspects a failed one: T' / (1 - e^-q).
+  /// The mean time until some member suspects a failed member: T' / (1 - e^-q).
   package var meanDetectionMilliseconds: Double {
     periodMilliseconds / -Elementary.expm1(-healthyFraction)
   }
 
-  /// The worst case if members probe in round-robin order: (2n - 1) T'.
+  /// Returns the worst-case detection time if members probe in round-robin order: (2n - 1) T'.
   package func worstDetectionMilliseconds(members: Int) -> Double {
     max(1, 2 * Double(members) - 1) * periodMilliseconds
   }
 
-  /// P(a healthy member is suspected within a mean detection time), for independent losses.
+  /// Returns the probability that a healthy member is suspected within one mean detection time,
+  /// assuming that messages are lost independently.
   ///
-  /// - Parameter delivery: P(a message arrives in time).
+  /// - Parameter delivery: The probability that a message arrives in time.
   package func falseSuspicionProbability(delivery: Double) throws(QuantityError) -> Double {
     try requireProbability(delivery, "delivery")
     let direct = 1 - delivery * delivery
@@ -49,7 +51,7 @@ package struct SwimDetector: Sendable, Hashable {
   /// How long a suspected member of HashiCorp's memberlist has to refute the suspicion. The timeout
   /// varies within this range with the number of confirmations.
   ///
-  /// - Parameter multiplier: `suspicion_mult`: 4 on a LAN, 6 on a WAN.
+  /// - Parameter multiplier: The `suspicion_mult` setting, which is 4 on a LAN and 6 on a WAN.
   /// - Source: memberlist, `suspicionTimeout` and `SuspicionMaxTimeoutMult` (6).
   package static func memberlistSuspicion(
     members: Int, multiplier: Double, probeIntervalMilliseconds: Double

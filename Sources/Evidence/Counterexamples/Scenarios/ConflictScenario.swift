@@ -4,7 +4,7 @@ import Benchmarks
 import Simulation
 import SystemModel
 
-/// Two replicas accept concurrent writes to the same item.
+/// A scenario in which two replicas accept concurrent writes to the same item.
 struct ConflictScenario: FailureScenario {
   private let context: ScenarioContext
   private let item: String
@@ -94,7 +94,7 @@ struct ConflictScenario: FailureScenario {
     return trace
   }
 
-  /// Returns the trace in which the two writes are serialized, and each is conditional on the
+  /// Returns the trace in which the two writes are serialized, and each write is conditional on the
   /// version that it read.
   private func decided(atHome: Bool, _ lanes: [String], _ begun: SimulatedTrace) -> SimulatedTrace {
     var (trace, stored) = (begun, VersionedItem())

@@ -4,9 +4,10 @@ import Benchmarks
 import Simulation
 import SystemModel
 
-/// Some nodes of a store accept writes while the others lag, and then fail permanently.
+/// A scenario in which some nodes of a store accept writes while the other nodes lag. The nodes
+/// that accepted the writes then fail permanently.
 ///
-/// The lag is an injected fault, not an estimate. The loss grows with it.
+/// The lag is an injected fault, not an estimate. A longer lag causes more data loss.
 struct DataLossScenario: FailureScenario {
   private let context: ScenarioContext
   private let store: StoreInputs
@@ -43,7 +44,7 @@ struct DataLossScenario: FailureScenario {
   private var end: Nanoseconds { alone + behind }
   private var isMajority: Bool { store.isElected || !replicas.hasLeader }
 
-  /// The number of replicas that a write waits for under a protection.
+  /// Returns the number of replicas that a write waits for when the given protection is in place.
   private func awaited(_ protection: Protection) -> Int {
     let faults = protection == .copyBeyondFaults ? store.faultsToSurvive ?? 0 : 0
     let majority = isMajority ? replicas.majority.count : 0

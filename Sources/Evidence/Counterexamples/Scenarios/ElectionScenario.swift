@@ -3,7 +3,8 @@ import Analysis
 import Benchmarks
 import Simulation
 
-/// One replica falls behind. Then all up-to-date replicas crash, and later restart.
+/// A scenario in which one replica falls behind, and then all up-to-date replicas crash and later
+/// restart.
 struct ElectionScenario: FailureScenario {
   private let context: ScenarioContext
   private var replicas: ReplicaSet

@@ -4,7 +4,8 @@ import Benchmarks
 import Simulation
 import SystemModel
 
-/// The zone or region with the most nodes of a store fails, and a write needs a quorum of the rest.
+/// A scenario in which the zone or region that has the most nodes of a store fails, so that a write
+/// needs a quorum among the remaining nodes.
 struct OutageScenario: FailureScenario {
   private let context: ScenarioContext
   private let places: [Place]
@@ -94,9 +95,10 @@ struct OutageScenario: FailureScenario {
     return trace
   }
 
-  /// Spreads the nodes over the fewest locations that keep a quorum if one fails, adding nodes if needed.
+  /// A placement of the nodes over the fewest locations that retain a quorum if one location fails.
+  /// Nodes are added if necessary.
   private var spread: ([Place], Int) {
-    // An even number of voters tolerates no more failures than the odd number below it.
+    // An even number of voters tolerates no more failures than the next lower odd number.
     let odd = places.count - 1 + places.count % 2
     let count = isMajority ? max(3, odd) : max(places.count, needed + 1)
     let needed = isMajority ? count / 2 + 1 : needed

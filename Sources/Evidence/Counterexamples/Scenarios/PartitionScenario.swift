@@ -4,7 +4,8 @@ import Benchmarks
 import Simulation
 import SystemModel
 
-/// A network partition isolates the leader while its clients keep writing, and then heals.
+/// A scenario in which a network partition isolates the leader while its clients keep writing. The
+/// partition later heals.
 struct PartitionScenario: FailureScenario {
   private let context: ScenarioContext
   private let store: StoreInputs
@@ -46,7 +47,8 @@ struct PartitionScenario: FailureScenario {
 
   var specified: Set<Protection> {
     var found: Set<Protection> = []
-    // If the link between the nodes fails, a power-off command cannot cross it either.
+    // If the link between the nodes fails, a power-off command cannot be sent over that link
+    // either.
     if let fencing = store.fencing, fencing != .unfenced,
       fencing != .stonith || context.fault != .linkFailure || context.kind != .splitBrain
     {

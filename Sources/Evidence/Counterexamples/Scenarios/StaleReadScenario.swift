@@ -4,18 +4,19 @@ import Benchmarks
 import Simulation
 import SystemModel
 
-/// A write is acknowledged, and then read from a replica that lags or is partitioned.
+/// A scenario in which an acknowledged write is followed by a read from a lagging or partitioned
+/// replica.
 struct StaleReadScenario: FailureScenario {
   private let context: ScenarioContext
   /// The replicas of the item. The last replica serves reads.
   private var replicas: ReplicaSet
-  /// The lanes of the node that accepts the write and the node that serves the read.
+  /// The trace column labels for the node that accepts the write and the node that serves the read.
   private let lanes: (source: String, reader: String)
   /// The cache, index or other derived store that serves the read, if any.
   private let derived: String?
   private let isByzantine: Bool
   private let isLed: Bool
-  /// The client requires only monotonic reads.
+  /// Whether the client requires only monotonic reads.
   private let needsOnlyMonotonicReads: Bool
   private let behind: Nanoseconds
   let specified: Set<Protection>
@@ -125,7 +126,8 @@ struct StaleReadScenario: FailureScenario {
       else: "the client sees the write")
   }
 
-  /// The lane, event and outcome for protections that tolerate a lagging replica.
+  /// Returns the trace column, the event text and the outcome for protections that tolerate a
+  /// lagging replica.
   private func toleratedLag(_ protections: Set<Protection>) -> (String, String, String)? {
     if protections.contains(.rejectsWhenPartitioned) {
       return (
