@@ -205,6 +205,14 @@ private func near(_ value: Double, _ expected: Double, _ tolerance: Double = 1e-
     #expect(near(verdict.excessMinutesPerMonth, (0.9995 - 0.999 * 0.9999) * 43_830, 1e-9))
   }
 
+  @Test func `a dependency that is listed twice counts twice`() throws {
+    let verdict = try AvailabilityTarget(
+      target: 0.9985,
+      dependencies: Array(repeating: .init(name: "db", availability: 0.999), count: 2)
+    ).verdict
+    #expect(near(verdict.neededOfCostliest ?? 0, 0.9985 / 0.999))
+  }
+
   @Test func `a relaxed target never makes a feasible one infeasible`() throws {
     for percent in stride(from: 0.9, through: 1, by: 0.001) {
       func feasible(_ target: Double) throws -> Bool {

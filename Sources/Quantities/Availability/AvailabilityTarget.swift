@@ -53,8 +53,8 @@ package struct AvailabilityTarget: Sendable, Hashable {
   package var verdict: Verdict {
     let ceiling = dependencies.reduce(1) { $0 * $1.availability }
     let costliest = dependencies.min { $0.availability < $1.availability }
-    let others = costliest.map { worst in
-      dependencies.filter { $0 != worst }.reduce(1) { $0 * $1.availability }
+    let others = costliest.map { _ in
+      dependencies.map(\.availability).sorted().dropFirst().reduce(1, *)
     }
     let needed = others.flatMap { target <= $0 && $0 > 0 ? target / $0 : nil }
     return Verdict(
