@@ -48,6 +48,11 @@ extension Candidates {
   var completion: [Candidate] {
     guard let index = group.roles[group.subject].operation else { return [] }
     let operation = design.operations[index]
+    // An external service cannot take part in two-phase commit, so no small edit is a real fix.
+    let callees = operation.steps.flatMap(\.calls).map { design.services[$0] }
+    if operation.coordination == .twoPhaseCommit, callees.contains(where: \.isExternal) {
+      return []
+    }
     let (applied, missing) = witness.effects
     if let (_, rejected) = actions(.rejected).first {
       return compensations(of: index, applied: applied, rejected: rejected)

@@ -102,7 +102,9 @@ extension Narrator {
     case .atomicity:
       let (applied, missing) = witness.effects
       let done = effects(applied)
-      let lost = effects(missing).map { done.contains($0) ? "another" + $0.trimmingPrefix("the") : $0 }
+      let lost = effects(missing).map {
+        done.contains($0) ? "another" + $0.trimmingPrefix("the") : $0
+      }
       let failed = occurrences.contains { $0.kind == .aborted }
       let remains = "\(list(done)) \(done.count == 1 ? "remains" : "remain") in effect"
       if failed { return "The operation has failed, but \(remains)." }
