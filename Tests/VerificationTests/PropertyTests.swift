@@ -109,6 +109,19 @@ struct PropertyTests {
     #expect(try result(.invariant, "guest", in: body) == expected)
   }
 
+  @Test(arguments: [("galera", Expected.presumed), ("mysql", .holds)])
+  func `a row lock does not limit a set that several replicas write`(
+    product: String, expected: Expected
+  ) throws {
+    let body = """
+      topology: {regions: {r: {zones: [a, b, c]}}}
+      stores: {db: {product: \(product), replicas: [r/a, r/b, r/c]}}
+      data: {guest: {store: db, type: set, invariants: [upper-bound]}}
+      operations: {invite: {reads: guest, writes: guest, guard: row-lock}}
+      """
+    #expect(try result(.invariant, "guest", in: body) == expected)
+  }
+
   @Test(arguments: [
     ("true", "single-writer", Expected.holds), ("true", "none", .stated),
     ("false", "single-writer", .stated),

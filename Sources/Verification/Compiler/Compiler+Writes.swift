@@ -37,11 +37,11 @@ extension Compiler {
     // A compare-and-set or version guard applies to an existing row, so the write is not an insert.
     if [.compareAndSet, .version].contains(step.guardKind) { return false }
     if item.dataClass == .uniqueness { return true }
-    // In a SQL store, each member of a set is a row. Snapshot isolation finds no conflict between
-    // two transactions that count the members and then each add one.
+    // In a SQL store, each member of a set is a row. Neither snapshot isolation nor certification
+    // finds a conflict between two transactions that count the members and then each add one.
     if item.type == .set, item.invariants.contains(.upperBound), operation.reads(cell),
       design.store(of: cell).transactions == .always,
-      isolation(of: design.cells[cell].store) == .snapshot
+      item.isCertified || isolation(of: design.cells[cell].store) == .snapshot
     {
       return true
     }

@@ -131,6 +131,8 @@ struct Design: Sendable {
     /// rejected instead.
     var merges = false
     var rejectsConflicts = false
+    /// Whether several replicas accept writes and abort a commit only if another changed its rows.
+    var isCertified = false
     /// Whether the spec says that conflicts are resolved by last-writer-wins.
     var keepsLastWrite = false
     /// Whether a constraint or unique index in the store enforces the item's invariants.

@@ -215,6 +215,7 @@ struct DesignReader: Sendable {
       let conflicts =
         stores[0] < storeFacts.count ? facts.all(.store)[stores[0]].record.text("conflicts") : nil
       item.rejectsConflicts = stated.conflict?.value == .reject || conflicts == "reject"
+      item.isCertified = conflicts == "reject" && subject.record.flag("concurrent_writes") == true
       item.merges =
         [.merge, .application].contains(stated.conflict?.value)
         || stated.conflict == nil && (conflicts == "merge" || conflicts == "siblings")
