@@ -15,11 +15,12 @@ public struct AnalysisOptions: Sendable {
   /// The options that select which findings are reported. Ignore comments in the source files
   /// always apply.
   public var rules = RuleControl()
-  /// The names of the subjects for whose findings the analyzer always searches for corrective
-  /// settings, regardless of the number of other findings.
+  /// The names of the subjects whose findings are exempt from the `remediesPerRule` limit on the
+  /// search for corrective settings.
   package var subjectsToFix: Set<String> = []
-  /// The maximum number of findings per rule for which the analyzer searches for corrective
-  /// settings, not counting the findings about `subjectsToFix`.
+  /// The number of findings per rule for which the analyzer searches for corrective settings.
+  /// Findings beyond this number are searched only if they are about `subjectsToFix` or an
+  /// unrecognized setting might invalidate them.
   package var remediesPerRule = 3
   /// A function that drops or rewrites each finding of a scan before `rules` is applied. If it is
   /// set, the analysis has no remedies, decisions, questions or assumptions, because all of those

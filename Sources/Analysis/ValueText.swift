@@ -68,7 +68,7 @@ public enum ValueText {
     return words.dropLast().joined(separator: ", ") + " and " + words[words.count - 1]
   }
 
-  /// Formats an integer with commas as thousands separators.
+  /// Formats an integer, with commas as thousands separators if its magnitude is at least 10,000.
   public static func grouped(_ number: Int64) -> String {
     guard number.magnitude >= 10_000 else { return String(number) }
     let digits = Array(String(number.magnitude))

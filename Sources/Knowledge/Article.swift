@@ -8,7 +8,7 @@ public struct Article: Sendable {
   public let linked: [String]
   /// A two-sentence definition.
   public let summary: String
-  /// The steps that explain how the technique works.
+  /// A step-by-step explanation of the topic.
   public let steps: [String]
   /// A diagram in monospaced text.
   public let drawing: String?
@@ -18,13 +18,13 @@ public struct Article: Sendable {
   public let avoid: [String]
   /// Common pitfalls.
   public let traps: [String]
-  /// A description of the technique's costs, without figures.
+  /// A description of the costs involved, without figures.
   public let costs: String
   /// The IDs of the cost tables that give the figures.
   public let measured: [String]
   /// Systems that use the technique.
   public let users: String
-  /// Commands that demonstrate the technique.
+  /// Commands that demonstrate the topic.
   public let runs: [Run]
   /// The IDs of related pages.
   public let see: [String]

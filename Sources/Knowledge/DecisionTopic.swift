@@ -14,7 +14,7 @@ public final class DecisionTopic: Sendable {
   public let when: Program?
   /// A string expression for the option that the spec already uses, if it specifies one.
   public let current: Program?
-  /// The options, from simplest to most complex. If options tie, the first one is chosen.
+  /// The options, from simplest to most complex. If options tie, the first one ranks highest.
   public let options: [DecisionOption]
   /// `options`, in a form that is cheap to read from many threads.
   public let sharedOptions: SharedList<DecisionOption>

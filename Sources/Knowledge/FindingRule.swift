@@ -91,7 +91,9 @@ public final class FindingRule: KnowledgeEntry {
   /// them.
   public var formerly: [String] { texts.value.formerly }
   /// The categories whose findings suppress this rule's finding because they are more informative.
-  /// They must be reported on the same subject or on its dependencies.
+  /// The suppressing finding must be reported on the same subject or on one of its dependencies.
+  /// Its rule must have no `unlessFound` categories of its own, and that rule's severity must be at
+  /// least medium or at least this rule's severity, whichever is lower.
   public var unlessFound: [String] { texts.value.unlessFound }
   /// The description of the conflict, if the rule reports conflicting requirements.
   public var conflict: ConflictText? { texts.value.conflict }

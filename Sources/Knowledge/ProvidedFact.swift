@@ -137,7 +137,7 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case redeliversEach = "redelivers_each"
   /// Reads go to the leader by default, although its response may be stale.
   case leaderReads = "leader_reads"
-  /// A client can make a replica wait until it has received a given write.
+  /// A client can make a replica wait until it has applied a given write.
   case positions
   /// A message counts as acknowledged as soon as it is delivered.
   case acknowledgesOnDelivery = "acknowledges_on_delivery"

@@ -25,8 +25,8 @@ struct BudgetChange {
     }
     let (before, after) = (utilizations(oldRows), utilizations(newRows))
     let changes = Set(before.keys).union(after.keys).compactMap { key -> BudgetChange? in
-      // A report lists a degraded scenario only if it needs more attention than the peak scenario,
-      // so fall back to the peak value.
+      // A report lists a degraded scenario only if its utilization is higher than at peak or it
+      // raises a question about an unspecified input, so fall back to the peak value.
       let peak = [key[0], key[1], Budget.Scenario.peak.rawValue]
       let (was, now) = (before[key] ?? before[peak], after[key] ?? after[peak])
       guard text(was) != text(now) else { return nil }

@@ -12,7 +12,7 @@ package struct Verifier: Sendable {
   private let stateLimit: Int
 
   /// - Parameter stateLimit: The maximum number of states in one search. A check is undecided if
-  ///   one of its searches exceeds this limit.
+  ///   one of its searches exceeds this limit and none of them finds a violation.
   package init(knowledge: KnowledgeBase, stateLimit: Int = Verifier.defaultStateLimit) {
     self.knowledge = knowledge
     self.stateLimit = stateLimit

@@ -58,8 +58,9 @@ extension MultiPaxos {
     return true
   }
 
-  /// Marks the slots up to `count` as chosen. If a slot's value was accepted in the leader's
-  /// ballot, it is the chosen value. Any other value must be fetched from the leader.
+  /// Handles the leader's report that the slots up to `count` are chosen. If a slot's value was
+  /// accepted in the leader's ballot, it is the chosen value. Any other value must be fetched from
+  /// the leader before its slot is marked as chosen.
   mutating func learn(
     _ count: Int, of ballot: Ballot, from: NodeID, _ effects: inout Effects<MultiPaxos>
   ) {

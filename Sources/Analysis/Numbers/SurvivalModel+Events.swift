@@ -9,7 +9,7 @@ extension SurvivalModel {
     var down: [Int] = []
     var cut: (Place, Place)?
     /// The index of the event in which an equivalent node in the same location fails. If the index
-    /// is set, the two events are evaluated only as a pair.
+    /// is set, this event is evaluated only together with that event, never on its own.
     var twin: Int?
     /// The node's component, if a single node fails.
     var component: Int?

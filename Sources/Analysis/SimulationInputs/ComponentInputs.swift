@@ -194,7 +194,8 @@ public struct CoordinationInputs: Sendable {
       ?? InputDuration(
         milliseconds: term.milliseconds / 3, origin: .assumed("lease-renewal-share", field))
   }
-  /// The number of processes that contend for the lock. The default is 2.
+  /// The number of processes that contend for the lock, clamped to the range from 2 to 8. The
+  /// default is 2.
   public var holders: Int { min(8, max(2, node.value.holders?.value ?? 2)) }
 }
 

@@ -30,7 +30,7 @@ public struct SimulationInputs: Sendable {
     return value(stated, at: "topology.pauses.max", else: .pause)
   }
 
-  /// The maximum offset between two clocks, or `nil` if it is unbounded.
+  /// The maximum offset between two clocks, or `nil` if the spec does not set it.
   public var clockOffsetMilliseconds: Double? {
     graph.description.topology?.value.clocks?.value.maxOffset?.value.inMilliseconds
   }

@@ -263,8 +263,9 @@ public struct StoreInputs: Sendable {
     }.flatMap { $0 > 0 && $0 < 1e8 ? $0 : nil }
   }
 
-  /// The operations that write to the store, in descending order of request rate. If the store has
-  /// no writers, the operations that read from it are used instead.
+  /// The names of the operations that write to the store, in descending order of request rate. If
+  /// the store has no writers, its readers are used instead. If it has no readers either, the
+  /// operations that publish to it or consume from it are used.
   public var users: [String] {
     let users = node.writers.isEmpty ? node.readers : node.writers
     let all = users.isEmpty ? node.messaging : users

@@ -1,7 +1,7 @@
 import Expressions
 import Knowledge
 
-/// The unspecified facts that prevented conditions from being evaluated, and the rules and decision
+/// The unspecified facts that caused conditions to evaluate to unknown, and the rules and decision
 /// topics that depend on those facts.
 struct OpenQuestions {
   /// A finding rule or decision topic that depends on an unknown fact.

@@ -218,8 +218,9 @@ struct ProductSearch {
   }
 
   /// Returns how different a replacement product is: 0 for a product of the same family, and 1 for
-  /// a similar product from a provider that is already in use. Returns `nil` if `other` cannot
-  /// replace the current product.
+  /// a similar product from a provider that is already in use. If the replacement is for
+  /// coordination, the result is 0 for a coordination service and 2 for a relational database.
+  /// Returns `nil` if `other` cannot replace the current product.
   private func distance(
     _ store: StoreNode, _ present: Product, _ other: Product, _ platforms: Set<String>
   ) -> Int? {

@@ -119,8 +119,8 @@ struct ComposeReader {
     return Self.merge(extending(base.value, in: file, values, depth: depth + 1), service)
   }
 
-  /// Merges an override into a base value. Maps are merged and lists are appended, but a command or
-  /// a list that starts with `!` replaces the base value.
+  /// Merges an override into a base value. Maps are merged, lists are appended, and commands are
+  /// replaced. A list that starts with `!` also replaces the base value.
   private static func merge(_ base: Attribute, _ override: Attribute, key: String = "") -> Attribute
   {
     if let items = override.items, items.first?.text == "!" {

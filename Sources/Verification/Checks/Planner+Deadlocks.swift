@@ -4,7 +4,8 @@ struct LockOrder: Hashable, Sendable {
   let wanted: Int
 }
 
-/// Builds the groups that check for deadlocks between transactions that lock the same two rows.
+/// Builds the groups that check for deadlocks between transactions that lock the same two rows one
+/// after the other.
 extension Planner {
   static func index(_ plans: [Plan]) -> [LockOrder: [Int]] {
     var index: [LockOrder: [Int]] = [:]

@@ -2,7 +2,8 @@ import SystemModel
 
 /// Resolves how the parts of a design depend on each other.
 extension Design {
-  /// Adds an item with one cell in each store. The cells after the first are copies of the first.
+  /// Adds an item with one cell in each store. The cells after the first are copies of the first,
+  /// unless the item merges concurrent writes.
   mutating func add(_ item: Item, in stores: [Int]) {
     var item = item
     item.cells = cells.count..<cells.count + stores.count

@@ -51,8 +51,8 @@ private struct EditedText {
   mutating func apply(_ change: TextReplacement) {
     var bytes = file.bytes
     let (start, end) = (Int(change.span.start), Int(change.span.end))
-    // The merged replacement covers `low..<high` of the current text. Each shift is the number of
-    // bytes that earlier replacements have added before that position.
+    // The merged replacement covers `low..<high` of the current text. Each shift is the net change
+    // in length, in bytes, that earlier replacements have caused before that position.
     var (low, high, shift, lowShift, highShift) = (start, end, 0, 0, 0)
     var (before, after): ([TextReplacement], [TextReplacement]) = ([], [])
     for earlier in replacements {

@@ -30,7 +30,7 @@ struct DurableFile {
   /// Writes and flushes a temporary file, renames it over the original, then flushes the directory.
   ///
   /// Follows symbolic links and preserves the mode. The temporary name is fixed, so the next run
-  /// reuses a file left by a killed process.
+  /// replaces a file that a killed process left behind.
   func replace(with text: String) throws(DiagnosticError) {
     var status = stat()
     if stat(path, &status) == 0, status.st_mode & S_IFMT != S_IFREG {
