@@ -19,6 +19,8 @@ struct ConsistencyAdvice: Sendable, Hashable {
   let model: String
   private(set) var reason: String
 
+  private static let stalenessCaveat = "The staleness bound must be enforced separately."
+
   /// One entry per operation, which is `nil` if no replicated store determines its behavior.
   static func all(in analysis: Analysis) -> [ConsistencyAdvice?] {
     var stances: [String: Stance] = [:]
@@ -127,7 +129,7 @@ struct ConsistencyAdvice: Sendable, Hashable {
       reasons.append("The requirements can be met without coordination.")
     }
     if needs.age != nil, model == "eventual" {
-      reasons.append("The staleness bound must be enforced separately.")
+      reasons.append(Self.stalenessCaveat)
     }
     if reasons.isEmpty { reasons = [usual.reason] }
     if stance == .available, !writes.isEmpty {
@@ -182,7 +184,12 @@ struct ConsistencyAdvice: Sendable, Hashable {
     var order: [ConsistencyAdvice] = []
     var names: [ConsistencyAdvice: [String]] = [:]
     for case (let operation, var advice?) in zip(analysis.operations, all(in: analysis)) {
-      if isBrief { advice.reason = Sentences.first(advice.reason) }
+      if isBrief {
+        // Without the caveat, the model would appear to meet the staleness bound.
+        let first = Sentences.first(advice.reason)
+        let dropsCaveat = advice.reason.hasSuffix(stalenessCaveat) && first != stalenessCaveat
+        advice.reason = dropsCaveat ? "\(first) \(stalenessCaveat)" : first
+      }
       if names[advice] == nil { order.append(advice) }
       names[advice, default: []].append(operation.subject.name)
     }

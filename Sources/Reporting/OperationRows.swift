@@ -44,25 +44,56 @@ package struct OperationRows {
     }.prefix(MarkdownReport.rowLimit).map(\.index)
   }
 
+  /// Lists the requirements that the spec states, followed by those that the analysis inferred.
   private func needs(of operation: OperationAnalysis) -> String {
     let needs = operation.needs
-    var parts = needs.partition == .either ? [] : [needs.partition == .refuse ? "CP" : "AP"]
-    if !needs.consistency.isEmpty {
-      let models = Phrasing.joined(needs.consistency.map { Self.words(forModel: $0.id) })
-      // Strict serializability per item is linearizability.
-      let isLinearizable = needs.scope == .perKey && models == "strict serializable"
-      parts.append(
-        (isLinearizable ? "linearizable" : models) + (needs.scope.map { " \(scope($0))" } ?? ""))
+    let declared: [Need] = needs.because.filter { $0.rule == nil }.map(\.need)
+    var stated: [String] = []
+    var inferred: [String] = []
+    func add(_ text: String, isStated: Bool) {
+      if isStated { stated.append(text) } else { inferred.append(text) }
     }
-    let session = needs.sessionBesideModels
-    if !session.isEmpty { parts.append(session.map(\.id).joined(separator: ", ")) }
-    if let age = needs.age { parts.append("staleness ≤ \(ValueText.plain(.duration(age)))") }
-    if needs.atomicity { parts.append("atomic") }
-    if needs.durability, operation.canLoseData { parts.append("RPO 0") }
-    if needs.exactlyOnce { parts.append("exactly-once effect") }
-    if needs.convergence { parts.append("mergeable writes") }
-    if needs.ordering != "none" { parts.append("\(needs.ordering) order") }
-    return parts.isEmpty ? "–" : parts.joined(separator: ", ")
+    let declaredModels: [String] = declared.compactMap { need in
+      if case .consistency(let model, _) = need { return model.id }
+      return nil
+    }
+    let statedModels = needs.consistency.map(\.id).filter { declaredModels.contains($0) }
+    let inferredModels = needs.consistency.map(\.id).filter { !declaredModels.contains($0) }
+    if needs.partition != .either {
+      // A stated model that needs coordination implies CP.
+      let isImplied = needs.needsCoordination && inferredModels.isEmpty
+      add(needs.partition == .refuse ? "CP" : "AP", isStated: needs.isPartitionStated || isImplied)
+    }
+    if !statedModels.isEmpty {
+      stated.append(text(models: statedModels, over: inferredModels.isEmpty ? needs.scope : nil))
+    }
+    if !inferredModels.isEmpty { inferred.append(text(models: inferredModels, over: needs.scope)) }
+    for model in needs.sessionBesideModels {
+      add(model.id, isStated: declared.contains(.session(model)))
+    }
+    if let age = needs.age {
+      add("staleness ≤ \(ValueText.plain(.duration(age)))", isStated: declared.contains(.age(age)))
+    }
+    if needs.atomicity { add("atomic", isStated: declared.contains(.atomicity)) }
+    if needs.durability, operation.canLoseData {
+      add("RPO 0", isStated: declared.contains(.durability))
+    }
+    if needs.exactlyOnce { add("exactly-once effect", isStated: declared.contains(.exactlyOnce)) }
+    if needs.convergence { add("mergeable writes", isStated: declared.contains(.convergence)) }
+    if needs.ordering != "none" {
+      add("\(needs.ordering) order", isStated: declared.contains(.ordering(needs.ordering)))
+    }
+    var parts = stated.isEmpty ? [] : [stated.joined(separator: ", ")]
+    if !inferred.isEmpty { parts.append("inferred: \(inferred.joined(separator: ", "))") }
+    return parts.isEmpty ? "–" : parts.joined(separator: "; ")
+  }
+
+  private func text(models ids: [String], over extent: Need.Scope?) -> String {
+    let models = Phrasing.joined(ids.map { Self.words(forModel: $0) })
+    guard let extent else { return models }
+    // Strict serializability per item is linearizability.
+    let isLinearizable = extent == .perKey && models == "strict serializable"
+    return "\(isLinearizable ? "linearizable" : models) \(scope(extent))"
   }
 
   /// A consistency model as it is written in prose.

@@ -93,4 +93,18 @@ import Testing
     #expect(text.contains("| `look` and `see` | – |"))
     #expect(text.contains("| `pay` | CP |"))
   }
+
+  @Test func `inferred requirements are listed apart from stated ones`() throws {
+    let rows = OperationRows(analysis: try Sample.starter("order-platform").analysis).rows
+    let needs = Dictionary(uniqueKeysWithValues: rows.map { ($0.name, $0.needs) })
+    #expect(needs["add-to-cart"] == "AP, RPO 0; inferred: mergeable writes")
+    #expect(needs["view-orders"] == "AP, staleness ≤ 30 s")
+    #expect(needs["place-order"]?.hasPrefix("CP, linearizable per item, atomic, RPO 0") == true)
+    #expect(needs["return-goods"]?.hasPrefix("atomic, RPO 0; inferred: CP, linearizable") == true)
+  }
+
+  @Test func `brief advice says that eventual consistency does not bound staleness`() throws {
+    let text = try Sample.short(Sample.starter("iot-telemetry"))
+    #expect(text.contains("The staleness bound must be enforced separately. |"))
+  }
 }
