@@ -38,4 +38,13 @@ struct FailureSummaryTests {
     #expect(text.contains("| zone `r/a`, `r/b`, `r/c` | `take`: down for 9 s | – |"))
     #expect(text.contains("| region r | `take`: down | `take` (if the outage is permanent) |"))
   }
+
+  @Test func `a partition loses conflicting writes only if both sides accept them`() throws {
+    let editor = try Sample.short(Sample.starter("collaborative-editor"))
+    let row = try #require(editor.split(separator: "\n").first { $0.hasPrefix("| network part") })
+    #expect(row.contains("| conflicting writes to `folder-tree`"))
+    #expect(!row.contains("`document-text`") && !row.contains("`permission`"))
+    // The only service that writes `cart` runs in one region.
+    #expect(try !Sample.short(Sample.starter("order-platform")).contains("conflicting writes to"))
+  }
 }

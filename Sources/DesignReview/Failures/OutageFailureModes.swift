@@ -28,9 +28,11 @@ struct OutageFailureModes {
     var modes: [FailureMode] = []
     var harmless: [String] = []
     let events = merged
+    // A partition that stops no operation can still lose conflicting writes.
+    let hasConflicts = builder.numbers.conflictNote != nil
     for event in events where !isRedundant(event, by: events) {
       if event.affected.isEmpty {
-        harmless.append(harmlessName(event))
+        if event.kind != .link || !hasConflicts { harmless.append(harmlessName(event)) }
       } else {
         modes.append(mode(event))
       }

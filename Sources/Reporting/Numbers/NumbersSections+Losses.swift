@@ -108,8 +108,9 @@ extension NumbersSections {
   }
 
   private var notes: [String] {
-    unmetSurvival + singlePointNotes + pairs + leftOut + notEstimated + namedStandbys
-      + distantReplicaNotes
+    let conflicting: [String] = conflictNote.map { [$0] } ?? []
+    let failures: [String] = conflicting + unmetSurvival + singlePointNotes + pairs
+    return failures + leftOut + notEstimated + namedStandbys + distantReplicaNotes
   }
 
   private func cell(_ outcome: FailureOutcome, _ loss: FailureColumn.Key) -> String {

@@ -30,6 +30,7 @@ extension NumbersSections {
       return key.kind == .zone && zones.count > 1 && zones[region]?.count == 1
         && rows.allSatisfy { $0.cells[key] == $0.cells[whole] }
     }
+    let contended = contendedData
     for column in columns where !repeatsRegion(column.key) {
       var stopped: [(how: String, names: [String])] = []
       var (losing, uncopied): ([String], [String]) = ([], [])
@@ -47,11 +48,16 @@ extension NumbersSections {
           stopped.append((how, row.names))
         }
       }
-      guard !stopped.isEmpty || !losing.isEmpty else { continue }
+      let conflicting = conflicts(among: contended, in: column.key, rows: rows)
+      guard !stopped.isEmpty || !losing.isEmpty || !conflicting.isEmpty else { continue }
       let down = stopped.map { "\(names($0.names)): \($0.how)" }.joined(separator: "; ")
-      let losses =
+      var losses =
         (losing.isEmpty ? [] : [names(losing)])
         + (uncopied.isEmpty ? [] : ["\(names(uncopied)) (if the outage is permanent)"])
+      if !conflicting.isEmpty {
+        let listed = Phrasing.subjects(conflicting, limit: 3, style: MarkdownText.tableCode)
+        losses.append("conflicting writes to \(listed)")
+      }
       let lost = losses.isEmpty ? "–" : losses.joined(separator: "; ")
       let same = merged.firstIndex {
         (column.isMergeable || column.key.kind == .region)

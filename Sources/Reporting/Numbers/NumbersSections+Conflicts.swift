@@ -1,0 +1,88 @@
+import Analysis
+import Expressions
+import Markup
+
+/// Writes that are lost because both sides of a network partition accept them.
+extension NumbersSections {
+  /// A data item that several regions write independently, and for which the last write wins.
+  struct ContendedData {
+    let name: String
+    let regions: [String]
+    let writers: Set<String>
+  }
+
+  var contendedData: [ContendedData] {
+    analysis.facts.all(.data).compactMap { data -> ContendedData? in
+      let record = data.record
+      guard case .list(let regions)? = record["writing_regions"], regions.count > 1,
+        Self.dropsConflictingWrites(record)
+      else { return nil }
+      return ContendedData(
+        name: data.name, regions: regions.map(ValueText.plain),
+        writers: Set(data.names(of: "writers")))
+    }
+  }
+
+  /// Whether replicas of primary data accept concurrent writes and keep only the last one.
+  private static func dropsConflictingWrites(_ data: Expressions.Record) -> Bool {
+    func records(_ field: String) -> [Expressions.Record] {
+      guard case .list(let items)? = data[field] else { return [] }
+      return items.compactMap { if case .record(let record) = $0 { record } else { nil } }
+    }
+    func text(_ value: Value?) -> String {
+      if case .string(let text)? = value { text } else { "" }
+    }
+    guard data["is_mutable"]?.isTrue == true, data["concurrent_writes"]?.isTrue == true else {
+      return false
+    }
+    let stores = records("stores").filter {
+      ["source-of-truth", "coordination"].contains(text($0["role"]))
+    }
+    // Conditional writes cannot conflict if all replicas agree on each condition.
+    let isConditional = records("writers").allSatisfy { text($0["guard"]) == "compare-and-set" }
+    let stated = text(data["conflict"])
+    return stores.contains { store in
+      let agrees = store["compare_and_set"]?.isTrue == true
+      let policy = stated.isEmpty ? text(store["conflicts"]) : stated
+      return policy == "last-writer-wins" && !(isConditional && agrees)
+    }
+  }
+
+  /// Returns the names of the data items that can lose conflicting writes in a failure. The failure
+  /// must separate regions that write the item, and a writer must stay available on both sides.
+  func conflicts(
+    among data: [ContendedData], in failure: FailureColumn.Key,
+    rows: [(names: [String], cells: [FailureColumn.Key: FailureOutcome])]
+  ) -> [String] {
+    data.filter { item in
+      failure.separates(item.regions)
+        && rows.contains { row in
+          guard let outcome = row.cells[failure], outcome.state != .refuses else { return false }
+          return row.names.contains { item.writers.contains($0) }
+        }
+    }.map(\.name)
+  }
+
+  /// A note on the data that can lose conflicting writes in a partition; `nil` if there is none.
+  package var conflictNote: String? {
+    let data = contendedData
+    guard !data.isEmpty, let (columns, rows) = outcomes else { return nil }
+    let affected = Set(columns.flatMap { conflicts(among: data, in: $0.key, rows: rows) })
+    let names = data.map(\.name).filter { affected.contains($0) }
+    guard !names.isEmpty else { return nil }
+    let listed = Phrasing.subjects(names, limit: 4, style: MarkdownText.code)
+    return
+      "During a network partition, both sides accept writes to \(listed). If two of these writes conflict, one is lost, because the last write wins."
+  }
+}
+
+extension FailureColumn.Key {
+  /// Whether this failure is a network partition between at least two of the regions.
+  fileprivate func separates(_ regions: [String]) -> Bool {
+    switch kind {
+    case .cutOff: regions.contains(name)
+    case .link, .faultyLink: name.split(separator: "–").allSatisfy { regions.contains(String($0)) }
+    default: false
+    }
+  }
+}
