@@ -9,13 +9,14 @@ import Reporting
 /// Within a phase, fixes of one severity follow the order of their milestones. A decision step that
 /// is a prerequisite of a fix comes right before the first fix that needs it.
 struct PlanPhases {
-  /// One change that a finding calls for.
+  /// One change that one or more findings call for.
   private struct Fix {
-    /// The index of the finding.
-    let finding: Int
-    let text: String
+    /// The indices of the findings.
+    var findings: [Int]
+    var advice: String
+    let subjects: [String]
     /// The steps that must precede this fix, as indices into the steps of the analysis.
-    let prerequisites: [Int]
+    var prerequisites: [Int]
     let phase: Int
   }
 
@@ -48,8 +49,8 @@ struct PlanPhases {
       let own = steps.indices.filter { steps[$0].phase == phase }
       return .init(
         number: place + 1, title: title(phase),
-        steps: own.map { .init(number: $0 + 1, text: text(all[$0], in: all)) },
-        exit: exit(Set(fixes.filter { $0.phase == phase }.map(\.finding)).sorted()))
+        steps: own.map { .init(number: $0 + 1, text: text(at: $0, in: all)) },
+        exit: exit(Set(fixes.filter { $0.phase == phase }.flatMap(\.findings)).sorted()))
     }
   }
 
@@ -86,7 +87,38 @@ struct PlanPhases {
     }
     let order = findings.indices.filter { findings[$0].severity >= .low }
       .sorted { rank($0) < rank($1) }
-    return order.flatMap { index in findings[index].changes.map { fix($0, of: index) } }
+    return Self.merged(
+      order.flatMap { index in findings[index].changes.map { fix($0, of: index) } })
+  }
+
+  /// Combines fixes for the same subjects in the same phase if one's advice includes the other's.
+  private static func merged(_ fixes: [Fix]) -> [Fix] {
+    var merged: [Fix] = []
+    for fix in fixes {
+      let same = merged.firstIndex { other in
+        other.phase == fix.phase && other.subjects == fix.subjects
+          && (includes(other.advice, fix.advice) || includes(fix.advice, other.advice))
+      }
+      guard let same else {
+        merged.append(fix)
+        continue
+      }
+      let known = merged[same]
+      if !includes(known.advice, fix.advice) { merged[same].advice = fix.advice }
+      merged[same].findings += fix.findings.filter { !known.findings.contains($0) }
+      merged[same].prerequisites += fix.prerequisites.filter { !known.prerequisites.contains($0) }
+    }
+    return merged
+  }
+
+  /// Whether `advice` starts with the whole instruction in `other`. A final clause that starts with
+  /// "which" only explains the instruction, so it is ignored.
+  static func includes(_ advice: String, _ other: String) -> Bool {
+    if advice == other { return true }
+    guard other.hasSuffix("."), StepLine.firstSentence(other) == other else { return false }
+    let end = other.firstRange(of: ", which ")?.lowerBound ?? other.index(before: other.endIndex)
+    let instruction = String(other[..<end])
+    return advice.hasPrefix("\(instruction), and ") || advice.hasPrefix("\(instruction). ")
   }
 
   private func fix(_ change: PresentedFinding.Change, of index: Int) -> Fix {
@@ -109,18 +141,37 @@ struct PlanPhases {
     {
       advice = Phrasing.capitalized(String(advice[then.upperBound...]))
     }
-    let condition = finding.isPresumed ? " Skip this step if the safeguard exists." : ""
-    let text = annotated(
-      advice + condition, ids: [Numbering.findingID(index)],
-      subjects: subjects)
-    return Fix(finding: index, text: text, prerequisites: prerequisites, phase: phase(of: finding))
+    return Fix(
+      findings: [index], advice: advice, subjects: subjects, prerequisites: prerequisites,
+      phase: phase(of: finding))
+  }
+
+  /// Whether two fixes for different findings change the same aspect of one operation, so that they
+  /// must be designed together.
+  private func overlap(_ one: Fix, _ other: Fix) -> Bool {
+    let (first, second) = (findings[one.findings[0]], findings[other.findings[0]])
+    // The first milestone collects quick mitigations, which need not be related.
+    guard let shared = milestone(of: first), shared > 0, shared == milestone(of: second) else {
+      return false
+    }
+    return one.phase == other.phase && one.subjects == other.subjects
+      && one.findings[0] != other.findings[0] && first.first.subject.kind == .operation
   }
 
   // MARK: Text
 
-  private func text(_ step: Step, in all: [Step]) -> String {
-    switch step {
-    case .fix(let fix): return fix.text
+  private func text(at place: Int, in all: [Step]) -> String {
+    switch all[place] {
+    case .fix(let fix):
+      let partner = all[..<place].firstIndex { step in
+        if case .fix(let other) = step { overlap(other, fix) } else { false }
+      }
+      var words = fix.advice
+      if let partner { words += " Design this and step \(partner + 1) as a single change." }
+      if fix.findings.allSatisfy({ findings[$0].isPresumed }) {
+        words += " Skip this step if the safeguard exists."
+      }
+      return annotated(words, ids: fix.findings.map(Numbering.findingID), subjects: fix.subjects)
     case .prerequisite(let index):
       let step = analysis.steps[index]
       let needing = all.indices.filter {

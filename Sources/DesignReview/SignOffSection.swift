@@ -31,8 +31,14 @@ struct SignOffSection {
   /// The owners of the components that must change.
   private var componentOwners: Review.SignOff? {
     var seen: Set<String> = []
-    let names = numbering.findings.filter { $0.rule.severity >= .medium }.flatMap(\.findings)
-      .map(\.subject.name).filter { seen.insert($0).inserted }
+    let subjects = numbering.findings.filter { $0.rule.severity >= .medium }.flatMap(\.findings)
+      .map(\.subject.name)
+    // A fix can change an operation other than the one that the finding is about.
+    let edits = builder.brief.filter { $0.severity >= .medium }.flatMap(\.changes).flatMap(\.edits)
+    let edited = builder.analysis.operations.map(\.subject.name).filter { name in
+      edits.contains { $0.hasPrefix("operations.\(name).") }
+    }
+    let names = (subjects + edited).filter { seen.insert($0).inserted }
     return names.isEmpty
       ? nil
       : .init(

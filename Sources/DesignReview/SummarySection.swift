@@ -108,11 +108,13 @@ struct SummarySection {
       if let share = missedAvailability(operation, numbers) { add(share, operation.subject.name) }
     }
     guard !parts.isEmpty else { return nil }
-    let texts = parts.prefix(Self.missLimit).map {
+    // A single remaining SLO takes hardly more space to state than to mention.
+    let limit = parts.count == Self.missLimit + 1 ? parts.count : Self.missLimit
+    let texts = parts.prefix(limit).map {
       "\(builder.names($0.names, limit: 3)) \($0.names.count == 1 ? "has" : "have") an estimated \($0.what)."
     }
     var seen: Set<String> = []
-    let more = parts.dropFirst(Self.missLimit).flatMap(\.names).filter { seen.insert($0).inserted }
+    let more = parts.dropFirst(limit).flatMap(\.names).filter { seen.insert($0).inserted }
     let rest = "The estimates for \(builder.names(more, limit: 3)) also miss an SLO."
     return (texts + (more.isEmpty ? [] : [rest])).joined(separator: " ")
   }

@@ -60,4 +60,18 @@ import Testing
     let open = review.findings.items.filter { $0.severity != "note" }.map(\.id)
     #expect(closed.sorted() == open.sorted())
   }
+
+  @Test func `advice includes another instruction only if it starts with all of it`() {
+    let short = "Make `run` a transaction-scoped lock, which stays on one connection."
+    let long = "Make `run` a transaction-scoped lock, and write only in that transaction."
+    #expect(PlanPhases.includes(long, short))
+    #expect(!PlanPhases.includes(short, long))
+    #expect(!PlanPhases.includes(long, "\(short) Then release it."))
+    #expect(!PlanPhases.includes("Set the timeout to 1.5 s.", "Set the timeout to 1."))
+  }
+
+  @Test func `two changes to how one operation is coordinated are designed together`() throws {
+    let steps = Self.steps(Review(try Sample.starter("settlement-network")))
+    #expect(steps.contains { $0.contains("`pay-out-cash`") && $0.contains("as a single change") })
+  }
 }
