@@ -46,7 +46,7 @@ struct ContextSection {
     }.map(\.0.subject.name)
     guard !names.isEmpty else { return nil }
     return
-      "For \(builder.names(names)), the estimated availability is below the SLO, but by less than the uncertainty of the estimate."
+      "For \(builder.names(names)), the estimated availability is below the SLO, but the difference is within the estimate's margin of error."
   }
 
   /// Explains why a decision in this review overrides the spec's priorities. Empty if none does.

@@ -28,7 +28,7 @@ struct FindingsSection {
     let isGrouped = builder.numbering.findings.reduce(0) { $0 + $1.findings.count } > entries.count
     let counts = builder.report.counts.sentence.trimmingSuffix(".")
     let grouping =
-      ". Related findings share an entry, so there \(entries.count == 1 ? "is one entry" : "are \(entries.count) entries")"
+      ". Related findings are grouped, so this section has \(entries.count == 1 ? "one entry" : "\(entries.count) entries")"
     return .init(
       counts: entries.isEmpty ? nil : counts + (isGrouped ? grouping : ""), items: items,
       detailed: Array(items.prefix(detailed)), others: Array(items.dropFirst(detailed)),

@@ -28,7 +28,7 @@ struct Numbering {
     decisionIDs = ids
   }
 
-  /// The decisions that are not yet implemented. Their IDs start at D1 and have no gap.
+  /// The decisions that are not yet implemented. They are numbered consecutively from D1.
   var proposals: [DecisionGroup] { records + settled.filter { $0.current != $0.choice } }
 
   // MARK: Findings
@@ -38,7 +38,7 @@ struct Numbering {
     entries.indices.filter { entries[$0].groups.contains(where: matches) }
   }
 
-  /// The IDs of the groups, in order and each once.
+  /// Returns the IDs of the groups in order, without duplicates.
   func ids(_ groups: [FindingGroup]) -> [String] {
     indices { own in groups.contains { $0.findings[0] === own.findings[0] } }.map(Self.findingID)
   }
@@ -61,7 +61,7 @@ struct Numbering {
     ).sorted()
   }
 
-  /// The findings whose fix is among a decision's steps.
+  /// Returns the findings that one of the decision's steps fixes.
   func findings(fixedWith group: DecisionGroup) -> [FindingGroup] {
     let covered = Set(group.option.steps.flatMap(\.covers))
     let names = Set(

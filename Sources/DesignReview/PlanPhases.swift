@@ -6,8 +6,8 @@ import Reporting
 /// Divides the plan into at most three phases. The fixes for findings come first, in order of
 /// urgency, and the decisions come last.
 ///
-/// Within a phase, fixes of one severity follow the order of their milestones. A decision step that
-/// is a prerequisite of a fix comes right before the first fix that needs it.
+/// Within a phase, fixes of equal severity are ordered by milestone. If a decision has a step that
+/// is a prerequisite for fixes, that step comes right before the first of those fixes.
 struct PlanPhases {
   /// One change that one or more findings call for.
   private struct Fix {
@@ -78,7 +78,7 @@ struct PlanPhases {
     return finding.severity == .critical || isQuick ? 0 : finding.severity == .high ? 1 : 2
   }
 
-  /// The fixes, in execution order.
+  /// The fixes, in the order in which they should be applied.
   private var fixes: [Fix] {
     func rank(_ index: Int) -> (Int, Int, Int, Int) {
       let finding = findings[index]
@@ -169,7 +169,7 @@ struct PlanPhases {
       var words = fix.advice
       if let partner { words += " Design this and step \(partner + 1) as a single change." }
       if fix.findings.allSatisfy({ findings[$0].isPresumed }) {
-        words += " Skip this step if the safeguard exists."
+        words += " Skip this step if the system already has this safeguard."
       }
       return annotated(words, ids: fix.findings.map(Numbering.findingID), subjects: fix.subjects)
     case .prerequisite(let index):
@@ -181,7 +181,7 @@ struct PlanPhases {
       let noun = needing.count == 1 ? "Step" : "Steps"
       let verb = needing.count == 1 ? "depends" : "depend"
       return annotated(
-        "\(words) \(noun) \(Numbering.list("", needing)) \(verb) on this.",
+        "\(words) \(noun) \(Numbering.list("", needing)) \(verb) on this step.",
         ids: numbering.decisions(behind: step), subjects: step.subjects)
     case .decisions:
       let count = min(numbering.proposals.count, ReviewBuilder.rowLimit)

@@ -25,8 +25,8 @@ struct QuestionsSection {
     let next = NextSteps(
       report: builder.report, text: prose.full, plain: prose.plain, name: MarkdownText.code)
     let full = next.questionLines(Self.fullLimit)
-    // List every question that could reveal a serious finding. Their consequences are in the JSON
-    // report.
+    // List every question that could reveal a serious finding. The JSON report gives the
+    // consequences of the answers.
     let short = next.shortQuestionLines(full.count..<max(full.count, analysis.keyQuestionCount))
     let lines = full + short
     let limit = min(
@@ -42,7 +42,7 @@ struct QuestionsSection {
   private func risk(_ question: Question) -> String {
     guard let rule = question.couldReveal.max(by: { $0.severity < $1.severity }) else { return "" }
     let title = MarkdownText.lowercasingFirst(MarkdownText.fragment(rule.title))
-    return " Possible finding: *\(title)* (\(rule.severity.rawValue))."
+    return " The answer could reveal this finding: *\(title)* (\(rule.severity.rawValue))."
   }
 
   private func numbered(_ lines: [String]) -> [Review.Questions.Item] {

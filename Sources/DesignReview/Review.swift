@@ -137,7 +137,7 @@ extension Review {
     package let assumptions: [Line]
     /// A note that says that some assumptions are omitted, or `nil` if all are shown.
     package let furtherAssumptions: String?
-    /// The basis of the estimates; `nil` if there are none.
+    /// A note on the assumptions behind the estimates, or `nil` if there are no estimates.
     package let estimates: String?
 
     /// One operation's targets and estimates.
@@ -273,7 +273,7 @@ extension Review {
     /// A note that says that some findings are omitted, or `nil` if all are shown.
     package let furtherFindings: String?
 
-    /// The findings that have one cause, across all their subjects.
+    /// A group of findings that have the same cause. The findings can have different subjects.
     package struct Item: Sendable {
       /// The short ID of the finding, such as `F1`.
       package let id: String
@@ -293,9 +293,9 @@ extension Review {
       package let exception: String?
       /// The title without the prefix that marks a finding to verify.
       package let heading: String
-      /// The title, the place and the fix in brief.
+      /// A one-line summary that gives the title, the location and the fix.
       package let line: String
-      /// The place, impact, evidence, fix and cost, as several Markdown blocks.
+      /// The location, impact, evidence, fix and cost, as several Markdown blocks.
       package let body: String
       /// The anchor that identifies the finding on an HTML page; `nil` in Markdown.
       package let mark: String?
@@ -304,9 +304,10 @@ extension Review {
 
   /// The implementation plan.
   package struct Plan: Sendable {
-    /// The steps that fix the findings, by urgency; empty if no changes are needed.
+    /// The steps that fix the findings, grouped by urgency. The array is empty if no changes are
+    /// needed.
     package let phases: [Phase]
-    /// Every step, by theme and in execution order.
+    /// All steps, grouped by theme and listed in execution order.
     package let milestones: [Milestone]
     /// The order of each saga's steps and compensations.
     package let sagas: [Saga]
@@ -344,8 +345,8 @@ extension Review {
       package let title: String
       /// The saga's steps, in execution order.
       package let steps: [SagaStepText]
-      /// Obstacles, and countermeasures that keep concurrent requests from misreading partial
-      /// state.
+      /// Notes on the saga's problems, and on the countermeasures that keep concurrent requests
+      /// from misreading partial state.
       package let notes: [Line]
     }
 

@@ -83,7 +83,7 @@ struct ReviewBuilder {
     brief = FindingPresenter(report, isBrief: true).all(limit: Self.rowLimit)
   }
 
-  /// A copy with empty footnotes, for a separate document.
+  /// Returns a copy of the builder that has no footnotes yet, for use in a separate document.
   func withSeparateFootnotes() -> ReviewBuilder {
     ReviewBuilder(self, Footnotes(analysis.knowledge.citations))
   }
@@ -139,8 +139,8 @@ struct ReviewBuilder {
       excess: gaps.excess.map { .init($0) })
   }
 
-  /// An operation's unmet requirements with the related findings, or the plain verdict if there are
-  /// none.
+  /// Returns an operation's unmet requirements together with the related findings. If there are
+  /// none, returns the row's verdict unchanged.
   private func verdict(_ row: OperationRow, _ operation: OperationAnalysis) -> String {
     let found = numbering.findings.filter { group in
       group.rule.severity >= .medium && group.findings.contains { concerns($0, operation) }
@@ -195,7 +195,8 @@ struct ReviewBuilder {
 
   // MARK: Architecture
 
-  /// The data flow, with each component's findings of medium or higher severity.
+  /// The data flow diagram, in which each component is labeled with its findings of medium or
+  /// higher severity.
   var architecture: Review.Diagram {
     var ids: [SubjectKind: [String: [String]]] = [:]
     for (index, finding) in presented.enumerated() where finding.severity >= .medium {

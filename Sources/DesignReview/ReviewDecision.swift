@@ -7,13 +7,13 @@ extension Review {
     /// Changes and open questions, shown in full. Those that address the most severe findings come
     /// first.
     package let records: [Decision]
-    /// Straightforward open questions, and choices that stay unchanged.
+    /// The open decisions that have a straightforward answer, and the choices that stay unchanged.
     package let settled: [Settled]
     /// A note that says that some decisions are omitted, or `nil` if all are shown.
     package let furtherDecisions: String?
   }
 
-  /// A decision that the review asks for.
+  /// A decision that the review asks the team to make.
   package struct Proposal: Sendable {
     /// The short ID of the decision, such as `D1`.
     package let id: String
@@ -49,7 +49,8 @@ extension Review {
     package let because: String
     /// The costs and drawbacks.
     package let consequences: String
-    /// Supporting evidence: estimates for this topology, and how clear-cut the choice is.
+    /// The supporting evidence, which consists of estimates for this topology and a note on how
+    /// certain the choice is.
     package let evidence: String?
     /// The conditions for revisiting the decision; `nil` if none are known.
     package let revisitWhen: String?

@@ -24,7 +24,7 @@ struct SignOffSection {
       : .init(
         role: "Decision maker",
         agrees:
-          "\(Numbering.list("D", Array(0..<count))) \(count == 1 ? "is" : "are") adopted as proposed or amended."
+          "\(Numbering.list("D", Array(0..<count))) \(count == 1 ? "is" : "are") adopted, either as proposed or with amendments."
       )
   }
 
@@ -43,7 +43,7 @@ struct SignOffSection {
       ? nil
       : .init(
         role: "Owners of \(builder.names(names))",
-        agrees: "The fixes and their order in the plan are right.")
+        agrees: "The fixes are correct, and the plan lists them in the right order.")
   }
 
   private var operators: Review.SignOff? {
@@ -58,7 +58,8 @@ struct SignOffSection {
     let sentences = [
       count == 0
         ? nil : "\(Numbering.list("R", Array(0..<count))) \(count == 1 ? "is" : "are") accepted.",
-      numbering.entries.isEmpty ? nil : "The risk of each finding is accepted until it is fixed.",
+      numbering.entries.isEmpty
+        ? nil : "The risk that each finding describes is accepted until the finding is fixed.",
     ].compactMap(\.self)
     return sentences.isEmpty
       ? nil : .init(role: "Risk owner", agrees: sentences.joined(separator: " "))

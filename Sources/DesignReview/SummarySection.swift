@@ -56,7 +56,7 @@ struct SummarySection {
     }
     let verify = condition({ isSerious($0) && $0.isPresumed }) { ids, isOne in
       isOne
-        ? "Verify \(ids): if the code has the safeguard, declare it in the spec; otherwise, implement it."
+        ? "Check \(ids) against the code. If the safeguard exists, declare it in the spec; if not, implement it."
         : "Check \(ids) against the code. If a safeguard exists, declare it in the spec; if not, implement it."
     }
     let complete = condition({ $0.rule.isAnalysisGap && $0.rule.severity >= .medium }) { ids, _ in
@@ -74,7 +74,7 @@ struct SummarySection {
     let verdict = builder.report.verdict
     let isBlocked = verdict == .notReady || verdict == .toVerify
     let questions =
-      "At least \(Phrasing.count(count, "open question")), once answered, could lead to \(isBlocked ? "another" : "a") finding of high or critical severity."
+      "At least \(Phrasing.count(count, "open question")) could reveal \(isBlocked ? "another" : "a") high-severity or critical finding, depending on the answer."
     let parts = [
       count == 0 ? nil : questions, isBlocked ? nil : AnalysisScope(builder.report).text,
     ]
@@ -115,7 +115,7 @@ struct SummarySection {
     }
     var seen: Set<String> = []
     let more = parts.dropFirst(limit).flatMap(\.names).filter { seen.insert($0).inserted }
-    let rest = "The estimates for \(builder.names(more, limit: 3)) also miss an SLO."
+    let rest = "The estimates also show missed SLOs for \(builder.names(more, limit: 3))."
     return (texts + (more.isEmpty ? [] : [rest])).joined(separator: " ")
   }
 

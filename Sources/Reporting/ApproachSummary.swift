@@ -74,7 +74,7 @@ struct ApproachSummary {
     } && group.decisions.contains { Self.key($0.subject) == subject }
   }
 
-  /// Improvements that no finding calls for.
+  /// Describes the improvements that are not required by any finding.
   private func optionalImprovements(_ groups: [DecisionGroup]) -> String? {
     groups.isEmpty
       ? nil

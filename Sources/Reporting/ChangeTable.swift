@@ -25,7 +25,8 @@ struct ChangeTable {
       func isAbout(_ subject: Subject) -> Bool {
         subjects.contains(ObjectIdentifier(subject.record))
       }
-      // If the product has to be replaced, no other change to the store can be made as described.
+      // If the store's product has to be replaced, omit other changes to the store, because they
+      // cannot be made as described.
       let isReplaced = found.contains {
         $0.subject.kind == .store && isAbout($0.subject) && $0.remedy?.products.isEmpty == false
       }
@@ -43,7 +44,8 @@ struct ChangeTable {
     return Array(mergedRows(ranked).prefix(Self.limit))
   }
 
-  /// The simulated difference that a change makes, and the commands that repeat the two runs.
+  /// Returns the simulated effect of a change, and the commands that reproduce the two simulation
+  /// runs.
   func measurement(_ group: DecisionGroup) -> TemplateParts? {
     let comparisons = group.decisions.compactMap {
       report.evidence.comparison(topic: group.topic.id, subject: $0.subject.name)
@@ -130,13 +132,13 @@ struct ChangeTable {
     let titles = sound.prefix(limit).map {
       "\(MarkdownText.lowercasingFirst(MarkdownText.fragment($0.option.title))) (\($0.subjectNames))"
     }
-    // An argument against the consistency model that an operation needs means that two of its
-    // requirements conflict.
+    // If there is an argument against the consistency model that an operation needs, then two of
+    // the operation's requirements conflict.
     let open = opposed.first {
       $0.topic.decides == .consistency && !clashing.contains($0.subject.name)
     }
     let sentences = [
-      titles.isEmpty ? nil : "No change needed: \(titles.joined(separator: "; ")).",
+      titles.isEmpty ? nil : "These choices need no change: \(titles.joined(separator: "; ")).",
       open.flatMap(objection).map { "Open trade-off: \(MarkdownText.lowercasingFirst($0))" },
     ].compactMap(\.self)
     return sentences.isEmpty ? nil : sentences.joined(separator: " ")
@@ -155,7 +157,8 @@ extension Decision {
 }
 
 extension DecisionGroup {
-  /// Whether the other decision's change includes this one for every subject.
+  /// Whether, for every subject, the change that `other` recommends already includes this
+  /// decision's change.
   fileprivate func isPart(of other: DecisionGroup) -> Bool {
     let names = [other.topic.id, "\(other.topic.id)/\(other.option.id)"]
     guard option.partOf.contains(where: names.contains) else { return false }

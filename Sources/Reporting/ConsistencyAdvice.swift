@@ -6,8 +6,8 @@ import SystemModel
 
 /// The recommended CAP stance and consistency model of one replicated operation.
 ///
-/// The advice follows the operation's requirements and the decisions derived from them. Where those
-/// leave a choice open, the class of the operation's data decides.
+/// The advice follows the operation's requirements and the decisions derived from them. If they
+/// leave a choice open, the advice depends on the class of the operation's data.
 struct ConsistencyAdvice: Sendable, Hashable {
   enum Stance: String {
     case consistent = "CP"
@@ -21,7 +21,8 @@ struct ConsistencyAdvice: Sendable, Hashable {
 
   private static let stalenessCaveat = "The staleness bound must be enforced separately."
 
-  /// One entry per operation, which is `nil` if no replicated store determines its behavior.
+  /// Returns the advice for each operation. An entry is `nil` if no replicated store determines the
+  /// operation's behavior.
   static func all(in analysis: Analysis) -> [ConsistencyAdvice?] {
     var stances: [String: Stance] = [:]
     var models: [String: String] = [:]
@@ -65,7 +66,7 @@ struct ConsistencyAdvice: Sendable, Hashable {
       if case .int(1)? = $0["nodes"] { false } else { true }
     }
     guard isReplicated else { return nil }
-    // A poller that writes the data that it polls only copies it to other stores.
+    // If a poller writes the same data that it polls, it is only copying that data to other stores.
     var writes = Self.records(record["writes"])
     if case .record(let polls)? = record["polls"] {
       writes.removeAll { $0["name"] == polls["data"] }
@@ -100,14 +101,14 @@ struct ConsistencyAdvice: Sendable, Hashable {
       reasons = [
         stance == .consistent
           ? "The consistency model needs coordination, so the operation cannot also stay available during a partition."
-          : "It must stay available during a partition, which rules out models that need coordination."
+          : "The operation must stay available during a partition, which rules out models that need coordination."
       ]
     } else if usual.level >= .unclassified, stance == .available {
       model = decidedModel ?? "eventual-with-session"
       if reasons.isEmpty {
         reasons = [
           isLaggingRead
-            ? "It only reads, and the spec allows its reads to lag."
+            ? "The operation only reads, and the spec allows stale reads."
             : "Concurrent writes are merged, so each replica can accept them."
         ]
       }
@@ -117,8 +118,8 @@ struct ConsistencyAdvice: Sendable, Hashable {
     } else {
       let isBounded = needs.age != nil && (usual.level == .eventual || isLaggingRead)
       model = decidedModel ?? (isBounded ? "bounded-staleness" : usual.model)
-      // Give the data class as a reason only if the requirements lead to the same result as the
-      // class does.
+      // Mention the data class as a reason only if the class and the requirements lead to the same
+      // advice.
       let agrees = needs.needsCoordination == (usual.level >= .unclassified)
       let explains = decidedModel == nil || agrees && usual.level != .unclassified
       if explains, needs.age == nil || decidedModel == nil && !isBounded {
@@ -138,9 +139,10 @@ struct ConsistencyAdvice: Sendable, Hashable {
       }
       let start = reasons[0].trimmingSuffix(".")
       if needs.durability, needs.partition == .continue, needs.isPartitionStated {
-        reasons[0] = "\(start), so RPO 0 cannot cover writes during a partition."
+        reasons[0] = "\(start), so writes during a partition cannot meet RPO 0."
       } else if required == nil, sources.contains(where: { $0["multi_writer"] == .bool(false) }) {
-        reasons[0] = "\(start), so AP would suffice; today its writes need the leader."
+        reasons[0] =
+          "\(start), so AP would be sufficient, although writes currently go through the leader."
       }
     }
     reason = reasons.joined(separator: " ")
@@ -154,14 +156,14 @@ struct ConsistencyAdvice: Sendable, Hashable {
         .available,
         needs.isPartitionStated
           ? "The spec requires availability during a partition."
-          : "Rejecting a request costs more than stale or merged data."
+          : "Rejecting a request does more harm than serving stale or merged data."
       )
     }
     if needs.needsCoordination {
       return (.consistent, "The consistency model requires coordination between replicas.")
     }
     if needs.partition == .refuse {
-      return (.consistent, "The spec requires requests to be rejected during a partition.")
+      return (.consistent, "The spec says that requests must be rejected during a partition.")
     }
     if isWrite, needs.durability {
       return (.consistent, "An isolated replica cannot make a write durable (RPO 0).")
@@ -211,7 +213,7 @@ struct ConsistencyAdvice: Sendable, Hashable {
   }
 }
 
-/// The consistency that a class of data needs if no requirement says otherwise.
+/// The default consistency level for a class of data. Explicit requirements override it.
 private struct DataDefault {
   enum Level: Comparable { case eventual, causal, unclassified, strong }
 
@@ -234,10 +236,10 @@ private struct DataDefault {
 
   private static func usual(_ dataClass: DataClass) -> (Level, String) {
     switch dataClass {
-    case .money: (.strong, "Decisions about money need current data.")
+    case .money: (.strong, "Financial decisions must be based on current data.")
     case .inventory: (.strong, "A stale count leads to overselling.")
-    case .booking: (.strong, "A booking must have one agreed state.")
-    case .order: (.strong, "An order must have one agreed state.")
+    case .booking: (.strong, "All replicas must agree on the state of a booking.")
+    case .order: (.strong, "All replicas must agree on the state of an order.")
     case .uniqueness: (.strong, "A unique value must be granted only once.")
     case .coordination: (.strong, "There must be exactly one leader or lock holder.")
     case .identity: (.strong, "A revoked permission must stop working immediately.")
@@ -250,10 +252,14 @@ private struct DataDefault {
       (.eventual, "Counts, metrics and telemetry can be briefly out of date.")
     case .content, .blob, .search: (.eventual, "Readers of this data can tolerate a short delay.")
     case .preferences, .session, .cart:
-      (.eventual, "Only one user's own sessions can conflict.")
-    case .configuration: (.eventual, "The last known configuration is better than none.")
+      (.eventual, "Conflicts can occur only between sessions of the same user.")
+    case .configuration:
+      (.eventual, "Using the last known configuration is better than having none.")
     case .other:
-      (.unclassified, "This is the safe default, because the data has no specific `class`.")
+      (
+        .unclassified,
+        "This recommendation is the safe default, because the data has no specific `class`."
+      )
     }
   }
 }

@@ -16,7 +16,7 @@ package struct ContextParagraph {
   /// The system's purpose, or its location if no purpose is specified.
   package var short: String { purpose ?? place ?? "" }
 
-  /// Everything except the purpose.
+  /// The paragraph without the sentence about the system's purpose.
   package var details: String {
     [place, load, team, priorities].compactMap(\.self).joined(separator: " ")
   }
@@ -44,7 +44,7 @@ package struct ContextParagraph {
         + (zones > 0 ? " (\(Phrasing.count(zones, "zone")))" : "")
     }
     let names = places.count > 6 ? Phrasing.count(places.count, "region") : Phrasing.joined(places)
-    return "A \(stage)system in \(names)\(distance)."
+    return "The \(stage)system runs in \(names)\(distance)."
   }
 
   private var distance: String {
@@ -67,7 +67,7 @@ package struct ContextParagraph {
         "grows by a factor of \($0.value.factor.groupedText) per \($0.value.period.rawValue)"
       },
     ].compactMap(\.self)
-    return parts.isEmpty ? nil : "It \(Phrasing.joined(parts))."
+    return parts.isEmpty ? nil : "The system \(Phrasing.joined(parts))."
   }
 
   private var team: String? {
@@ -77,8 +77,7 @@ package struct ContextParagraph {
       team?.operators.map { Phrasing.count(Int($0.value), "operator") },
     ].compactMap(\.self)
     guard !people.isEmpty else { return nil }
-    let isOne = people.count == 1 && people[0].hasPrefix("1 ")
-    return "\(Phrasing.capitalized(Phrasing.joined(people))) \(isOne ? "runs" : "run") it."
+    return "The team that runs the system has \(Phrasing.joined(people))."
   }
 
   private var priorities: String? {

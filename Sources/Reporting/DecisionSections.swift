@@ -32,14 +32,15 @@ package struct DecisionSections {
 
   package var changed: [TemplateParts] { ranked.prefix(MarkdownReport.rowLimit).map(section) }
 
-  /// Changes first, then open decisions. Each group is ordered by its most severe finding.
+  /// The decisions that change the design, followed by those that the spec leaves open. Each of the
+  /// two groups is sorted by the severity of the related findings.
   package var ranked: [DecisionGroup] {
     let groups = ApproachSummary(report).ranked(changing)
     return groups.filter { $0.changes(in: analysis) } + groups.filter { !$0.changes(in: analysis) }
   }
 
-  /// One line per unchanged decision: the choice, its reasons and the closest alternative. They
-  /// need no action, so they are kept short.
+  /// One line for each unchanged decision, giving the choice, its reasons and the closest
+  /// alternative. These decisions need no action, so the lines are short.
   var kept: [String] { lines(unchanged, reasons: 2, rivals: 1) }
 
   /// One line per straightforward decision.
@@ -84,7 +85,8 @@ package struct DecisionSections {
     }
   }
 
-  /// Notes what the operations get, if that differs from the model they need.
+  /// Returns a note on the consistency model that the operations get, if it differs from the model
+  /// that they need.
   private func sufficiencyNote(_ group: DecisionGroup) -> String {
     guard group.topic.decides == .consistency, group.current == group.choice else { return "" }
     let names = Set(group.decisions.map(\.subject.name))
@@ -94,7 +96,7 @@ package struct DecisionSections {
       models != [group.option.id]
     else { return "" }
     let gets = names.count == 1 ? "It gets" : "They get"
-    // Merging does not preserve order. That takes a clock attached to each event.
+    // Merging does not preserve order. To preserve it, each event must carry a clock value.
     if group.option.id == "causal-plus", Self.unordered.isSuperset(of: models) {
       return
         " \(gets) \(Phrasing.joined(models.map(MarkdownText.code))); the event-ordering mechanism preserves the order."
@@ -220,7 +222,8 @@ package struct DecisionSections {
       ", line\(lines.count == 1 ? "" : "s") \(Phrasing.joined(lines.sorted().prefix(4).map(String.init)))"
   }
 
-  /// The arguments that apply, without duplicates that differ only in the subject's name.
+  /// Returns the arguments that apply. Arguments that differ only in the subject's name are listed
+  /// once.
   ///
   /// Arguments that apply to all subjects come first. The others name their subjects.
   private func texts(
@@ -306,7 +309,7 @@ package struct DecisionSections {
         further.append(MarkdownText.lowercasingFirst(title))
       }
     }
-    // The titles of distant options say little, so only the first few are listed.
+    // The titles of unlikely alternatives are of little use, so only the first few are listed.
     return (shown, further.count > 4 ? further.prefix(3) + ["\(further.count - 3) more"] : further)
   }
 
@@ -323,7 +326,7 @@ package struct DecisionSections {
     }
   }
 
-  /// Why an option is ruled out, or the arguments against it.
+  /// Returns the reason that an option is ruled out, or else the arguments against it.
   package func reason(_ group: DecisionGroup, _ option: Int) -> String? {
     let excluded = texts(group, of: option, \.excluded, \.excluded, limit: 1)
     if !excluded.isEmpty { return excluded[0] }
@@ -344,7 +347,8 @@ package struct DecisionSections {
     return "\(today). \(reason)"
   }
 
-  /// A condition to follow "when", with no initial capital or final period.
+  /// Formats a condition so that it can follow the word "when", with no initial capital or final
+  /// period.
   package func condition(_ template: TextTemplate, _ bindings: [Value]) -> String {
     MarkdownText.lowercasingFirst(String(prose.part(template, bindings).trimmingSuffix(".")))
   }
@@ -355,7 +359,8 @@ package struct DecisionSections {
     }
   }
 
-  /// What could change the choice: a close runner-up, or a fact that is not specified.
+  /// Describes what could change the choice, which is either a close runner-up or a fact that the
+  /// spec omits.
   package func uncertainty(_ group: DecisionGroup) -> String? {
     let decision = group.decisions[0]
     switch decision.confidence {

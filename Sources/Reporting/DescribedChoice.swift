@@ -13,8 +13,9 @@ extension DecisionGroup {
       || differsFromRecommendation(in: analysis)
   }
 
-  /// The current choice in the topic's wording, such as `4 voters in 2 zones`. If it differs between
-  /// subjects and is none of the options, the result names the subject that it describes.
+  /// Describes the current choice in the topic's own words, such as `4 voters in 2 zones`. If the
+  /// choice differs between subjects and matches none of the options, the result also names the
+  /// subject that it describes.
   package func described(in analysis: Analysis, prose: Prose) -> String? {
     let texts = decisions.prefix(8).map { decision in
       practice(of: decision, in: analysis).map {
@@ -42,7 +43,8 @@ extension DecisionGroup {
       if case .unknown = $0.origin { true } else { false }
     }
     guard case .string = value, isKnown else { return false }
-    // If the topic cannot recognize an option in a spec, that option may still be in use.
+    // If the topic has no way to detect the recommended option, the system may already use that
+    // option.
     return current.source.contains("'\(option.id)'")
   }
 }

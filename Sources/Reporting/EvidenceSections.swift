@@ -11,7 +11,8 @@ struct EvidenceSections {
 
   private var file: String { report.analysis.facts.file.name }
 
-  /// The comparison tables for a decision. Empty if no simulation informs it.
+  /// Returns the comparison tables for a decision. The result is empty if the decision has no
+  /// simulation results.
   ///
   /// - Parameter reason: Given an option's index, returns the argument against it, or its cost if
   ///   there is none.
@@ -52,7 +53,7 @@ struct EvidenceSections {
       "header": Self.line(titles), "rule": Self.rule(titles.count),
       "rows": comparison.rows.map { row($0, of: comparison) },
       "repeat": below.joined(separator: "\n\n"),
-      // Templates use this only for HTML output.
+      // Templates use this value only for HTML output.
       "chart": PageAnchor.evidence(index ?? 0).mark,
     ]
   }
@@ -105,8 +106,8 @@ struct EvidenceSections {
       } ?? "")
   }
 
-  /// A finding's counterexample, without and with the fix. A trace that was already shown is only
-  /// referenced.
+  /// Returns a finding's counterexample, both before and after the fix. If the trace was already
+  /// shown, the result refers to it instead of repeating it.
   ///
   /// - Parameters:
   ///   - shown: The rule under which each trace was shown, keyed by both trace id and scenario.
@@ -147,7 +148,8 @@ struct EvidenceSections {
     }
     let opening = group.isPresumed ? "Assuming no safeguard, when" : "When"
     let title = Self.markdown("\(opening) \(trace.fault), \(trace.outcome).")
-    // The same sequence of events on another component does not need a second diagram.
+    // Do not draw a second diagram if the same sequence of events was already drawn for another
+    // component.
     if isKnown { return ["title": "\(title) \(remedy)", "story": replay] }
     let lanes = trace.lanes + fixed.lanes.filter { !trace.lanes.contains($0) }
     let parts =
@@ -199,7 +201,7 @@ struct EvidenceSections {
       command: report.hasSpec ? example.command(file) : nil)
   }
 
-  /// The decisions that were not simulated because the budget ran out.
+  /// A note on the decisions that were not simulated because the simulation budget ran out.
   var leftOut: String? {
     let all = report.evidence.leftOut
     guard !all.isEmpty else { return nil }

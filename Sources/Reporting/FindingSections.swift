@@ -50,14 +50,15 @@ package struct FindingSections {
     }
   }
 
-  /// A section for each finding: its usual layout, with the reasoning and the related rules.
+  /// Returns a section for each finding. A section has the usual layout, plus the reasoning and the
+  /// related rules.
   func sections(_ findings: [PresentedFinding]) -> [TemplateParts] {
     // A trace that demonstrates several findings is shown under the first one.
     var shown: [String: String] = [:]
     return findings.enumerated().map { index, finding in
       let texts = finding.groups.enumerated().map { place, group in
         var text = section(group)
-        // A page draws one trace for each section.
+        // The HTML page draws one trace for each section.
         let trace =
           isForPage && place > 0
           ? nil
@@ -152,7 +153,8 @@ package struct FindingSections {
     return texts.isEmpty ? "the structure of the spec." : texts.joined(separator: " · ") + "."
   }
 
-  /// Up to three texts that differ by more than names.
+  /// Returns up to three texts, skipping any that differs from an earlier one only in the names
+  /// that it contains.
   private func distinct(_ texts: [String]) -> [String] {
     var seen = DistinctTexts()
     return Array(texts.filter { seen.isNew($0) }.prefix(3))

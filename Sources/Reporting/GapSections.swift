@@ -51,7 +51,7 @@ package struct GapSections {
     }
   }
 
-  /// Consistency models that cost latency and that no operation needs.
+  /// Notes on consistency models that add latency although no operation needs them.
   package var excess: [String] {
     analysis.operations.lazy.filter { !$0.excess.isEmpty && $0.missing.isEmpty }.prefix(6).map {
       operation in

@@ -2,7 +2,7 @@ import Knowledge
 
 /// Normalizes words for handbook lookup, ignoring case, punctuation, plurals and British spelling.
 package enum HandbookTokenizer {
-  /// Stop words: the parts of a query that do not identify its topic.
+  /// The stop words, which are ignored because they do not identify the topic of a query.
   private static let stopWords = Set(
     split(
       "a an the what is are how does do work why of in and with pattern algorithm protocol theorem "
@@ -14,7 +14,8 @@ package enum HandbookTokenizer {
       .split { !$0.isLetter && !$0.isNumber }.map { stem(String($0)) }
   }
 
-  /// A lookup key. `Two-Phase Commits` and `twophase commit` have the same key.
+  /// Returns the lookup key for a text. For example, `Two-Phase Commits` and `twophase commit` have
+  /// the same key.
   package static func key(_ text: String) -> String { split(text).joined() }
 
   /// The lookup key without stop words.

@@ -27,8 +27,8 @@ package struct JSONReport: Sendable {
   /// The document, with one list item per line and a trailing newline.
   package func text() -> String { pieces().joined() }
 
-  /// The document as chunks to write in order. They are rendered in batches on demand, so that a
-  /// large report is never in memory as a whole.
+  /// The document as a sequence of chunks to write in order. The chunks are rendered in batches on
+  /// demand, so that a large report is never held in memory all at once.
   package func pieces() -> AnySequence<String> {
     var batches: [() -> [String]] = [{ ["{\n  \"dsdesign\": 1"] }]
     for (key, section) in sections {

@@ -160,7 +160,7 @@ package struct MarkdownReport {
     view["learning"] = list(next.learning(notes))
   }
 
-  /// A list section, or `nil` if it would be empty.
+  /// Returns the template values for a list section, or `nil` if the list is empty.
   private func list(_ items: [some TemplateRepresentable], as name: String = "items")
     -> TemplateParts?
   {
@@ -269,7 +269,7 @@ package struct MarkdownReport {
   // MARK: Strengths
 
   private func strengths() -> [String] {
-    // With this many findings, a list of strengths is not useful.
+    // A list of strengths is not useful if there are many findings.
     guard analysis.findings.count <= Self.strengthLimit else { return [] }
     let faulted = affectedNames(atLeast: .medium)
     let met = analysis.operations.filter { operation in
@@ -285,7 +285,8 @@ package struct MarkdownReport {
     ]
   }
 
-  /// Returns the names of all subjects that the findings are about, are based on or affect.
+  /// Returns the names of all subjects that are involved in the findings, including those that a
+  /// finding is based on and those that it affects.
   private func affectedNames(atLeast severity: Severity) -> Set<String> {
     var names: Set<String> = []
     for finding in analysis.findings where finding.rule.severity >= severity {

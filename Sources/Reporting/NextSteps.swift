@@ -5,7 +5,7 @@ import Markup
 /// The Next Steps section: what to do first, which questions to answer and what to read.
 package struct NextSteps {
   package let report: Report
-  /// Formats a knowledge base text about a subject as sentences.
+  /// Renders a text from the knowledge base as complete sentences about its subject.
   package let text: (BoundText) -> String
   /// Formats a plain text that may contain names.
   package let plain: (String) -> String
@@ -27,8 +27,8 @@ package struct NextSteps {
 
   private var analysis: Analysis { report.analysis }
 
-  /// The plan steps that fix the most severe findings (the quickest first on a tie), followed by
-  /// the most severe remaining findings.
+  /// The plan steps that fix the most severe findings, followed by the most severe remaining
+  /// findings. Among steps of equal rank, the quickest comes first.
   ///
   /// Steps that only a decision calls for are omitted, because the team has to make that decision
   /// first.
@@ -124,7 +124,7 @@ package struct NextSteps {
     analysis.questions.prefix(limit).map(line)
   }
 
-  /// Questions without their consequences.
+  /// Returns the questions in the range, without the consequences of their answers.
   package func shortQuestionLines(_ range: Range<Int>) -> [String] {
     range.map { questionText(analysis.questions[$0]) }
   }
@@ -170,7 +170,7 @@ package struct NextSteps {
     }.joined(separator: " ")
   }
 
-  /// The most severe of the rules, and a count of the others.
+  /// Describes the most severe rule and says how many other rules there are.
   private func findingSummary(_ rules: [FindingRule], _ word: String) -> String? {
     guard let worst = rules.first else { return nil }
     let title = MarkdownText.lowercasingFirst(MarkdownText.fragment(worst.title))

@@ -96,7 +96,7 @@ package struct OperationRows {
     return "\(isLinearizable ? "linearizable" : models) \(scope(extent))"
   }
 
-  /// A consistency model as it is written in prose.
+  /// Returns the name of a consistency model in the form that is used in a sentence.
   static func words(forModel id: String) -> String {
     if id == "eventual" { return "eventually consistent" }
     return ["read-your-writes", "writes-follow-reads"].contains(id)
@@ -179,7 +179,7 @@ package struct OperationRow {
   package let gets: String
   package let verdict: String
 
-  /// Template rows, with otherwise identical operations merged into one row.
+  /// Returns the rows for the template. Operations that differ only in name share a row.
   static func merged(_ rows: [OperationRow]) -> [TemplateParts] {
     var groups: [(cells: [String], names: [String])] = []
     for row in rows {

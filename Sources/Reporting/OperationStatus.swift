@@ -185,7 +185,7 @@ extension Needs {
 }
 
 extension OperationAnalysis {
-  /// Whether it writes, publishes or consumes anything, so that an RPO applies to it.
+  /// Whether the operation writes, publishes or consumes anything. Only then does an RPO apply.
   package var canLoseData: Bool {
     ["writes", "publishes", "consumes"].contains { subject.record[$0] != .list([]) }
   }

@@ -36,6 +36,7 @@ struct PitfallList {
       return "\(names): \(MarkdownText.inline(text))"
     }
     let more = order.count - limit
-    return items + (more > 0 ? ["\(more) more; `dsdesign products show` lists them all."] : [])
+    return items
+      + (more > 0 ? ["Use `dsdesign products show` to see all pitfalls (\(more) more)."] : [])
   }
 }

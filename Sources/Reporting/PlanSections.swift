@@ -2,7 +2,7 @@ import Analysis
 import Knowledge
 import Markup
 
-/// Step-by-step plans that follow from decisions: sagas and migrations.
+/// The step-by-step plans for the sagas and migrations that the decisions require.
 package struct PlanSections {
   package let report: Report
   package let prose: Prose
@@ -81,7 +81,7 @@ package struct PlanSections {
     }
   }
 
-  /// How to find out whether a step ran.
+  /// Returns instructions for finding out whether a step ran.
   private func statusCheck(_ step: SagaPlan.Step) -> String {
     step.keyless.isEmpty
       ? "look it up by its idempotency key"

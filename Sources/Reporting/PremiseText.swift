@@ -2,7 +2,7 @@ import Analysis
 import Diagnostics
 import Expressions
 
-/// Formats the facts behind a conclusion, quoting the spec for facts that it states.
+/// Formats the facts that led to a conclusion. Facts that the spec states are quoted from the spec.
 package struct PremiseText {
   package let analysis: Analysis
 
@@ -54,7 +54,8 @@ package struct PremiseText {
       }.prefix(6))
   }
 
-  /// The rest of a sentence about the fact: `is 4 (line 12)` or `is not specified`.
+  /// Returns the words that follow the fact's name in a sentence, such as `is 4 (line 12)` or `is
+  /// not specified`.
   ///
   /// - Parameter style: Formats the value.
   package func predicate(_ premise: FactPremise, _ style: (String) -> String) -> String {

@@ -4,7 +4,7 @@ import Knowledge
 import Markup
 import Verification
 
-/// An analysis that is ready to render.
+/// An analysis together with everything that is needed to render it.
 ///
 /// All renderers read the same value, so the Markdown and JSON reports cannot disagree. Texts are
 /// rendered on demand.
@@ -88,13 +88,14 @@ package struct DecisionGroup: Sendable {
   }
 }
 
-/// Findings of one rule that are all accepted or all open, and all stated or all presumed.
+/// A group of findings from the same rule. They are either all accepted or all open, and either all
+/// stated or all presumed.
 package struct FindingGroup: Sendable {
   package let rule: FindingRule
   /// The findings in the group, one for each subject. The array is never empty.
   package let findings: [Finding]
 
-  /// The first trace among the findings.
+  /// The trace of the first finding that has one.
   package var violation: ModelViolation? { findings.lazy.compactMap(\.violation).first }
 
   /// The subjects as code spans, truncated if there are many.

@@ -1,4 +1,4 @@
-/// Shortens Markdown or plain text at the ends of sentences.
+/// Shortens Markdown or plain text by cutting it at a sentence boundary.
 enum Sentences {
   static func first(_ text: String) -> String { split(text)[0] }
 

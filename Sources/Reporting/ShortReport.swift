@@ -2,13 +2,14 @@ import Analysis
 import Knowledge
 import Markup
 
-/// The default report: what a reader needs to decide and to act. `--detail full` shows the rest.
+/// The default report, which contains only what a reader needs to make decisions and act on them.
+/// `--detail full` shows the rest.
 struct ShortReport {
   let report: Report
   private let prose: Prose
   private let summary: FindingSummary
-  /// Whether the report omits reasons and alternatives. It does so if there are many findings, to
-  /// stay short.
+  /// Whether the report omits reasons and alternatives. They are omitted to keep the report short
+  /// if there are many findings.
   private let isBrief: Bool
   /// The findings of medium severity or higher.
   let findings: [PresentedFinding]
@@ -67,10 +68,11 @@ struct ShortReport {
       analysis, limit: Self.operationLimit, isBrief: isBrief)
   }
 
-  /// Serious findings are laid out in full. In a long report, the last ones get one line each.
+  /// Adds the findings. Serious findings are shown in full, but in a long report, the last findings
+  /// get only one line each.
   private func addSteps(to view: inout TemplateParts) {
     var findings = findings
-    // Minor findings are listed too if there is room.
+    // If there are only a few findings in total, list the minor ones too.
     let total = summary.allEntries.count
     if total > findings.count, total <= Self.findingLimits.explained {
       findings = FindingPresenter(report).all()
@@ -89,7 +91,7 @@ struct ShortReport {
     let hidden = counts.stated + counts.toVerify - findings.reduce(0) { $0 + $1.findings.count }
     if hidden > 0 {
       let noun = summary.entries.count > findings.count ? "more finding" : "minor finding"
-      view["stepsNote"] = "\(Phrasing.count(hidden, noun)) not shown; use `--detail full`."
+      view["stepsNote"] = "Use `--detail full` to see \(Phrasing.count(hidden, noun))."
     } else if findings.isEmpty {
       view["stepsNote"] = "No changes are needed."
     }
@@ -105,7 +107,7 @@ struct ShortReport {
     view["pitfalls"] = list(pitfalls)
     view["accepted"] = list(accepted)
     if conflicts.isEmpty, pitfalls.isEmpty, accepted.isEmpty, failures == nil {
-      view["noTradeOffs"] = "None beyond those listed above."
+      view["noTradeOffs"] = "There are no trade-offs other than those listed above."
     }
   }
 
@@ -125,12 +127,13 @@ struct ShortReport {
     var view: TemplateParts = ["rows": OperationRow.merged(Array(rows.prefix(Self.operationLimit)))]
     let more = analysis.operations.count - min(rows.count, Self.operationLimit)
     if more > 0 {
-      view["more"] = "\(ValueText.grouped(Int64(more))) more not shown; use `--detail full`."
+      view["more"] = "Use `--detail full` to see \(Phrasing.count(more, "more operation"))."
     }
     return view
   }
 
-  /// The conservative assumptions, each of which chooses the weaker of two possible cases.
+  /// The conservative assumptions. In each one, the analysis assumes the weaker of two possible
+  /// cases.
   private var assumed: [String] {
     analysis.assumptions.filter(\.isCautious).prefix(3).map {
       "\(MarkdownText.fragment(String($0.meaning.trimmingSuffix(".")))): \(MarkdownText.inline($0.value)) (\(Phrasing.subjects($0.facts, limit: 2, style: MarkdownText.code)))"
@@ -152,7 +155,7 @@ struct ShortReport {
     guard !findings.isEmpty else {
       return "Go through `dsdesign checklist` before the next topology change."
     }
-    return "Start with step 1, and analyze again after each step."
+    return "Start with step 1. Rerun the analysis after each step."
   }
 
   /// The questions whose answers could reveal a serious finding. If there are only a few, the next

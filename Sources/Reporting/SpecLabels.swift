@@ -4,7 +4,8 @@ import JSONDocument
 
 /// The labels of a spec: keys that change which rules apply but not how the system behaves.
 enum SpecLabels {
-  /// Each label with the subjects whose findings it can affect. `null` stands for all subjects.
+  /// Lists each label with the subjects whose findings the label can affect. A value of `null`
+  /// means all subjects.
   static func json(_ analysis: Analysis) -> [JSONValue] {
     func label(_ fact: String, _ value: String?, _ subjects: [String]?) -> JSONValue {
       [

@@ -3,14 +3,14 @@ import Analysis
 /// Formats a plan step as one line, so that it reads the same everywhere in the report.
 package struct StepLine {
   package let analysis: Analysis
-  /// Formats a knowledge base text about a subject as sentences.
+  /// Renders a text from the knowledge base as complete sentences about its subject.
   package let text: (BoundText) -> String
   /// Formats a name or id for use in a sentence.
   package let name: (String) -> String
   /// Formats a step that consists of setting changes as a sentence.
   package var settings: (PlannedStep) -> String = { $0.text }
 
-  /// The action, its subjects and the rules that call for it.
+  /// Returns a line that gives the action, its subjects and the rules that require it.
   ///
   /// A finding's fix is cut to its first sentence, because the finding's own section has the full
   /// text.

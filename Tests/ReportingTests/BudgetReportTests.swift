@@ -45,7 +45,7 @@ import Testing
       ])
     #expect(BudgetChange.changes(new, old).map(\.isTighter) == [false])
     #expect(BudgetChange.changes(old, old).isEmpty)
-    // A report from before budgets existed.
+    // Use a report that has no budgets, as older versions wrote it.
     #expect(BudgetChange.changes(["dsdesign": 1], new).isEmpty)
   }
 }

@@ -55,6 +55,6 @@ struct CallChainTests {
     let analysis = try Self.analysis("book: {service: api, duration: 2s, timeout: 1s}")
     let numbers = NumbersSections(analysis: analysis)
     #expect(numbers.row(0, alike: [0])["p99"]?.hasPrefix("2") == true)
-    #expect(numbers.row(1, alike: [1])["p99"]?.hasSuffix(" s, past its 1 s timeout") == true)
+    #expect(numbers.row(1, alike: [1])["p99"]?.hasSuffix(" s, longer than its 1 s timeout") == true)
   }
 }

@@ -44,7 +44,7 @@ import Testing
     let svg = chart.svg
     #expect(svg.contains("curve c0") && svg.contains("bound c0") && svg.contains("curve c1"))
     #expect(!svg.contains("bound c1"))
-    // 25% until 20 ms, then clamped to 100%.
+    // The value is 25% until 20 ms, and is then clamped to 100%.
     let path = try #require(svg.firstMatch(of: #/curve c1" d="M([^"]+)"/#)).output.1
     let points = path.split(separator: " L").map { $0.split(separator: " ") }
     #expect(points.first == ["0", "150"] && points.last == ["1000", "0"])
@@ -79,7 +79,8 @@ import Testing
     let lanes = LinkLanes(ends.map { .init(first: $0, second: $1, label: "") })
     #expect(lanes.lane == [3, 0, 0, 0, 1, 2])
     #expect(lanes.count == 4)
-    // At region 1: the link up to region 0, then the outer downward link, then the inner one.
+    // At region 1, the upward link to region 0 comes first, followed by the outer and then the
+    // inner downward link.
     #expect(lanes.share(of: 1, in: 1) == 0.25)
     #expect(lanes.share(of: 5, in: 1) == 0.5)
     #expect(lanes.share(of: 2, in: 1) == 0.75)

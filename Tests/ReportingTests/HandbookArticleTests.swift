@@ -59,7 +59,7 @@ import Testing
     #expect(handbook.page("replication", isFull: true)?.hasSuffix(decision) == true)
   }
 
-  /// A screen is 50 lines of 100 columns.
+  /// The test assumes that a screen has 50 lines of 100 columns.
   @Test func `a page fits on two screens`() {
     for article in articles {
       let text = TerminalDocument.text(of: handbook.page(article), width: 100, isColoured: false)

@@ -3,7 +3,8 @@ import Testing
 
 @testable import Reporting
 
-/// The approach, steps and migrations say each thing once, and only for the subjects it applies to.
+/// Checks that the approach, steps and migrations do not repeat advice, and that they give advice
+/// only for the subjects that it applies to.
 @Suite struct PlanTests {
   private static func count(_ part: String, in text: String) -> Int {
     text.components(separatedBy: part).count - 1

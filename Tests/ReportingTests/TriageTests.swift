@@ -5,9 +5,10 @@ import Testing
 
 @testable import Reporting
 
-/// Comparing findings with a baseline report.
+/// Tests the comparison of findings with a baseline report.
 @Suite struct TriageTests {
-  /// Order data in one region, written by operations that must not lose it.
+  /// A spec that stores orders in one region. The operations that write the orders must not lose
+  /// them.
   static let yaml = """
     dsdesign: 1
     system: {name: Shop}

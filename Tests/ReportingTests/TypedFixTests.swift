@@ -18,7 +18,7 @@ struct TypedFixTests {
     for _ in 0..<12 {
       let serious = ShortReport(try Sample.verified(file)).findings.filter { $0.severity >= .high }
       if serious.isEmpty { return }
-      // A patch that touches the lines of an earlier one waits for the next round.
+      // If a patch changes the same lines as an earlier patch, apply it in the next round.
       var edits: [TextEdit] = []
       for fix in serious.flatMap(\.changes).compactMap(\.fix) {
         let overlaps = fix.edits.contains { new in

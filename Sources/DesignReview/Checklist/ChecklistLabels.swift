@@ -3,11 +3,11 @@ import Checklist
 import Knowledge
 import Reporting
 
-/// Text about answers that all checklist formats share.
+/// Descriptions of checklist answers. All output formats use the same descriptions.
 enum ChecklistLabels {
   static func answer(_ answer: ChecklistAnswer?) -> String { answer?.rawValue ?? "unknown" }
 
-  /// Returns the answer to a checklist item that the spec supports.
+  /// Returns the answer to a checklist item according to the spec.
   static func shown(_ item: PreparedItem) -> String { answer(item.answer) }
 
   /// For example, "`stores.db.failover.fencing` changed from none to token".

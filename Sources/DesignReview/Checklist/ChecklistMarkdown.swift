@@ -40,7 +40,7 @@ package struct ChecklistMarkdown {
     return text
   }
 
-  /// A one-sentence status.
+  /// A sentence that summarizes the status of the checklist.
   package var summary: String { ChecklistLabels.summary(state) }
 
   /// One row per item.
@@ -61,8 +61,8 @@ package struct ChecklistMarkdown {
     return ([head] + rows).joined(separator: "\n")
   }
 
-  /// The action items: stale answers with the changed facts, gaps, and answers that the spec
-  /// contradicts.
+  /// The items that need action. These are stale answers (with the facts that changed), gaps, and
+  /// answers that the spec contradicts.
   package var gaps: [String] {
     state.entries.compactMap { entry in
       let item = entry.prepared.item

@@ -3,7 +3,7 @@ import Knowledge
 import Reporting
 import Verification
 
-/// The results of the model checker and the capacity budgets that bear on a checklist item.
+/// The model checker's results and the capacity budgets that are relevant to a checklist item.
 extension ChecklistPage {
   private static let traceLimit = 3
 

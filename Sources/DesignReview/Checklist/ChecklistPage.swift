@@ -50,7 +50,8 @@ package struct ChecklistPage {
     ]
   }
 
-  /// A heading with the answer that the spec supports, and the evidence, most important first.
+  /// A heading that gives the answer according to the spec, followed by the evidence in order of
+  /// importance.
   package var findings: [Paragraph] {
     let prepared = entry.prepared
     let heading = Paragraph(

@@ -13,7 +13,8 @@ struct BehavioralFailureModes {
 
   var modes: [FailureMode] { callees + holders + redeliveries + changes }
 
-  /// The proposed mitigation, or the one already in place if none is proposed.
+  /// Returns the proposed mitigation. If none is proposed, returns the mitigation that is already
+  /// in place.
   private func mitigated(
     _ failure: ComputedFailure.Kind, of names: Set<String>, isHarmless: Bool
   ) -> String {

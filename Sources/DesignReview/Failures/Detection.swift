@@ -15,19 +15,20 @@ struct Detection {
   func silent(_ words: String) -> Detection { Detection(text: "\(text); \(words)", score: 5) }
 }
 
-/// Derives from the spec how the failure of each component is detected.
+/// Uses the spec to determine how the failure of each component is detected.
 struct Detectors {
   let analysis: Analysis
 
   private var description: SystemDescription { analysis.description }
 
-  /// Detection for one store or service.
+  /// Returns how the failure of one store or service is detected.
   func detection(of name: String) -> Detection {
     watched(name) ?? automaticFailoverDetection(name) ?? healthCheckDetection(name)
       ?? Detection(text: "no monitoring is specified for \(MarkdownText.tableCode(name))", score: 4)
   }
 
-  /// Detection for a location, based on the components in it. The worst score applies.
+  /// Returns how the outage of a location is detected. The result has the worst score among the
+  /// components in that location.
   func detection(of names: [String], at places: [String]) -> Detection {
     if places.count == 1, let watched = watched(places[0]) { return watched }
     let all = names.map { (name: $0, detection: detection(of: $0)) }
@@ -43,7 +44,8 @@ struct Detectors {
       score: all.map(\.detection.score).max() ?? 4)
   }
 
-  /// Detection by the most effective failure detector that the spec declares for the component.
+  /// Returns the detection that the most effective of the component's declared failure detectors
+  /// provides.
   func watched(_ name: String) -> Detection? {
     let watchers = description.failureDetection.entries.filter {
       $0.value.watches?.value.text == name && $0.value.method?.value != .undetected
@@ -64,7 +66,7 @@ struct Detectors {
 
   private func score(milliseconds: Double?) -> Int { (milliseconds ?? .infinity) <= 10_000 ? 1 : 2 }
 
-  /// Detection by a store that fails over automatically.
+  /// Returns the detection that a store's automatic failover provides.
   private func automaticFailoverDetection(_ name: String) -> Detection? {
     guard let subject = analysis.facts.all(.store).first(where: { $0.name == name }),
       case .bool(true)? = subject.record["automatic_failover"]
@@ -83,7 +85,7 @@ struct Detectors {
       score: score(milliseconds: stated.map { $0 / .milliseconds(1) }))
   }
 
-  /// Detection by a health check.
+  /// Returns the detection that a health check provides.
   private func healthCheckDetection(_ name: String) -> Detection? {
     let run = description.services[name]?.value.run ?? description.stores[name]?.value.run
     guard let check = run?.healthCheck?.value, let depth = check.depth?.value, depth != .unchecked

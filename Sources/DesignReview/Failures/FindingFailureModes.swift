@@ -2,9 +2,9 @@ import Analysis
 import Knowledge
 import Markup
 
-/// Failure modes that are not the loss of a single component: concurrent clients, duplicates, clock
-/// skew, overload and operator error. One is listed only if a finding shows that it affects this
-/// system.
+/// Failure modes other than the loss of a single component: concurrent clients, duplicates, clock
+/// skew, overload and operator error. Such a failure mode is listed only if a finding shows that it
+/// affects this system.
 struct FindingFailureModes {
   let builder: ReviewBuilder
   private let redelivery: ComputedFailure
@@ -16,8 +16,8 @@ struct FindingFailureModes {
 
   var modes: [FailureMode] { builder.analysis.knowledge.failurePatterns.flatMap(modes) }
 
-  /// One failure mode per subject with a finding that matches the pattern, rated by the most severe
-  /// finding.
+  /// Returns a failure mode for each subject that has a finding that matches the pattern. The
+  /// subject's most severe finding determines the rating.
   private func modes(_ pattern: FailurePattern) -> [FailureMode] {
     var found: [(subject: Subject, isSevere: Bool)] = []
     for group in builder.numbering.findings

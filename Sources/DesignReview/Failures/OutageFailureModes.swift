@@ -58,7 +58,8 @@ struct OutageFailureModes {
     }
   }
 
-  /// Merges zones, and nodes of one component in one role, whose failures have the same effects.
+  /// The events after merging those that have the same effects. Zones can be merged with each
+  /// other, and so can nodes that have the same component and role.
   private var merged: [Event] {
     var merged: [Event] = []
     for event in events {
@@ -79,8 +80,8 @@ struct OutageFailureModes {
     return first.component == second.component && first.role == second.role
   }
 
-  /// The outage of a single-zone region is redundant with the outage of its zone, which is more
-  /// likely.
+  /// Whether a region outage duplicates a zone outage. If a region has only one zone, only the zone
+  /// outage is listed, because it is more likely.
   private func isRedundant(_ region: Event, by events: [Event]) -> Bool {
     region.kind == .region
       && onlyZone(region.names[0]).map { zone in

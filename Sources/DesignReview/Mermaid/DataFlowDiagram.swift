@@ -13,7 +13,7 @@ package struct DataFlowDiagram {
     self.description = description
   }
 
-  /// A diagram with more operations than this is unreadable.
+  /// The maximum number of operations to draw. A diagram with more operations is unreadable.
   package static let operationLimit = 25
 
   /// An edge between two components. Node IDs are numbered in spec order: `o0` for operations, `d0`

@@ -8,7 +8,8 @@ import Reporting
 struct TopologyDiagram {
   let analysis: Analysis
 
-  /// Above this many boxes the diagram is unreadable, so each zone shows only counts.
+  /// The maximum number of boxes that keeps the diagram readable. If there are more, each zone
+  /// shows only the number of components.
   private static let boxLimit = 60
   /// The maximum number of regions to draw.
   private static let regionLimit = 12
@@ -87,7 +88,7 @@ struct TopologyDiagram {
     return place
   }
 
-  /// Declared regions first, then those that appear only in a component's location.
+  /// The declared regions, followed by the regions that appear only in a component's location.
   private func regionNames(_ boxes: [Box]) -> [String] {
     var seen: Set<String> = []
     let declared = description.topology?.regions.names ?? []

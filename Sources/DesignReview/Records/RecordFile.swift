@@ -5,8 +5,8 @@ import Markup
 /// A decision record on disk: the decision that it covers, its status, and any notes that users
 /// added below the marker.
 struct RecordFile {
-  /// Everything below this line belongs to the user. Stored records are recognized by this exact
-  /// text.
+  /// The marker line in a record. Everything below the marker belongs to the user. Stored records
+  /// are recognized by this exact text.
   static let marker = "<!-- dsdesign writes down to here; what stands below is kept as it is -->"
 
   let name: String
@@ -142,7 +142,7 @@ struct RecordFile {
 }
 
 extension String {
-  /// The string without one pair of enclosing quotes.
+  /// The string with its outermost pair of quotes removed, if it has one.
   fileprivate var trimmingQuotes: String {
     for quote in ["\"", "'"] where count >= 2 && hasPrefix(quote) && hasSuffix(quote) {
       return String(dropFirst().dropLast())

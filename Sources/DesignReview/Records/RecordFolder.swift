@@ -51,7 +51,8 @@ package struct RecordFolder {
     return changed.filter(\.isNew) + changed.filter { !$0.isNew }
   }
 
-  /// Refreshes the records for this decision, and adds one for any subjects that they do not cover.
+  /// Refreshes the records for this decision, and adds a record for any subjects that the existing
+  /// records do not cover.
   private mutating func cover(_ group: DecisionGroup) {
     var rest = group.decisions
     for index in records.indices

@@ -3,7 +3,7 @@ import Analysis
 extension Finding {
   /// Identifies the finding across runs by its rule and subject.
   ///
-  /// It does not change when lines move or numbers in the message change.
+  /// The fingerprint stays the same when lines move or when numbers in the message change.
   package var fingerprint: String { "\(rule.id)@\(subject.path)" }
 
   /// The fingerprints that an earlier report may use, including those with former rule ids.

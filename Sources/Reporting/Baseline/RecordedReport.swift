@@ -72,7 +72,7 @@ extension JSONValue {
 
   package var flag: Bool? { if case .bool(let flag) = self { flag } else { nil } }
 
-  /// Any number as a double.
+  /// The value as a `Double`, if it is any kind of number.
   package var number: Double? {
     switch self {
     case .int(let number): Double(number)

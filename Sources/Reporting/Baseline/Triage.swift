@@ -6,9 +6,10 @@ package struct Triage: Sendable {
   package enum FindingStatus: Sendable, Equatable {
     /// An accepted risk that has not expired. `isKnown` is true if the baseline also has it.
     case accepted(isKnown: Bool)
-    /// The baseline has the same finding, not accepted and with at least the same severity.
+    /// The baseline has the same finding with the same or a higher severity, and the finding was
+    /// not accepted there.
     case known
-    /// Neither accepted nor known.
+    /// The finding is neither an accepted risk nor known from the baseline.
     case open(OpenReason)
   }
 
@@ -16,11 +17,11 @@ package struct Triage: Sendable {
   package enum OpenReason: Sendable, Equatable {
     /// There is no baseline.
     case notCompared
-    /// Not in the baseline.
+    /// The finding is not in the baseline.
     case new
-    /// Accepted in the baseline, but no longer accepted.
+    /// The finding was an accepted risk in the baseline, but it is no longer accepted.
     case acceptanceExpired
-    /// Less severe in the baseline.
+    /// The finding had a lower severity in the baseline.
     case moreSevere
   }
 
@@ -43,7 +44,8 @@ package struct Triage: Sendable {
     isCompared = false
   }
 
-  /// Findings that are in the baseline are known, not open.
+  /// Compares the findings with a baseline. A finding that is in the baseline is classified as
+  /// known rather than open.
   ///
   /// Each baseline finding matches at most one current finding. It must have the same rule and
   /// subject and be at least as severe. It must also be unaccepted, so that a risk is reviewed
@@ -57,7 +59,8 @@ package struct Triage: Sendable {
       old[finding.fingerprint, default: []].append(index)
     }
     var isMatched = [Bool](repeating: false, count: baseline.findings.count)
-    /// Claims the first unmatched baseline finding that has this fingerprint and satisfies `suits`.
+    /// Finds the first unmatched baseline finding that has this fingerprint and satisfies `suits`,
+    /// and marks it as matched.
     func take(_ finding: Finding, _ suits: (RecordedFinding) -> Bool) -> Bool {
       let free = finding.fingerprints.flatMap { old[$0] ?? [] }.first {
         !isMatched[$0] && suits(baseline.findings[$0])

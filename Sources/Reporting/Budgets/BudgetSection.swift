@@ -2,7 +2,8 @@ import Analysis
 import Budgets
 import Markup
 
-/// The table of the tightest capacity budgets, the first bottleneck, and what was not checked.
+/// The capacity section, which shows the budgets with the least headroom, the first bottleneck and
+/// the budgets that were not checked.
 struct BudgetSection {
   let analysis: Analysis
   let prose: Prose
@@ -23,7 +24,7 @@ struct BudgetSection {
     if shown.count > limit {
       let format = isFull ? "--format json" : "--detail full"
       view["hidden"] =
-        "\(ValueText.grouped(Int64(shown.count - limit))) more not shown; use `\(format)`."
+        "Use `\(format)` to see \(Phrasing.count(shown.count - limit, "more budget"))."
     }
     view["unchecked"] = unchecked(limit: isFull ? 12 : 3)
     return view
@@ -85,7 +86,7 @@ struct BudgetSection {
       let subjects = Phrasing.subjects(group.subjects, limit: 2, style: MarkdownText.code)
       return "\(group.kind.rawValue) for \(subjects) (needs \(MarkdownText.code(group.needs)))"
     }
-    let more = groups.count > limit ? "; \(groups.count - limit) more" : ""
-    return "Not checked: \(listed.joined(separator: "; "))\(more)."
+    let more = groups.count > limit ? "; and \(groups.count - limit) more" : ""
+    return "These budgets could not be checked: \(listed.joined(separator: "; "))\(more)."
   }
 }

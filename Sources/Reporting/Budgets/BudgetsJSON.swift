@@ -9,7 +9,7 @@ import SystemGraph
 struct BudgetsJSON: Sendable {
   let analysis: Analysis
 
-  /// Unchecked budgets of one kind that need the same key.
+  /// A group of unchecked budgets that are of the same kind and lack the same spec key.
   struct Group: Sendable {
     let kind: Budget.Kind
     let needs: String

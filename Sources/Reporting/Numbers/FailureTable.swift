@@ -11,7 +11,7 @@ package struct FailureTable {
   /// A note that says that operations or failures were omitted, or `nil` if the table is complete.
   package let more: String?
 
-  /// A row for a group of operations that have the same outcome as each other in every failure.
+  /// A row for a group of operations that every failure affects in the same way.
   package struct Row {
     package let operations: String
     package let cells: [String]

@@ -147,7 +147,8 @@ struct NumbersJSON {
   }
 
   private func pairs(_ pairs: [(first: FailureCase, second: FailureCase)]) -> JSONValue {
-    // Thousands of pairs share a few hundred failures, so each failure is converted once.
+    // There can be thousands of pairs but only a few hundred distinct failures, so convert each
+    // failure only once.
     var known: [FailureCase: JSONValue] = [:]
     func shown(_ loss: FailureCase) -> JSONValue {
       if let value = known[loss] { return value }

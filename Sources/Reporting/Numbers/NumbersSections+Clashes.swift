@@ -16,7 +16,7 @@ extension NumbersSections {
         text +=
           ways.count == 1
           ? " It is feasible only if \(ways[0])."
-          : " Any one of these resolves the conflict: \(ways.joined(separator: "; "))."
+          : " Any one of these options resolves the conflict: \(ways.joined(separator: "; "))."
       }
       // If a decision resolves the conflict, do not also resolve it by priority.
       let priorities: (way: Int, keeps: String?)? =
@@ -42,7 +42,7 @@ extension NumbersSections {
     }
   }
 
-  /// A note for when the priorities would give up consistency but the decisions keep it.
+  /// Returns a note if the spec's priorities favor giving up consistency but the decisions keep it.
   func consistencyNote(_ clash: FeasibilityConflict) -> String {
     guard !clash.isDecided, let settled = clash.settled,
       clash.relaxations[settled].gives.contains("consistency"),

@@ -98,15 +98,16 @@ extension NumbersSections {
     return row
   }
 
-  /// An estimated latency as every table and chart shows it.
+  /// Formats an estimated latency. All tables and charts use this format.
   package static func latencyText(_ milliseconds: Double, of operation: OperationNumbers) -> String
   {
     let text = (operation.isLatencyBound ? "at least " : "") + time(milliseconds)
     guard let timeout = operation.timeoutMilliseconds, milliseconds > timeout else { return text }
-    return "\(text), past its \(time(timeout)) timeout"
+    return "\(text), longer than its \(time(timeout)) timeout"
   }
 
-  /// Explains the estimates that are only bounds; `nil` if there are none.
+  /// A note on the estimates that are only upper or lower bounds, or `nil` if there are no such
+  /// estimates.
   package var boundNote: String? {
     let isAnyBound = numbers.operations.contains {
       $0.isLatencyBound && $0.latency != nil || $0.isAvailabilityBound && $0.availability != nil
@@ -202,7 +203,8 @@ extension NumbersSections {
     estimate.statedCeiling < target || 1 - estimate.availability > 1.5 * (1 - target)
   }
 
-  /// The freshness cell for reads from a store with unknown guarantees.
+  /// Returns the text of the freshness column for an operation that reads from a store with unknown
+  /// guarantees.
   private func unknownFreshness(_ index: Int) -> String? {
     let operation = analysis.operations[index]
     guard operation.provided == nil, case .list(let reads)? = operation.subject.record["reads"]

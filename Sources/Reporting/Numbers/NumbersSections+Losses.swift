@@ -19,7 +19,8 @@ extension NumbersSections {
   /// The effect of each failure on each operation.
   package var failureTable: FailureTable? { outcomes.map { failureTable($0.columns, $0.rows) } }
 
-  /// The failures in display order, and their outcomes for each group of similar operations.
+  /// The failures in display order, together with their outcomes for each group of similar
+  /// operations.
   var outcomes:
     (
       columns: [FailureColumn],
@@ -152,7 +153,8 @@ extension NumbersSections {
     return text + dataLossText(outcome)
   }
 
-  /// The data loss, worst kind first. Names the stores if they lose different things.
+  /// Describes the data loss, starting with the worst kind. The text names the stores if the kind
+  /// of loss differs between them.
   private func dataLossText(_ outcome: FailureOutcome) -> String {
     guard !outcome.losesIn.isEmpty else {
       return switch outcome.loses {
@@ -188,7 +190,7 @@ extension NumbersSections {
       "\(names) \(stores.count == 1 ? "acknowledges" : "acknowledge") writes before flushing them to disk. Replication does not help if all replicas lose power at the same time."
   }
 
-  /// Failures that an operation is required to survive but does not.
+  /// Notes on the failures that an operation must survive but does not survive.
   private var unmetSurvival: [String] {
     var found: [(level: String, things: [String], names: [String])] = []
     for subject in analysis.operations.map(\.subject) {
@@ -208,7 +210,7 @@ extension NumbersSections {
     }
   }
 
-  /// Nodes that are single points of failure.
+  /// Notes on the nodes that are single points of failure.
   private var singlePointNotes: [String] {
     var users: [(node: String, names: [String])] = []
     for way in details.ways {
@@ -238,7 +240,7 @@ extension NumbersSections {
     }
   }
 
-  /// Writes that continue after a replica fails, but with higher latency.
+  /// Notes on writes that still succeed after a replica fails, but take longer.
   private var distantReplicaNotes: [String] {
     let named = Set(details.namedStandbys.map(\.store))
     return details.fartherCopies.filter { !named.contains($0.store) }.prefix(4).map { found in
@@ -248,7 +250,8 @@ extension NumbersSections {
     }
   }
 
-  /// The smallest pairs of failures that stop operations with no single point of failure.
+  /// For operations that have no single point of failure, notes on the smallest pairs of failures
+  /// that cause an outage.
   private var pairs: [String] {
     var lines: [(names: [String], text: String)] = []
     for way in details.ways.prefix(12) {
@@ -267,7 +270,7 @@ extension NumbersSections {
     }
   }
 
-  /// Notes on what exceeded the limits of the analysis.
+  /// Notes on the failures that were not analyzed because there were too many of them.
   private var leftOut: [String] {
     func line(_ ways: [NumberDetails.RouteDetails], _ text: (String) -> String) -> [String] {
       let names = ways.flatMap(\.operations).map { analysis.operations[$0].subject.name }

@@ -62,7 +62,8 @@ extension NumbersSections {
       : { !["2pc", "saga-orchestration"].contains($0.id) }
     let budget = analysis.operations[operation].budget
     let options = way.options.filter(wanted)
-    // A single figure is not a comparison, and the estimates table already shows it.
+    // With only one figure there is nothing to compare, and the estimates table already shows that
+    // figure.
     guard Set(options.map(\.p99Milliseconds)).count > 1 else { return nil }
     // If the operation uses quorum writes but does not get the consistency that it needs, the
     // latency of those writes does not show what that consistency would cost.

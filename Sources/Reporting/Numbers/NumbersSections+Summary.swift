@@ -84,7 +84,8 @@ extension NumbersSections {
       }
     ]
     if merged.count > Self.failureLimit {
-      view["more"] = "\(merged.count - Self.failureLimit) more not shown; use `--detail full`."
+      let more = Phrasing.count(merged.count - Self.failureLimit, "more failure")
+      view["more"] = "Use `--detail full` to see \(more)."
     }
     return view
   }
@@ -104,7 +105,7 @@ extension NumbersSections {
     case .refuses:
       guard !outcome.refusedIn.isEmpty else { return "down" }
       return failure.kind == .cutOff && outcome.refusedIn == [failure.name]
-        ? "down there" : "down in \(outcome.refusedIn.map(code).joined(separator: ", "))"
+        ? "down in that region" : "down in \(outcome.refusedIn.map(code).joined(separator: ", "))"
     }
   }
 }

@@ -22,7 +22,7 @@ package struct NumbersSections {
 
   package static func time(_ milliseconds: Double) -> String {
     guard milliseconds.isFinite else { return "unbounded" }
-    // Round to three significant digits, which is as precise as the models are.
+    // Round to three significant digits, because the models are no more precise than that.
     var scale = 1.0
     while milliseconds / scale >= 1000 { scale *= 10 }
     while milliseconds > 0, milliseconds / scale < 100, scale > 0.0001 { scale /= 10 }

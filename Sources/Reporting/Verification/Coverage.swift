@@ -21,7 +21,7 @@ package struct Coverage {
     }
   }
 
-  /// For example "11 checks: 8 hold, 3 violated".
+  /// The number of checks by result, such as "11 checks: 8 hold, 3 violated".
   package var totals: String {
     let holding = report.checks.count - violated - undecided
     let parts = [

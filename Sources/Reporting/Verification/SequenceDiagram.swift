@@ -18,7 +18,7 @@ package struct SequenceDiagram {
     MarkdownText.clean(event.label.replacing("`", with: ""))
   }
 
-  /// A fenced code block.
+  /// Returns the diagram as a fenced code block.
   package func markdown(_ style: Style) -> String {
     let lines = style == .text ? ["```text"] + text : ["```mermaid"] + mermaid
     return (lines + ["```"]).joined(separator: "\n")

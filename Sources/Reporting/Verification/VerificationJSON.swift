@@ -43,7 +43,7 @@ package enum VerificationJSON {
     ]
   }
 
-  /// The violation behind a finding.
+  /// Converts the violation that led to a finding to JSON.
   static func value(_ violation: ModelViolation) -> JSONValue {
     var object: JSONObject = [
       "property": .string(violation.property), "subject": .string(violation.subject),

@@ -14,7 +14,7 @@ struct ViolationSections {
     }.joined()
   }
 
-  /// The diagram and what it shows, as Markdown blocks.
+  /// Returns the diagram and its explanation as Markdown blocks.
   ///
   /// - Parameter anchor: Where the HTML page draws the diagram.
   private func blocks(_ violation: ModelViolation, anchor: PageAnchor?) -> [String] {
@@ -28,7 +28,8 @@ struct ViolationSections {
     return [diagram, Self.markdown(sentences.joined(separator: " "))]
   }
 
-  /// The trace in a finding's section. A trace that was already shown is only referenced.
+  /// Returns the trace for a finding's section. If the trace was already shown, the result refers
+  /// to it instead of repeating it.
   ///
   /// - Parameter shown: The rule under which each trace was shown.
   func counterexample(_ group: FindingGroup, _ shown: inout [String: String], anchor: PageAnchor?)
@@ -46,7 +47,8 @@ struct ViolationSections {
     ]
   }
 
-  /// The violations that no finding reports, the undecided checks, and what was not checked.
+  /// Lists the violations that are not reported as findings, the undecided checks, and anything
+  /// that was not checked.
   var remainder: TemplateParts? {
     guard let verification = report.verification else { return nil }
     let reported = Set(

@@ -32,7 +32,7 @@ import Testing
       let setting = try #require(steps.firstIndex { $0.contains(/standby_names|commit wait/) })
       #expect(standby < setting, "\(steps)")
     }
-    #expect(review.plan.phases[0].steps[0].text.contains("Step 2 depends on this."))
+    #expect(review.plan.phases[0].steps[0].text.contains("Step 2 depends on this step."))
     #expect(!Self.steps(review)[1].contains("First add"))
   }
 

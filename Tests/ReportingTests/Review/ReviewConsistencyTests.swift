@@ -4,8 +4,8 @@ import Testing
 @testable import Reporting
 @testable import DesignReview
 
-/// A review must be enough to decide from: its sections agree, its arithmetic is correct, and no
-/// sentence has a missing value.
+/// Checks that readers can rely on a review: its sections agree with each other, its arithmetic is
+/// correct, and no sentence is missing a value.
 @Suite struct ReviewConsistencyTests {
   @Test(arguments: Sample.starters)
   func `every high or critical finding except a missed SLO has a failure mode`(

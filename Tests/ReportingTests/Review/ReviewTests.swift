@@ -149,7 +149,7 @@ import Testing
     #expect(problem.diagnostic.location?.start.line == line)
   }
 
-  /// The properties are a contract with templates, so every new one must be documented.
+  /// Custom templates depend on these properties, so every new property must be documented.
   @Test func `every template variable is documented`() throws {
     let text = String(decoding: try Sample.file("docs/templates.md").bytes, as: UTF8.self)
     let report = try Sample.starter("settlement-network")
