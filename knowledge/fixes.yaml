@@ -237,7 +237,7 @@ edits:
 costs:
   callee-slower-than-the-target: Clients must handle a pending or partial response.
   more-available-than-its-callee: Clients must tolerate delayed or failed requests while the dependency is down.
-  served-from-behind-the-cut: You must run the service in another region.
+  served-from-behind-the-cut: You must run the service in one more region.
   latency-below-round-trips: You either operate in another region or accept a looser SLO.
   one-replica-acknowledges: Each write waits for a second replica.
   long-run-starts-over: Each write also updates the unique index.
@@ -256,7 +256,7 @@ costs:
   "reads_from: leader": The leader serves more reads.
   session_by: Clients must carry their last write position, or use the leader.
   "on_timeout: reconcile": The outcome is unknown until the lookup succeeds.
-  idempotency_key: Keys must be stored while duplicates can arrive.
+  idempotency_key: Keys take up space until duplicates can no longer arrive.
   "via: outbox": You must run a relay, and events can be late or duplicated.
   "via: cdc": You must run a connector, and events can be late or duplicated.
   "progress: durable": Each step needs an extra write, and you must run a recovery worker.

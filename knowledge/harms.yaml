@@ -236,7 +236,8 @@ non-idempotent-retry:
         The same amount can be recorded twice in {names(operation.writes.filter(d, known(d.class) && d.class ==
         'money'))}.
     - if: operation.writes.exists(d, known(d.class) && d.class == 'counter')
-      say: "{names(operation.writes.filter(d, known(d.class) && d.class == 'counter'))} can be counted twice."
+      say: >-
+        An update to {names(operation.writes.filter(d, known(d.class) && d.class == 'counter'))} can be counted twice.
     - if: size(operation.consumes) > 0 && size(operation.writes) > 0 && size(operation.writes) < 4
       say: A single message can update {names(operation.writes)} twice.
     - if: size(operation.consumes) > 0

@@ -12,8 +12,8 @@ operation.session_by: >-
   sticky sessions, or not at all?
 operation.isolation: Which isolation level does the {operation.name} transaction request?
 operation.guard: >-
-  What prevents a race when two concurrent {operation.name} requests read and then update the same data: a constraint, a
-  conditional write, a row lock, serializable isolation, a single writer, or nothing?
+  What prevents a race when two concurrent {operation.name} requests read the same data and then write based on it: a
+  constraint, a conditional write, a row lock, serializable isolation, a single writer, or nothing?
 operation.reads_from: >-
   Where does {operation.name} read from: the leader, the nearest replica, a follower, a quorum or a cache?
 operation.rate: What is the peak request rate of {operation.name}?

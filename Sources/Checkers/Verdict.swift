@@ -18,7 +18,7 @@ package struct CheckLimits: Sendable {
   package var maximumVisits: Int
   /// The maximum memory for memoized states per object.
   package var maximumBytes: Int
-  /// The maximum number of states to visit while shrinking a witness. A value of 0 disables
+  /// The work budget for shrinking a witness, measured in state visits. A value of 0 disables
   /// shrinking, which is sufficient if only the verdict is needed.
   package var maximumShrinking: Int
   /// A callback that is polled periodically and returns `true` to stop the search. The caller

@@ -213,7 +213,7 @@ struct ConsistencyAdvice: Sendable, Hashable {
   }
 }
 
-/// The default consistency level for a class of data. Explicit requirements override it.
+/// The default consistency level for a class of data. An operation's requirements override it.
 private struct DataDefault {
   enum Level: Comparable { case eventual, causal, unclassified, strong }
 

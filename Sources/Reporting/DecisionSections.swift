@@ -32,8 +32,8 @@ package struct DecisionSections {
 
   package var changed: [TemplateParts] { ranked.prefix(MarkdownReport.rowLimit).map(section) }
 
-  /// The decisions that change the design, followed by those that the spec leaves open. Each of the
-  /// two groups is sorted by the severity of the related findings.
+  /// The decisions that change the design, followed by those that the spec leaves open. Within each
+  /// of the two groups, decisions are ranked by the most severe finding about their subjects.
   package var ranked: [DecisionGroup] {
     let groups = ApproachSummary(report).ranked(changing)
     return groups.filter { $0.changes(in: analysis) } + groups.filter { !$0.changes(in: analysis) }

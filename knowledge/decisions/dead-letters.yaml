@@ -106,8 +106,8 @@ options:
       - if: order_by_key && stores_each_message_whole
         strength: strong
         why: >-
-          {operation.name} stores each message as it is and does not depend on earlier messages. The next message with
-          the same key can be processed correctly without the failed one.
+          {operation.name} stores each message as a complete value and does not read state left by earlier messages. The
+          next message with the same key can be processed correctly without the failed one.
         sources: [{cite: klep17, at: "ch. 11"}]
       - if: any_order_is_right
         strength: strong

@@ -218,9 +218,8 @@ options:
       - if: promotes_without_election
         strength: strong
         why: >-
-          The nodes of {names(failure_detection.watched_stores)} do not elect their leader by majority vote, so external
-          observers must decide when to fail over. If a majority of observers must agree, one partitioned observer
-          cannot promote a standby.
+          The nodes of {names(failure_detection.watched_stores)} do not elect their leader by majority vote. If failover
+          requires a majority of observers to agree, one partitioned observer cannot promote a standby.
         sources: [{cite: ct96}, {cite: redis-sent}]
       - if: replaces_single_writers
         strength: strong

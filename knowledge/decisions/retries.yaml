@@ -92,7 +92,7 @@ options:
         sources: [{cite: awsjit}]
     costs:
       - - if: is_retried_below
-          say: A request that is lost between the upper layers is not retried.
+          say: A request that is lost before it reaches the lowest layer is not retried.
         - say: After a timeout, the outcome must be looked up before the request is sent again.
     steps:
       - milestone: stop-the-bleeding

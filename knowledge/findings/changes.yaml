@@ -328,8 +328,8 @@
         Quarantine unprocessable input and continue without it. Count how many restarts each input causes. After two
         restarts, skip the input and alert an operator.
     - also: >-
-        If it is safer to stop than to skip the input, run different software on the second instance, or provide an
-        independent fallback.
+        If it is safer to stop than to skip the input, run different software on the second instance, or provide a
+        fallback that works in a different way.
   points: [service.on_bad_input, service.diverse]
   sources: [{cite: sre16}, {cite: awscell}]
   milestone: isolation

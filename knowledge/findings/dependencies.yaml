@@ -177,7 +177,8 @@
     - size(service.single_site_dependencies) > 0 && rests_on_one_zone
   message: >-
     {service.name} runs in {service.zone_count} zones, but it depends on {names(service.needs_in_one_zone)}, which
-    {pick(service.needs_in_one_zone, 'runs', 'each run')} in only one. If that zone fails, the whole service can stop.
+    {pick(service.needs_in_one_zone, 'runs', 'each run')} in only one. A single zone outage can therefore stop the whole
+    service.
   why: >-
     A service cannot survive a failure that one of its dependencies does not survive. Such dependencies are often
     missing from diagrams and are first discovered during an outage.

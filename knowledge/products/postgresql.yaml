@@ -79,7 +79,8 @@ settings:
     default: ""
     examples: ["", "ANY 1 (s1, s2)", "ANY 2 (s1, s2, s3)"]
     cost: >-
-      each commit waits for a round trip to a standby, and blocks if none is connected. `s1` and `s2` are placeholders
+      each commit waits for a round trip to a standby, and blocks while none is streaming. `s1` and `s2` are
+      placeholders
       for the standbys' `application_name`; add the primary's name too, so that the list still works after a failover
     sources: [{cite: pg-conf}]
   fsync:

@@ -80,8 +80,8 @@ struct OutageFailureModes {
     return first.component == second.component && first.role == second.role
   }
 
-  /// Whether a region outage duplicates a zone outage. If a region has only one zone, only the zone
-  /// outage is listed, because it is more likely.
+  /// Whether a region outage duplicates a zone outage. If a region has only one zone and both
+  /// outages have the same effects, only the zone outage is listed, because it is more likely.
   private func isRedundant(_ region: Event, by events: [Event]) -> Bool {
     region.kind == .region
       && onlyZone(region.names[0]).map { zone in

@@ -142,7 +142,7 @@ struct RecordFile {
 }
 
 extension String {
-  /// The string with its outermost pair of quotes removed, if it has one.
+  /// The string with one pair of enclosing quotes removed, if it is enclosed in quotes.
   fileprivate var trimmingQuotes: String {
     for quote in ["\"", "'"] where count >= 2 && hasPrefix(quote) && hasSuffix(quote) {
       return String(dropFirst().dropLast())

@@ -20,8 +20,8 @@ package struct SimulationReport: Sendable {
   /// The measurements for each seed.
   package var figures: [(seed: UInt64, figures: ProtocolMetrics)]
   package var kind: ProtocolKind
-  /// The cost of one operation without network latency or faults, or `nil` if the cost was not
-  /// measured.
+  /// The cost of one operation, ignoring the distances between nodes and any faults, or `nil` if
+  /// the cost was not measured.
   package var costs: ProtocolCosts?
 
   package init(

@@ -7,7 +7,8 @@ extension NumbersSections {
     let places = details.placements.compactMap { found -> String? in
       let now = found.current.meanMilliseconds
       let best = found.bestPlacement ?? found.bestLeader
-      // Do not suggest moving replicas if latency would improve by less than 10% or less than 1 ms.
+      // Do not suggest moving the leader or the replicas if latency would improve by less than 10%
+      // or less than 1 ms.
       guard best.meanMilliseconds < now * 0.9, now - best.meanMilliseconds > 1 else { return nil }
       var text =
         "\(MarkdownText.code(found.store)): round trips take \(Self.time(now)) on average for the specified \(found.isWeighted ? "request rates" : "operations")"
