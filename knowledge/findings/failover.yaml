@@ -24,6 +24,8 @@
     - store.automatic_failover
     - store.fails_over == 'any-replica'
     - known(store.failover.fencing) || promoted_on_one_view || promoted_far_away || accepts_on_both_sides
+    # Powering off the old leader works whether or not the product supports fencing.
+    - "!known(store.failover.fencing) || store.failover.fencing != 'stonith'"
   unless:
     - "known(store.minority_writes) ? store.minority_writes != 'accept' : store.failover.fencing != 'none'"
   # A brief partition between two nodes is enough.
@@ -71,6 +73,7 @@
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: custom, replicas: [r/a, r/b, r/c], guarantees: {replication: sync, fails_over: any-replica}, failover: {mode: automatic, fencing: none}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order]}}}
       - {topology: {regions: {plant: {zones: [office, hall]}}}, stores: {orders: {product: mysql, replicas: [plant/office, plant/hall], failover: {mode: automatic, fencing: none}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order]}}, failure_detection: {address: {watches: orders, method: heartbeat, interval: 1s, missed: 5, on_suspect: failover}}}
     allowed:
+      - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: redis, replicas: [r/a, r/b, r/c], failover: {mode: automatic, fencing: stonith}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order]}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: mysql, replicas: [r/a, r/b], failover: {mode: automatic}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order]}}, failure_detection: {three: {watches: orders, method: health-check, interval: 1s, missed: 5, on_suspect: failover, observers: 3, quorum_of_observers: true}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: postgresql, replicas: [r/a, r/b], failover: {mode: automatic, fencing: stonith}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order]}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: postgresql, replicas: [r/a, r/b], failover: {mode: manual, fencing: none}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order]}}}
