@@ -117,7 +117,7 @@ public final class OperationAnalysis: Sendable {
 public struct Analyzer: Sendable {
   private let knowledge: KnowledgeBase
 
-  /// - Parameter knowledge: A knowledge base that loaded without errors.
+  /// - Parameter knowledge: The knowledge base, which must have loaded without errors.
   public init(knowledge: KnowledgeBase) { self.knowledge = knowledge }
 
   /// Builds only the facts and requirements, for queries.

@@ -13,7 +13,7 @@ import YAMLDocument
 public struct ExampleRunner {
   private let knowledge: KnowledgeBase
 
-  /// - Parameter knowledge: A knowledge base that loaded without errors.
+  /// - Parameter knowledge: The knowledge base, which must have loaded without errors.
   public init(knowledge: KnowledgeBase) { self.knowledge = knowledge }
 
   /// A function that returns the properties whose violation follows from specified facts. If it is

@@ -4,8 +4,8 @@ import YAMLDocument
 /// Adds descriptions of the allowed values to errors about keys that take an enumerated value.
 /// Editors show the same descriptions.
 enum ChoiceMeanings {
-  /// Returns the diagnostics with an explanation of each suggested value. The first diagnostic that
-  /// lists a key's allowed values explains all of them.
+  /// Returns the diagnostics with an explanation of each suggested value. A diagnostic without a
+  /// suggestion explains all allowed values, unless the same list has already been explained.
   static func added(to diagnostics: [Diagnostic]) -> [Diagnostic] {
     guard diagnostics.contains(where: { $0.choices != nil }) else { return diagnostics }
     let hints = SourceFile(name: "editor.yaml", text: BuiltIn.template("schema/editor.yaml"))

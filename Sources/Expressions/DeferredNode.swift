@@ -67,7 +67,7 @@ final class CompiledConditions: Sendable {
   /// The cache of compiled `let` names for the environment.
   let names = ExpansionCache()
 
-  /// - Parameter text: An expression that is known to compile.
+  /// - Parameter text: The expression, which must be known to compile.
   func body(of text: String, in environment: Environment) -> Program.Body {
     if let known = bodies.withLock({ $0[text] }) { return known }
     let (program, problems) = Program.compile(text, in: environment)

@@ -25,7 +25,7 @@ struct Memo {
     entries.deallocate()
   }
 
-  /// - Parameter node: A node that does not depend on the variables of an enclosing macro.
+  /// - Parameter node: The node, which must not depend on the variables of an enclosing macro.
   @inline(__always)
   func value(of node: Node, _ frame: inout Frame) -> Value {
     let identity = ObjectIdentifier(node)

@@ -71,8 +71,8 @@ class ComprehensionNode: Node, @unchecked Sendable {
   }
 }
 
-/// An `all` or `exists` macro, which evaluates the predicate for each element and combines the
-/// results with `&&` or `||`.
+/// An `all` or `exists` macro, which is equivalent to joining the predicate's results for all
+/// elements with `&&` or `||`.
 final class QuantifierNode: ComprehensionNode, @unchecked Sendable {
   let predicate: Node
   let decisive: Truth
@@ -113,8 +113,8 @@ final class QuantifierNode: ComprehensionNode, @unchecked Sendable {
   }
 }
 
-/// An `exists_one` macro. Errors always propagate, and an unknown predicate makes the result
-/// unknown.
+/// An `exists_one` macro. A true or false predicate never absorbs an error, and an unknown
+/// predicate makes the result unknown.
 final class ExistsOneNode: ComprehensionNode, @unchecked Sendable {
   let predicate: Node
 

@@ -271,9 +271,9 @@ private struct Phrase {
   }
 
   /// Returns the branch of a conditional to display, which is normally the last branch. The first
-  /// branch is used if the condition only tests that a value is present, or if that branch produces
-  /// an empty string for a zero or empty value. For a test of `operation.is_write`, `isWrite`
-  /// selects the branch, unless the text for reads is empty.
+  /// branch is used if it produces an empty string for a zero or empty value. It is also used if it
+  /// only names a value whose presence the condition tests, unless the last branch is empty. For a
+  /// test of `operation.is_write`, `isWrite` selects the branch, unless the read text is empty.
   private static func defaultBranch(
     _ choice: (condition: Substring, yes: ExpressionText, no: ExpressionText), _ isWrite: Bool?
   ) -> ExpressionText {

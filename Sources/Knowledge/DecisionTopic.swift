@@ -113,8 +113,8 @@ public final class DecisionOption: Sendable {
   public let supported: Considerations
   /// Arguments against the option.
   public let opposed: Considerations
-  /// Whether the option is an antipattern. An antipattern is never recommended; it appears only as
-  /// the starting point of a migration.
+  /// Whether the option is an antipattern. An antipattern is never recommended, so a migration can
+  /// only lead away from it.
   public let isFlaw: Bool
   public let location: SourceLocation
   private let texts: Once<Texts>

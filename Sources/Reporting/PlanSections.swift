@@ -2,7 +2,7 @@ import Analysis
 import Knowledge
 import Markup
 
-/// The step-by-step plans for the sagas and migrations that the decisions require.
+/// The step-by-step plans for the sagas and migrations that follow from the decisions.
 package struct PlanSections {
   package let report: Report
   package let prose: Prose

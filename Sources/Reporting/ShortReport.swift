@@ -15,9 +15,9 @@ struct ShortReport {
   let findings: [PresentedFinding]
 
   private static let operationLimit = 12
-  /// The limits on the findings shown. Reasons and alternatives are given only if there are at most
-  /// `explained` findings. Each serious finding gets its own section; other findings are added to
-  /// reach `least` sections, and there are never more than `most`.
+  /// The limits on the findings shown. Findings are explained at length only if there are at most
+  /// `explained` of them. Each serious finding gets its own section, and other findings are added
+  /// to reach `least` sections, but there are never more than `most` sections.
   private static let findingLimits = (explained: 5, least: 8, most: 15)
 
   init(_ report: Report) {

@@ -10,7 +10,7 @@ package struct StepLine {
   /// Formats a step that consists of setting changes as a sentence.
   package var settings: (PlannedStep) -> String = { $0.text }
 
-  /// Returns a line that gives the action, its subjects and the rules that require it.
+  /// Returns a line that gives the action, its subjects and the rules that call for it.
   ///
   /// A finding's fix is cut to its first sentence, because the finding's own section has the full
   /// text.

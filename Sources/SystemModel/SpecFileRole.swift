@@ -1,7 +1,7 @@
 import Diagnostics
 import YAMLDocument
 
-/// The role of a YAML file in a folder that contains a spec.
+/// The role, if any, that a YAML file found in a folder plays in a spec.
 package enum SpecFileRole {
   /// The file has a `system` key.
   case main

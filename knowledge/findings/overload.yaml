@@ -505,7 +505,7 @@
   for: service
   let: {near_limits: "service.limits.filter(l, known(l.is_near) && l.is_near)"}
   when: service.limits.exists(l, l.is_near)
-  harm: "{service.name} is approaching a hard limit that will cause it to fail for all users at once."
+  harm: "{service.name} is approaching a hard limit and, if it reaches that limit, will fail for all users at once."
   message:
     - say: >-
         {service.name} is at {near_limits[0].now} {near_limits[0].of}, and the limit is {near_limits[0].at}. Once the
@@ -633,7 +633,7 @@
       store.limits.filter(l, known(l.now) && known(l.at) && known(system.scale.growth) && l.now >= 0.5 * l.at &&
       l.now * system.scale.growth >= l.at)
   when: store.limits.exists(l, l.is_near) || size(soon) > 0
-  harm: "{store.name} is approaching a hard limit that will cause it to fail for all users at once."
+  harm: "{store.name} is approaching a hard limit and, if it reaches that limit, will fail for all users at once."
   message:
     - if: store.limits.exists(l, known(l.is_near) && l.is_near)
       say: >-

@@ -73,8 +73,8 @@ extension MultiPaxos {
     }
   }
 
-  /// Handles a heartbeat acknowledgment. Proposals that were sent before that heartbeat and are
-  /// still unacknowledged are treated as lost and resent.
+  /// Handles a heartbeat acknowledgment from `node`. Pending proposals that were sent before that
+  /// heartbeat and that `node` has not acknowledged are treated as lost and resent to it.
   mutating func resend(
     before beat: Int, of answered: Ballot, to node: NodeID,
     _ effects: inout Effects<MultiPaxos>

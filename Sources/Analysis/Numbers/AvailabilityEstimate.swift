@@ -24,7 +24,8 @@ public struct AvailabilityEstimate: Sendable {
   /// The availability of the remaining dependencies, given that all `factors` are up. The product
   /// of this value and the availabilities of `factors` is exactly `availability`.
   public let rest: Double
-  /// The product of the availabilities that the spec sets. No design can exceed this value.
+  /// The product of the availabilities of those `factors` whose availability the spec sets. No
+  /// design can exceed this value.
   public let statedCeiling: Double
   /// The smallest set of failure domains whose combined failure causes an outage; empty if there is
   /// none.

@@ -77,7 +77,7 @@ struct FailurePairSearch {
   /// `Survival.pairLimit` pairs.
   mutating func find() -> [(first: FailureCase, second: FailureCase)]? {
     // Every pair of events is equivalent to a pair that contains the first event of some
-    // equivalence class, so only those pairs are tested.
+    // equivalence class, so testing those pairs shows which classes can cause an outage.
     var kinds: Set<Int> = []
     var keys: Set<Key> = []
     var samples: [(Int, Int)] = []

@@ -1,7 +1,8 @@
 import Diagnostics
 
 extension Finding {
-  /// Returns a copy of the finding for a scan of deployment files, which has no spec to refer to.
+  /// Returns a copy of the finding without the parts that refer to a spec, for use in a scan of
+  /// deployment files.
   ///
   /// - Parameters:
   ///   - fix: The text that replaces the rule's fix. Text between backticks is code.

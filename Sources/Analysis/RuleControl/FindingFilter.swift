@@ -27,8 +27,7 @@ struct FindingFilter {
   /// hides a finding of a selected rule.
   ///
   /// - Returns: The remaining findings, starting with those of selected rules. `describing` is the
-  ///   number of selected findings, which are the only findings that can represent a model checker
-  ///   violation.
+  ///   number of leading findings that can represent a model checker violation.
   func withoutRedundant(_ all: Found, rules: [FindingRule]) -> (found: Found, describing: Int) {
     let filter = RedundantFindingFilter(facts)
     let found = filter.removed(from: all)

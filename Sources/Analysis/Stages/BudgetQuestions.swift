@@ -9,8 +9,7 @@ struct BudgetQuestions {
   let facts: FactBase
   let knowledge: KnowledgeBase
 
-  /// The maximum number of questions. The remaining budgets appear only in the report's budget
-  /// table.
+  /// The maximum number of questions. The report's budget table lists the remaining budgets.
   private static let limit = 5
 
   /// The questions, starting with the budget that could be furthest over its limit.

@@ -94,8 +94,8 @@ public struct Needs: Sendable {
     }
   }
 
-  /// Finalizes the requirements after all of them have been added. If no partition behavior is
-  /// specified, a model that needs coordination implies rejecting requests (CP).
+  /// Finalizes the requirements. Call this method after adding all of them. If no partition
+  /// behavior is specified, a model that needs coordination implies rejecting requests (CP).
   mutating func settle() {
     if !isPartitionStated && needsCoordination { partition = .refuse }
   }

@@ -181,8 +181,8 @@ struct ProductStage: @unchecked Sendable {
   func applyGuarantees(_ store: StoreNode) {
     guard store.value.guarantees?.value != nil else { return }
     let stated = statedGuarantees(store)
-    // Infer `loses_acknowledged` if it is unknown or if a declared guarantee differs from the
-    // profile. A guarantee that only repeats the profile changes nothing else.
+    // Infer `loses_acknowledged` if it is unknown or if the declared replication or flush policy
+    // differs from the profile. A guarantee that only repeats the profile changes nothing else.
     let differs = [ProvidedFact.replication, .flush].contains { fact in
       stated[fact].map { $0 != store.provided[fact] } ?? false
     }

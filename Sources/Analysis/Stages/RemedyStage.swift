@@ -31,8 +31,8 @@ struct RemedyStage {
 
   /// A search of one store's settings for a fix for one finding.
   ///
-  /// The type is `Sendable` because all attempts on a store share that store's design variants and
-  /// run on a single thread.
+  /// The type is `Sendable` because all attempts on a store, which share its design variants, run
+  /// on a single thread.
   private final class Attempt: @unchecked Sendable {
     let target: SettingSearch.RemedyTarget
     let search: SettingSearch

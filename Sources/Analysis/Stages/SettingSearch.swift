@@ -333,7 +333,7 @@ struct SettingSearch {
     // Exclude rules about fault tolerance, which depends on the number of nodes.
     return category?.givenBy != nil
       && !fields.contains { $0.field == "tolerate_faults" || $0.field == "write_quorum" }
-      // Exclude rules about failover, which are fixed by changing the failover configuration.
+      // Exclude problems with the specified failover, which are fixed in its configuration.
       && !fields.contains { $0.record == "failover" }
       && fields.contains { field in
         field.record == "store" ? provided.contains(field.field) : derived.contains(field.field)

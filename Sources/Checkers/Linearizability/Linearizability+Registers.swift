@@ -24,7 +24,7 @@ extension Linearizability {
         answer: operation.answer.map { numbers.number($0) }, called: operation.called,
         answered: operation.answered)
     }
-    // If no operation mentions the initial value, use -1, which is never an interned value.
+    // Represent the initial state `other` as -1, which is never the number of an interned value.
     let initial = if case .value(let value) = model.initial { numbers.number(value) } else { -1 }
     return check(
       History(operations), parts: parts(operations.count, by: key),

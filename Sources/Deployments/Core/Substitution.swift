@@ -5,8 +5,8 @@ enum Substitution {
   private static let maximumDepth = 8
   private static let maximumLength = 1 << 13
 
-  /// - Returns: The expanded text, with `${}` for each unset variable. The result is unknown if the
-  ///   text is only an unset variable or exceeds the length limit.
+  /// - Returns: The expanded text, with `${}` for each variable that cannot be resolved. The result
+  ///   is unknown if the expanded text is only `${}` or exceeds the length limit.
   static func expand(_ text: String, at span: SourceSpan?, _ value: (String) -> String?)
     -> Attribute
   {

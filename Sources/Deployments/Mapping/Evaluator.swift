@@ -203,7 +203,7 @@ final class Evaluator {
       if let one = left.items ?? (left.isUnknown && right.items != nil ? [left] : nil) {
         return .of(one + right.elements, at: span)
       }
-      // `+` concatenates if either operand is not a number.
+      // `+` concatenates if both operands have text and at least one of them is not a number.
       if let one = left.text, let other = right.text, left.number == nil || right.number == nil {
         return .of(one + other, at: span)
       }

@@ -1,8 +1,8 @@
 /// The values of root module variables, in Terraform's order of precedence.
 ///
 /// Terraform does not load files such as `prod.tfvars` automatically, but a deployment might use
-/// any of them. A variable set in such files is therefore unknown, unless all of the files and the
-/// variable's default have the same value.
+/// any of them. A variable set in such files is therefore unknown, unless all of those files agree
+/// with each other and with the variable's default, if it has one.
 struct TerraformInputs {
   private typealias Assignments = [String: HCLExpression]
 

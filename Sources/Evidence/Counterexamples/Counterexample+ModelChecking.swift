@@ -20,7 +20,7 @@ extension CounterexampleRun {
 }
 
 extension CounterexampleSearch {
-  /// Runs the model checker on a scenario's subject and returns the result as a counterexample.
+  /// Returns the model checker's result for a scenario's subject as a counterexample.
   func modelChecked(
     _ id: CounterexampleID, scenario: String, _ run: CounterexampleRun, finding: Finding?,
     changes: [ParameterChange], in analysis: Analysis

@@ -8,8 +8,8 @@ extension Counterexample {
     return (lines + ["in the end  \(specified.outcome)"]).map(ValueText.unmarked)
   }
 
-  /// Both runs formatted for a terminal, with a column for each node or client. The run with the
-  /// fix is omitted if the run of the specified design has no violation.
+  /// Both runs formatted for a terminal, with a column for each lane. The run with the fix is
+  /// omitted if the run of the specified design has no violation.
   package var text: String { ValueText.unmarked(markedText) }
 
   private var markedText: String {

@@ -6,7 +6,7 @@ import Analysis
 /// Names from the spec are delimited by `ValueText.nameMarks` in descriptive text, but not in lane
 /// labels.
 package struct SimulatedTrace: Sendable, Hashable {
-  /// An event at one node or client. Each node or client has its own lane, or column, in the trace.
+  /// An event in one lane. A lane is a column of the trace that shows one or more nodes or clients.
   package struct Event: Sendable, Hashable {
     package enum Tone: String, Sendable { case plain, fault, harm, safe }
 

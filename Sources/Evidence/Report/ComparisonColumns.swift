@@ -8,8 +8,8 @@ struct ComparisonColumns {
 
   init(_ built: BuiltRun, depth: EvidenceDepth) { (self.built, self.depth) = (built, depth) }
 
-  /// One column for each candidate fault. The table shows only the fault that best distinguishes
-  /// the options.
+  /// One column for each candidate fault. Of these, the table shows at most one: the fault that
+  /// best distinguishes the options.
   private var candidateFaults: [Comparison.Column] {
     guard built.run.kind.family == .replication else { return [] }
     // If two faults distinguish the options equally well, the earlier fault is chosen. Without a

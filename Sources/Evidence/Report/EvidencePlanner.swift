@@ -29,8 +29,8 @@ package struct EvidencePlanner: Sendable {
   }
 
   /// Produces the evidence for the default report. This consists of counterexamples for the first
-  /// `count` rules, and a comparison with the current design for each recommended change to a
-  /// component that has a serious finding.
+  /// `count` rules, and a comparison with the current design for each recommended change to the
+  /// subject of a serious finding.
   package func summary(_ count: Int) -> EvidenceReport {
     let serious = analysis.findings.filter { !$0.isAccepted && $0.rule.severity >= .high }
     let subjects = Set(serious.map(\.subject.name))

@@ -8,8 +8,8 @@ import Reporting
 struct TopologyFigure {
   let analysis: Analysis
 
-  /// The maximum numbers of regions, zones and items on the map. The rest are counted but not
-  /// drawn.
+  /// The maximum numbers of regions, zones per region and items per zone on the map. The rest are
+  /// counted but not drawn.
   private static let regionLimit = 8
   private static let zoneLimit = 12
   private static let itemLimit = 8

@@ -3,7 +3,7 @@ struct StyledText {
   private struct Word {
     var pieces: [(text: String, style: TerminalStyle)] = []
     var width = 0
-    /// Whether to avoid a line break before this word.
+    /// Whether to keep this word on the same line as the previous word, if possible.
     var isAttached = false
   }
 

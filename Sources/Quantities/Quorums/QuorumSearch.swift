@@ -32,8 +32,8 @@ package struct QuorumSearch: Sendable {
     self.failures = failures
   }
 
-  /// Tries formulas in which no node is repeated, starting with the least nested. Returns `nil` if
-  /// no formula is within the limits.
+  /// Tries formulas in which no node is repeated, starting with those that are at most two levels
+  /// deep. Returns `nil` if none of the formulas tried is within the limits.
   ///
   /// Throws for more than seven nodes. In that case, compare the standard families instead
   /// (majority, grid, weighted, hierarchical).

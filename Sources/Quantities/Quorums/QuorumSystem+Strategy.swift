@@ -8,9 +8,9 @@ extension QuorumSystem {
   package struct Limits: Sendable, Hashable {
     /// The maximum seconds of work per operation on the busiest node.
     package var load: Double?
-    /// The maximum number of nodes contacted per operation.
+    /// The limit on the mean number of nodes contacted per operation.
     package var network: Double?
-    /// The maximum time until a quorum has responded.
+    /// The limit on the mean time until a quorum has responded.
     package var latencyMilliseconds: Double?
 
     /// Creates limits. A `nil` argument leaves that cost unlimited.

@@ -51,8 +51,8 @@ package struct LeaseTiming: Sendable, Hashable {
 
   private var drift: Double { driftPartsPerMillion * 1e-6 }
 
-  /// The time from sending the last successful renewal until the holder must stop acting: T (1 - ρ)
-  /// / (1 + ρ).
+  /// The time from sending the last successful renewal until the holder must stop acting:
+  /// T (1 - ρ) / (1 + ρ).
   package var holderStopsAfterMilliseconds: Double { ttlMilliseconds * (1 - drift) / (1 + drift) }
 
   /// The latest time within the lease at which an operation may start. This is `nil` if an
@@ -101,8 +101,8 @@ package struct LeaseTiming: Sendable, Hashable {
       <= renewableForMilliseconds
   }
 
-  /// The time that a grantor must wait before granting the lease again after losing its timers: T
-  /// (1 + ρ) / (1 - ρ).
+  /// The time that a grantor must wait before granting the lease again after losing its timers:
+  /// T (1 + ρ) / (1 - ρ).
   package var waitAfterGrantorRestartMilliseconds: Double {
     ttlMilliseconds * (1 + drift) / (1 - drift)
   }

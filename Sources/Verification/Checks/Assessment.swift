@@ -133,9 +133,9 @@ struct Assessment {
 
   /// Whether the violation could be reported for almost any system.
   ///
-  /// Any operation with two effects can crash between them. Such a crash is worth reporting only if
-  /// the spec shows that the effects belong together, or if one of the effects is an event that
-  /// other operations rely on.
+  /// Any operation with two effects can crash between them. Such a crash is worth asking the user
+  /// about only if the spec shows that the effects belong together, or if one of the effects is an
+  /// event that others rely on.
   private var isTrueOfAnySystem: Bool {
     property == .atomicity && !witness.isDualWrite && !isRequired && !actors[0].isSaga
   }

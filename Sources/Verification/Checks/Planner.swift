@@ -74,7 +74,8 @@ struct Planner: Sendable {
 
   // MARK: One operation
 
-  /// Returns a group with one intent and two faults for each event that can trigger the operation.
+  /// Returns one group for each event that can trigger the operation, or a single group if it
+  /// consumes no events. Each group has one intent and allows up to two faults.
   private func soloGroups(_ property: Property, operation: Int) -> [Group] {
     var cells: [Int] = []
     for action in plans[operation].actions {
@@ -153,7 +154,8 @@ struct Planner: Sendable {
   /// outlasts a lease, and only if the operations share a lock.
   func pair(_ property: Property, _ first: Int, _ second: Int, cells: [Int]) -> Group {
     var cells = cells
-    // Add any cell that one operation locks or validates and the other operation locks or writes.
+    // Add the cells that one operation locks or validates and the other operation locks or writes,
+    // up to the limit on cells.
     for (one, other) in [(first, second), (second, first)] {
       for action in plans[one].actions
       where action.instruction.opcode == .lockRows || !action.validated.isEmpty {

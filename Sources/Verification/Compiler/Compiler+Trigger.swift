@@ -63,7 +63,7 @@ extension Compiler {
   }
 
   private mutating func compileSchedule(isLocked: Bool) {
-    // Each run picks up any work that is still due, including the work of a failed run.
+    // Determine whether the next run picks up the work that is still due after a crash.
     var resumes = operation.retries || operation.isIdempotent == true || operation.hasKey
     if operation.isIdempotent != false,
       operation.steps.contains(where: { $0.reads.contains(where: operation.writes) })
