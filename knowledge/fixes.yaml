@@ -256,7 +256,7 @@ costs:
   "reads_from: leader": The leader serves more reads.
   session_by: Clients must carry their last write position, or use the leader.
   "on_timeout: reconcile": The outcome is unknown until the lookup succeeds.
-  idempotency_key: Keys take up space and must be kept until duplicates can no longer arrive.
+  idempotency_key: Stored keys take up space and must outlast any duplicate.
   "via: outbox": You must run a relay, and events can be late or duplicated.
   "via: cdc": You must run a connector, and events can be late or duplicated.
   "progress: durable": Each step needs an extra write, and you must run a recovery worker.

@@ -132,14 +132,17 @@ struct ConsistencyAdvice: Sendable, Hashable {
     if needs.age != nil, model == "eventual" {
       reasons.append(Self.stalenessCaveat)
     }
-    if reasons.isEmpty { reasons = [usual.reason] }
+    if reasons.isEmpty {
+      // This model does not guarantee fresh reads, so the class of the data cannot justify it.
+      reasons = [model == "read-committed" ? "It must read only committed data." : usual.reason]
+    }
     if stance == .available, !writes.isEmpty {
       let sources = Self.records(record["written_stores"]).filter {
         $0["role"] == .string(StoreRole.sourceOfTruth.rawValue)
       }
       let start = reasons[0].trimmingSuffix(".")
       if needs.durability, needs.partition == .continue, needs.isPartitionStated {
-        reasons[0] = "\(start), so writes during a partition cannot meet RPO 0."
+        reasons[0] = "\(start), so RPO 0 cannot always be met."
       } else if required == nil, sources.contains(where: { $0["multi_writer"] == .bool(false) }) {
         reasons[0] =
           "\(start), so AP would be sufficient, although writes currently go through the leader."

@@ -114,7 +114,7 @@ struct ShortReport {
   /// The handbook pages for topics that the top findings and the steps mention.
   private func topics(in texts: [String]) -> String? {
     let ids = ArticleMentions(analysis.knowledge.articles).ids(in: texts.joined(separator: ". "))
-    return ids.isEmpty ? nil : ids.prefix(3).map { "`\($0)`" }.joined(separator: ", ")
+    return ids.isEmpty ? nil : Phrasing.joined(ids.prefix(3).map { "`\($0)`" })
   }
 
   private func list(_ items: [String]) -> TemplateParts? { items.isEmpty ? nil : ["items": items] }

@@ -66,7 +66,7 @@ when: operation.needs.ordering != 'none' && !any_order_will_do
 current: >-
   is_numbered ? 'sequence' : is_hybrid ? 'hlc' : stated == 'lamport' ? 'lamport'
   : stated == 'vector' ? 'version-vector' : stated == 'truetime' ? 'interval-clock'
-  : stated != '' ? 'wall-clock' : ''
+  : stated != '' || size(stamps) > 0 && stamps.all(t, t == 'wall-clock') ? 'wall-clock' : ''
 options:
   wall-clock:
     title: Wall-clock timestamps

@@ -76,6 +76,8 @@ today:
     say: No transaction spans {names(databases)}
   - if: "!operation.met && !operation.is_write && strongest_option == 'serializable'"
     say: Serializable reads that can be stale
+  - if: operation.met && exceeds_age_limit
+    say: Reads with no enforced staleness bound
 # The options list the partial order of models from weakest to strongest. Any option that does not imply every
 # requirement is excluded, so the first remaining option is the weakest.
 options:

@@ -37,7 +37,7 @@ current: >-
   : answered_by == 'leader' ? 'leader' : answered_by == 'near' ? 'near' : ''
 options:
   near:
-    title: Nearest-replica reads
+    title: Replica reads
     summary: Any replica near the client serves {operation.name} from its local data. Reads may be stale.
     excluded:
       - if: needs_latest

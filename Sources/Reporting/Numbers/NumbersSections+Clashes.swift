@@ -15,7 +15,7 @@ extension NumbersSections {
       if !ways.isEmpty {
         text +=
           ways.count == 1
-          ? " It is feasible only if \(ways[0])."
+          ? " It becomes feasible if \(ways[0])."
           : " Any one of these options resolves the conflict: \(ways.joined(separator: "; "))."
       }
       // If a decision resolves the conflict, do not also resolve it by priority.
