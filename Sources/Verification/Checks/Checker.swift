@@ -58,7 +58,8 @@ struct Checker: Sendable {
       )
       .violation
       if best.map(violation.outranks) ?? true { best = violation }
-      // Stop at a stated violation that needs no fault, because no later group can improve on it.
+      // Stop at a stated violation that needs no fault, because no later group can show a violation
+      // that is more certain or needs fewer faults.
       if witness.isStated, witness.counterexample.cost == 0 { break }
     }
     return Check(

@@ -104,7 +104,8 @@ extension Planner {
       subjectFollows: follows, inferences: copy.map(sourceInferences) ?? [])
   }
 
-  /// Returns whether the copy is updated by the writer itself or by the writer's change stream.
+  /// Returns whether the copy is updated by the writer itself or by a change stream that the writer
+  /// feeds.
   private func isMaintained(_ copy: Int, by writer: Int) -> Bool {
     plans[writer].write(of: copy) != nil
       || plans[writer].actions.contains { $0.streams.contains(copy) }

@@ -169,8 +169,8 @@ extension Candidates {
     ]
   }
 
-  /// Fixes that move the lock or the data to a shared store, which is the only remedy if each
-  /// process has its own copy. The value is `nil` if neither has per-process copies.
+  /// Fixes for a lock or data of which each process has its own copy, such as a move to a shared
+  /// store. The value is `nil` if neither has per-process copies.
   var sharedStores: [Candidate]? {
     var path: [String]?
     if trace.contains(.acquiredShared), let lock = witness.plans.lazy.compactMap(\.lock).first,

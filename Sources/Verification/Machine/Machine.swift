@@ -62,7 +62,7 @@ final class Machine: TransitionSystem {
     static var isAbandoned: Int { 2 }
     static var epoch: Int { 3 }
     /// The offset of the set of cells that the run has read. The `changed` field holds those that
-    /// have changed since they were read.
+    /// were already stale when they were read, or that another run has written since.
     static var read: Int { 4 }
     static var changed: Int { 5 }
     static var registers: Int { 6 }
