@@ -13,7 +13,8 @@ ASAN_OPTIONS=detect_leaks=0 "$swift" build --build-tests "${flags[@]}"
 if [ "$(uname)" = Linux ]; then
   # The command exits while its analysis is alive, and LeakSanitizer misreads parts of that as leaked.
   # %b is the name of the executable, so the test process still detects leaks.
-  echo detect_leaks=0 >"$scratch/dsdesign.options"
+  # Not recording allocation stacks makes each command a third faster.
+  echo detect_leaks=0 malloc_context_size=0 >"$scratch/dsdesign.options"
   export ASAN_OPTIONS="detect_leaks=1:include_if_exists=\"$PWD/$scratch/%b.options\""
   export LSAN_OPTIONS="suppressions=\"$PWD/scripts/leak-suppressions.txt\":print_suppressions=0"
   if [ "$sanitizer" = thread ]; then
