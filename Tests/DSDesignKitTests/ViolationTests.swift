@@ -40,6 +40,21 @@ struct ViolationTests {
     #expect(races.first?.violation?.property == "no-lost-update")
   }
 
+  @Test func `write skew between certifying replicas is one finding`() throws {
+    let result = try analyze(
+      """
+      dsdesign: 1
+      system: {name: Courses}
+      topology: {regions: {r: {zones: [a, b, c]}}}
+      stores: {db: {product: galera, replicas: [r/a, r/b, r/c]}}
+      data: {seat: {store: db, type: set, invariants: [upper-bound, unique]}}
+      operations: {enroll: {reads: seat, writes: seat, guard: row-lock, reads_from: nearest}}
+      """)
+    let traced = result.findings.filter { $0.violation?.property == "invariant" }
+    #expect(traced.map(\.rule.id) == ["guard-of-one-copy-among-writers"])
+    #expect(traced.first?.violation?.fix == nil)
+  }
+
   @Test func `a verified fix edits the file that declares the operation`() throws {
     let files = [Self.header, Self.webhook].enumerated().map { SourceFile(name: "\($0)", text: $1) }
     let fix = try #require(Session().analyze(files).findings.first?.fix)

@@ -19,7 +19,7 @@ struct RuleAgreementTests {
     "isolation-name-misleads":
       "The rule warns that a level is weaker than its name, even if no checked property needs it.",
     "guard-of-one-copy-among-writers":
-      "The model has one key per item, so certification aborts one of the two writes. "
+      "Unless an item is a bounded set, it has one key, so certification aborts one of two writes. "
       + "Writes to different rows would both commit.",
     "state-not-shared": "No property relates a reader to a writer unless it `follows` the writer.",
     "cache-not-shared":

@@ -28,10 +28,11 @@ package enum ViolationKind: String, CaseIterable, Sendable {
 
   init(_ witness: Witness, in design: Design) {
     let (group, trace) = (witness.group, witness.counterexample)
-    let hasReplicas = group.cells.first.map { design.item(of: $0).hasConcurrentWriters } == true
+    let item = group.cells.first.map(design.item(of:))
+    let hasReplicas = item?.hasConcurrentWriters == true
     switch group.property {
     case .noLostUpdate: self = hasReplicas ? .lostUpdateAcrossReplicas : .lostUpdate
-    case .invariant where hasReplicas: self = .invariantAcrossReplicas
+    case .invariant where hasReplicas || item?.isCertified == true: self = .invariantAcrossReplicas
     case .invariant: self = group.constrainedCells > 1 ? .writeSkew : .checkThenAct
     case .atMostOnce: self = .duplicateEffect
     case .atomicity where trace.contains(.rejected): self = .rejectedStep

@@ -125,7 +125,10 @@ struct Compiler {
     let step = operation.steps[position]
     let locksReads = step.guardKind == .rowLock || !step.hasOwnGuard
     return ((locksReads ? step.reads : []) + step.writes).uniqued().filter { cell in
-      !design.item(of: cell).hasConcurrentWriters && design.store(of: cell).role != .cache
+      // If several replicas accept writes, a lock on one of them excludes nobody on the others.
+      let item = design.item(of: cell)
+      return !item.hasConcurrentWriters && !item.isCertified
+        && design.store(of: cell).role != .cache
         && !operation.steps.contains { $0.writes.contains(cell) && isInsert(cell, step: $0) }
     }
   }

@@ -50,7 +50,8 @@ extension Candidates {
     if store.isRelational {
       offer(.rowLock, "Lock the rows that \(actor) reads with `SELECT ... FOR UPDATE`.")
     }
-    if write.kind != .insert || item.isUnique {
+    // A conditional insert rejects a duplicate, but does not limit the number of rows.
+    if write.kind != .insert || item.isUnique && !item.isBounded {
       offer(
         .compareAndSet,
         "Make the write to \(data) in \(actor) conditional on the value that was read, and retry on conflict."
