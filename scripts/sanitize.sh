@@ -11,6 +11,8 @@ flags=(--scratch-path "$scratch" "--sanitize=$sanitizer" -Xswiftc -gline-tables-
 # The build runs instrumented tools, whose leaks are not under test.
 ASAN_OPTIONS=detect_leaks=0 "$swift" build --build-tests "${flags[@]}"
 if [ "$(uname)" = Linux ]; then
+  # Instrumented stack frames are several times larger, and some tests nest input to the limit.
+  ulimit -s 131072
   # The command exits while its analysis is alive, and LeakSanitizer misreads parts of that as leaked.
   # %b is the name of the executable, so the test process still detects leaks.
   # Not recording allocation stacks makes each command a third faster.
