@@ -6,8 +6,10 @@
 
 /// The most recent signal, which is set by the signal handler and read between key presses.
 nonisolated(unsafe) private var lastSignal: Int32 = 0
-/// The terminal settings to restore, regardless of how the program exits.
-nonisolated(unsafe) private var originalSettings = termios()
+/// The terminal settings to restore, regardless of how the program exits. They are on the heap
+/// because the compiler can allocate too few bytes for a global `termios`, omitting its padding.
+nonisolated(unsafe) private let originalSettings = UnsafeMutablePointer<termios>.allocate(
+  capacity: 1)
 nonisolated(unsafe) private var isChanged = false
 
 /// Reads single key presses from the terminal on standard input.
@@ -38,13 +40,13 @@ final class KeyReader {
   init?() {
     var settings = termios()
     guard isatty(0) == 1, tcgetattr(0, &settings) == 0 else { return nil }
-    originalSettings = settings
+    originalSettings.initialize(to: settings)
     raw = settings
     raw.c_lflag &= ~tcflag_t(ICANON | ECHO)
     setMinimum(1)
     blockSignals()
     enter()
-    atexit { if isChanged { tcsetattr(0, TCSANOW, &originalSettings) } }
+    atexit { if isChanged { tcsetattr(0, TCSANOW, originalSettings) } }
   }
 
   private func setMinimum(_ count: UInt8) {
@@ -66,7 +68,7 @@ final class KeyReader {
     signal(SIGPIPE, SIG_IGN)
     var last = sigaction()
     last.sa_flags = Int32(bitPattern: UInt32(SA_RESETHAND))
-    last.handle { _ in tcsetattr(0, TCSANOW, &originalSettings) }
+    last.handle { _ in tcsetattr(0, TCSANOW, originalSettings) }
     for signal in Self.fatalSignals { sigaction(signal, &last, nil) }
   }
 
@@ -78,7 +80,7 @@ final class KeyReader {
   /// Restores the original terminal settings.
   func restore() {
     guard isChanged else { return }
-    tcsetattr(0, TCSADRAIN, &originalSettings)
+    tcsetattr(0, TCSADRAIN, originalSettings)
     isChanged = false
   }
 
