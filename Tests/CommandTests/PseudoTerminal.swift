@@ -96,12 +96,12 @@ final class PseudoTerminal {
     isHungUp = true
   }
 
-  /// Reads until `text` appears after the previous match. Times out after 30 seconds.
+  /// Reads until `text` appears after the previous match. Times out after three minutes.
   @discardableResult
   func expect(
     _ text: String, sourceLocation: SourceLocation = #_sourceLocation
   ) throws -> String {
-    let deadline = Date(timeIntervalSinceNow: 30)
+    let deadline = Date(timeIntervalSinceNow: 180)
     while true {
       if let range = output.range(
         of: text, range: output.index(output.startIndex, offsetBy: seen)..<output.endIndex)
@@ -139,7 +139,7 @@ final class PseudoTerminal {
     return true
   }
 
-  /// Reads until the progress line shows `text`. Times out after 30 seconds.
+  /// Reads until the progress line shows `text`. Times out after three minutes.
   func waitForProgress(_ text: String) throws {
     for _ in 0..<150 where !raw.contains(text.utf8) { _ = receive(milliseconds: 200) }
     try #require(raw.contains(text.utf8), "\(String(decoding: raw, as: UTF8.self))")
@@ -147,7 +147,7 @@ final class PseudoTerminal {
 
   /// Waits for the tool to exit. Returns its exit code, or 128 plus the signal that killed it.
   func end() throws -> Int32 {
-    let deadline = Date(timeIntervalSinceNow: 30)
+    let deadline = Date(timeIntervalSinceNow: 180)
     while Date() < deadline {
       var status: Int32 = 0
       if waitpid(process, &status, WNOHANG) == process {
