@@ -41,7 +41,7 @@ import TestScale
 
   static let size = scaled(600, quick: 132)
 
-  static let whole = Result {
+  static let whole = SharedFixture {
     try analyze(system(0..<size), with: ProjectKnowledge.base)
   }
 

@@ -23,6 +23,12 @@ import Testing
     try server.run()
   }
 
+  /// Kills the server. Foundation releases a `Process` only after `waitUntilExit`.
+  private func stop() {
+    if server.isRunning { kill(server.processIdentifier, SIGKILL) }
+    server.waitUntilExit()
+  }
+
   private func send(_ message: Object) throws {
     let line = try JSONSerialization.data(
       withJSONObject: message.merging(["jsonrpc": "2.0"]) { $1 })
@@ -84,7 +90,7 @@ import Testing
     throws
   {
     try start()
-    defer { if server.isRunning { kill(server.processIdentifier, SIGKILL) } }
+    defer { stop() }
     try startLongCall(1)
     try call(2, "analyze")
     try send(["id": 3, "method": "ping"])
@@ -99,7 +105,7 @@ import Testing
 
   @Test func `an analysis that exceeds the time limit is stopped`() throws {
     try start("--timeout", "1ms")
-    defer { kill(server.processIdentifier, SIGKILL) }
+    defer { stop() }
     try call(1, "analyze")
     let result = try #require(try receive()?["result"] as? Object)
     #expect(result["isError"] as? Bool == true && "\(result)".contains("timed out after 0.001 s"))
@@ -109,7 +115,7 @@ import Testing
   @Test func `a call does not outlive the server`() throws {
     try start()
     try startLongCall(1)
-    kill(server.processIdentifier, SIGKILL)
+    stop()
     try waitForProcesses(0)
   }
 

@@ -1,5 +1,6 @@
 import Foundation
 import SystemModel
+import TestScale
 import Testing
 
 @testable import Analysis
@@ -126,7 +127,7 @@ import Testing
       #require(CounterexampleID(id)), changes: changes)
   }
 
-  private static let unfixed = Result { try Sample.analysis(shop) }
+  private static let unfixed = SharedFixture { try Sample.analysis(shop) }
 
   @Test func `a replay on the fixed spec has no violation`() throws {
     let edits = [

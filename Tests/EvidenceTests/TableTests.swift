@@ -2,6 +2,7 @@ import Analysis
 import Benchmarks
 import Foundation
 import JSONDocument
+import TestScale
 import Testing
 
 @testable import Evidence
@@ -24,7 +25,7 @@ import Testing
       buy: {service: shop, writes: [order], rate: 3/s, from: [here], requirements: {data_loss: none}}
     """
 
-  private static let made = Result {
+  private static let made = SharedFixture {
     let analysis = try Sample.analysis(orders)
     return (analysis: analysis, report: EvidencePlanner(analysis, depth: .quick).report())
   }

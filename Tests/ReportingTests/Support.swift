@@ -4,8 +4,8 @@ import Foundation
 import JSONDocument
 import Knowledge
 import Markup
-import Synchronization
 import SystemModel
+import TestScale
 import Testing
 import Verification
 
@@ -52,15 +52,16 @@ enum Sample {
       ReportTemplate(String(decoding: template.bytes, as: UTF8.self)))
   }
 
-  private static let starterReports = Mutex<[String: Report]>([:])
+  private static let starterReports = starters.map { name in
+    SharedFixture {
+      let file = try file("templates/systems/\(name).yaml")
+      return try report(String(decoding: file.bytes, as: UTF8.self), name: "\(name).yaml")
+    }
+  }
 
   /// A starter's report, which all tests share.
   static func starter(_ name: String) throws -> Report {
-    if let known = starterReports.withLock({ $0[name] }) { return known }
-    let file = try file("templates/systems/\(name).yaml")
-    let report = try report(String(decoding: file.bytes, as: UTF8.self), name: "\(name).yaml")
-    starterReports.withLock { $0[name] = report }
-    return report
+    try starterReports[#require(starters.firstIndex(of: name))].get()
   }
 
   static func markdown(_ report: Report) throws -> String {
