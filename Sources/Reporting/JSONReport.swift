@@ -30,56 +30,20 @@ package struct JSONReport: Sendable {
   /// The document as a sequence of chunks to write in order. The chunks are rendered in batches on
   /// demand, so that a large report is never held in memory all at once.
   package func pieces() -> AnySequence<String> {
-    var batches: [() -> [String]] = [{ ["{\n  \"dsdesign\": 1"] }]
-    for (key, section) in sections {
-      switch section {
-      case .value(let value): batches.append { [",\n  \"\(key)\": ", JSONWriter.text(value)] }
-      case .list(count: 0, _): batches.append { [",\n  \"\(key)\": []"] }
-      case .list(let count, let item):
-        let (opening, separator) = (",\n  \"\(key)\": [\n    ", ",\n    ")
-        for start in stride(from: 0, to: count, by: 2048) {
-          batches.append {
-            Chunks.map(Array(start..<min(start + 2048, count)), count: 64, smallest: 16) {
-              [
-                $0.first == 0 ? opening : separator,
-                JSONWriter.text(joining: $0.lazy.map(item), separator: separator),
-              ]
-            }.flatMap(\.self)
-          }
-        }
-        batches.append { ["\n  ]"] }
-      }
-    }
-    batches.append { ["\n}\n"] }
+    let batches = document.batches() + [{ ["\n"] }]
     return AnySequence(AnySequence(batches).lazy.flatMap { $0() })
   }
 
   /// The document as a tree, equal to the result of parsing `text()`.
-  package var value: JSONValue {
-    var object: JSONObject = ["dsdesign": 1]
-    for (key, section) in sections {
-      switch section {
-      case .value(let value): object[key] = value.withoutNonFiniteNumbers
-      case .list(let count, let item):
-        object[key] = .array((0..<count).map { item($0).withoutNonFiniteNumbers })
-      }
-    }
-    return .object(object)
-  }
+  package var value: JSONValue { document.value }
 
-  /// Lists are converted item by item, so that a large report is never in memory as a tree.
-  private enum Section {
-    case value(JSONValue)
-    case list(count: Int, item: @Sendable (Int) -> JSONValue)
-  }
-
-  private var sections: [(String, Section)] {
-    var sections: [(String, Section)] = []
+  private var document: JSONSection {
+    var sections: [(key: String, section: JSONSection)] = [("dsdesign", .value(1))]
     func add(_ key: String, _ value: JSONValue) { sections.append((key, .value(value))) }
     func addAll<Item: Sendable>(
       _ key: String, _ items: [Item], _ convert: @escaping @Sendable (Item) -> JSONValue
     ) {
-      sections.append((key, .list(count: items.count) { convert(items[$0]) }))
+      sections.append((key, JSONSection(items, convert)))
     }
     let numbers = Background { NumbersJSON(analysis: analysis).system }
     add("system", system)
@@ -105,7 +69,7 @@ package struct JSONReport: Sendable {
       "next_steps",
       NextSteps(report: report, text: \.sentence, plain: { $0 }, name: { $0 }).steps
     ) { .string($0) }
-    add("numbers", numbers.take())
+    sections.append(("numbers", numbers.take()))
     let budgets = BudgetsJSON(analysis: analysis)
     addAll("budgets", analysis.budgets.budgets) { budgets.budget($0) }
     addAll("budgets_not_checked", budgets.unchecked) { $0 }
@@ -113,7 +77,7 @@ package struct JSONReport: Sendable {
     addAll("evidence", evidence.comparisons) { evidenceJSON.comparison($0) }
     add("evidence_left_out", texts(evidence.leftOut))
     if let verification { add("verification", VerificationJSON.totals(verification)) }
-    return sections
+    return .object(sections)
   }
 
   private var system: JSONValue {

@@ -1,7 +1,6 @@
 import Analysis
 import JSONDocument
 import Knowledge
-import Parallel
 
 /// A report's estimates as JSON. Keys include their units.
 struct NumbersJSON {
@@ -73,42 +72,42 @@ struct NumbersJSON {
 
   // MARK: The system
 
-  var system: JSONValue {
+  var system: JSONSection {
     let details = numbers.details
-    return [
-      "assumptions": .array(numbers.assumedKeys.map(assumption)),
-      "distances": .array(numbers.distances.map(distance)),
-      "clock": clock,
-      "ways": .array(Chunks.map(details.ways, smallest: 4) { $0.map(way) }.flatMap(\.self)),
-      "leases": .array(details.leases.map(lease)),
-      "detectors": .array(details.detectors.map(detector)),
-      "elections": .array(details.elections.map(election)),
-      "dropped_writes": .array(details.droppedWrites.map(dropped)),
-      "retries": .array(
-        details.retries.map {
-          [
-            "operation": .string($0.operation), "chain": texts($0.chain),
-            "worst_factor": time($0.worstFactor),
-          ]
-        }),
-      "timeouts": .array(
-        details.timeouts.map {
-          [
-            "operation": .string($0.operation), "timeout_ms": time($0.timeoutMilliseconds),
-            "callee": .string($0.callee), "p99_ms": time($0.p99Milliseconds),
-            "stated": .bool($0.isStated), "late_share": share($0.lateShare),
-          ]
-        }),
-      "placements": .array(details.placements.map(placement)),
-      "quorums": .array(details.quorums.map(quorum)),
-      "farther_copies": .array(
-        details.fartherCopies.map {
-          [
-            "store": .string($0.store), "without": texts($0.near), "waits_for": .string($0.next),
-            "now_ms": time($0.nowMilliseconds), "then_ms": time($0.thenMilliseconds),
-          ]
-        }),
-    ]
+    let retries = JSONSection(details.retries) {
+      [
+        "operation": .string($0.operation), "chain": texts($0.chain),
+        "worst_factor": time($0.worstFactor),
+      ]
+    }
+    let timeouts = JSONSection(details.timeouts) {
+      [
+        "operation": .string($0.operation), "timeout_ms": time($0.timeoutMilliseconds),
+        "callee": .string($0.callee), "p99_ms": time($0.p99Milliseconds),
+        "stated": .bool($0.isStated), "late_share": share($0.lateShare),
+      ]
+    }
+    let fartherCopies = JSONSection(details.fartherCopies) {
+      [
+        "store": .string($0.store), "without": texts($0.near), "waits_for": .string($0.next),
+        "now_ms": time($0.nowMilliseconds), "then_ms": time($0.thenMilliseconds),
+      ]
+    }
+    return .object([
+      ("assumptions", JSONSection(numbers.assumedKeys, assumption)),
+      ("distances", JSONSection(numbers.distances, distance)),
+      ("clock", .value(clock)),
+      ("ways", JSONSection(details.ways, way)),
+      ("leases", JSONSection(details.leases, lease)),
+      ("detectors", JSONSection(details.detectors, detector)),
+      ("elections", JSONSection(details.elections, election)),
+      ("dropped_writes", JSONSection(details.droppedWrites, dropped)),
+      ("retries", retries),
+      ("timeouts", timeouts),
+      ("placements", JSONSection(details.placements, placement)),
+      ("quorums", JSONSection(details.quorums, quorum)),
+      ("farther_copies", fartherCopies),
+    ])
   }
 
   private func assumption(_ key: AssumedValues.Key) -> JSONValue {
