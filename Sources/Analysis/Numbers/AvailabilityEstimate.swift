@@ -134,6 +134,13 @@ struct AvailabilityModel {
       case .store: parts += store(index, isWrite: false, &elements)
       }
     }
+    for probe in route.probes {
+      let index = probe.component
+      switch shapes[route.components[index]] {
+      case .service: parts += serve(index, &elements)
+      case .store: parts += store(index, isWrite: false, probe: probe, &elements)
+      }
+    }
     // A broker that accepts no writes has no messages to deliver.
     for index in route.consumes where !(written + route.publishes).contains(index) {
       parts += store(index, isWrite: true, &elements)
@@ -246,7 +253,7 @@ struct AvailabilityModel {
   }
 
   private func store(
-    _ index: Int, isWrite: Bool, _ elements: inout Elements
+    _ index: Int, isWrite: Bool, probe: Route.Probe? = nil, _ elements: inout Elements
   ) -> [AvailabilityStructure] {
     guard case .store(let shape) = shapes[route.components[index]], !shape.access.hasClientReplicas
     else { return [] }
@@ -254,10 +261,11 @@ struct AvailabilityModel {
     // requested data belongs to one particular instance.
     let isOwn =
       isWrite || isConsumed(index) ? shape.ownership == .items : shape.ownership != .nothing
-    let all = isOwn && !route.dependencies.contains(index) ? own(shape) : shape.instances
+    let isShared = probe != nil || route.dependencies.contains(index)
+    let all = isOwn && !isShared ? own(shape) : shape.instances
     let instances = all.map {
       AvailabilityStructure.all(
-        self.instance($0, of: shape, index, isWrite: isWrite, &elements))
+        self.instance($0, of: shape, index, isWrite: isWrite, probe: probe, &elements))
     }
     return instances.isEmpty ? [] : instances.count == 1 ? instances : [.any(instances)]
   }
@@ -282,7 +290,7 @@ struct AvailabilityModel {
 
   private func instance(
     _ instance: [StoreShape.Node], of shape: StoreShape, _ index: Int, isWrite: Bool,
-    _ elements: inout Elements
+    probe: Route.Probe?, _ elements: inout Elements
   ) -> [AvailabilityStructure] {
     var counts: [Place: Int] = [:]
     let structures = instance.map { node -> AvailabilityStructure in
@@ -296,7 +304,10 @@ struct AvailabilityModel {
     let (read, write) = (shape.access.read, shape.access.write)
     // If a replica rejects reads during a partition, a read has the same dependencies as a write.
     let isLikeWrite = isWrite || read.way == .followerRead && read.partitionBehavior == .refuses
-    switch isLikeWrite ? write.way : read.way {
+    let way = isLikeWrite ? write.way : read.way
+    // A health check needs the leader, and tolerates a failover that is fast enough.
+    let isPaused = probe?.failsOverTooSlowly ?? true
+    switch probe != nil && shape.scheme.hasLeader ? AccessProtocol.leaderRead : way {
     case .followerRead, .quorumRead: return [quorum(read.quorum, of: shape, holders)]
     case .quorumWrite: return [quorum(write.quorum, of: shape, holders)]
     case .localWrite where !shape.isConsensus || write.partitionBehavior == .staysAvailable:
@@ -314,10 +325,9 @@ struct AvailabilityModel {
       // A witness votes but cannot become the leader.
       let able = voters.filter(\.0.holdsData)
       let leading = able.count < voters.count ? [AvailabilityStructure.any(able.map(\.1))] : []
-      return leading + [
-        copies(shape, voters, needed: shape.quorums(of: count).elected),
-        failover(index, shape, .consensusFailover, &elements),
-      ]
+      var parts = leading + [copies(shape, voters, needed: shape.quorums(of: count).elected)]
+      if isPaused { parts.append(failover(index, shape, .consensusFailover, &elements)) }
+      return parts
     }
     let needed = isLikeWrite ? max(1, write.quorum.least) : 1
     let leader = nodes.first(where: \.0.leads)
@@ -338,10 +348,9 @@ struct AvailabilityModel {
     if shape.hasUnplacedObservers, shape.scheme.isAutomatic == true, voters.count > 2, let leader {
       leading = .any([leader.1, .all([leading, .atLeast((voters.count + 1) / 2, voters)])])
     }
-    return [
-      leading, spread ?? copies(shape, holders, needed: needed),
-      failover(index, shape, key, &elements),
-    ]
+    var parts = [leading, spread ?? copies(shape, holders, needed: needed)]
+    if isPaused || key == .manualFailover { parts.append(failover(index, shape, key, &elements)) }
+    return parts
   }
 
   /// Returns the availability structure that requires a quorum of one item's replicas, either

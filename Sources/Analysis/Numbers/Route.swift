@@ -14,6 +14,12 @@ struct Route: Hashable, Sendable {
     var milliseconds: Double?
   }
 
+  /// A component that a health check on the route queries. See `HealthCheckTarget`.
+  struct Probe: Hashable, Sendable {
+    var component: Int
+    var failsOverTooSlowly: Bool
+  }
+
   /// The index in the shape table of each component on the route.
   var components: [Int] = []
   var clients: [String]
@@ -34,6 +40,8 @@ struct Route: Hashable, Sendable {
   /// The transitive dependencies of the route's other components, including the stores that the
   /// called operations read and the services that they call.
   var dependencies: [Int] = []
+  /// The components whose outage fails the health check of every instance of a required service.
+  var probes: [Probe] = []
   /// For each called service, the routes of the operations that handle the call.
   var handlers: [Int: [Route]] = [:]
   /// The stores that the called operations must write to before they can respond.
@@ -88,6 +96,10 @@ struct Route: Hashable, Sendable {
     let (writes, needs) = (written.map(local), asked.filter { !written.contains($0) }.map(local))
     delegatedWrites = unique(delegatedWrites + writes)
     dependencies = unique(dependencies + needs.filter { $0 != service })
+    for var probe in handler.probes {
+      probe.component = local(probe.component)
+      if !probes.contains(probe) { probes.append(probe) }
+    }
     if handler.omitsComponents { omitsComponents = true }
   }
 

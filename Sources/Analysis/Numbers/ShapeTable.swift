@@ -20,6 +20,8 @@ struct ShapeTable: Sendable {
   private var writtenAt: [ObjectIdentifier: [Place]] = [:]
   /// The stores that hold the locks that each operation acquires.
   private var locks: [ObjectIdentifier: [StoreNode]] = [:]
+  /// The dependencies that each service's health check queries.
+  private var checked: [ObjectIdentifier: [HealthCheckTarget]] = [:]
   private let callRoutes: CallRoutes
 
   /// The inputs that determine a store's shape for an operation that does not override the store's
@@ -43,6 +45,7 @@ struct ShapeTable: Sendable {
     }
     for service in graph.services {
       known[ObjectIdentifier(service)] = intern(.service(ServiceShape(service)))
+      checked[ObjectIdentifier(service)] = HealthCheckTarget.all(of: service)
     }
     for node in graph.stores as [ComponentNode] + graph.services where !node.dependsOn.isEmpty {
       dependencies[ObjectIdentifier(node)] = ComponentFacts.reach(node, \.dependsOn)
@@ -178,11 +181,21 @@ struct ShapeTable: Sendable {
     route.locks = (locks[ObjectIdentifier(operation)] ?? []).map(local)
     route.consumes = unique(operation.consumes.compactMap(\.store)).map(local)
     let asked = nodes
+    let targets = operation.service.flatMap { checked[ObjectIdentifier($0)] } ?? []
+    let required = route.neededWrites
+    for target in targets {
+      let index = local(target.node)
+      // A write needs everything that the health check needs.
+      guard !required.contains(index) else { continue }
+      route.probes.append(
+        Route.Probe(component: index, failsOverTooSlowly: target.failsOverTooSlowly))
+    }
     // A read that any replica can serve does not depend on a coordination service that only elects
-    // the store's leader.
+    // the store's leader, unless a health check queries the store.
     let changed = operation.writtenStores
     let managers = read.filter { store in
       !store.dependsOn.isEmpty && !changed.contains { $0 === store }
+        && !targets.contains { $0.node === store }
         && operation.access(to: store).read.isSentToReplica
     }.flatMap(\.dependsOn).filter { ($0 as? StoreNode)?.role == .coordination }
     for node in asked {

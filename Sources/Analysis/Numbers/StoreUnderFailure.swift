@@ -59,6 +59,17 @@ struct StoreUnderFailure {
       ? FailureOutcome(state: .ageing) : answer
   }
 
+  /// Returns the outcome of a health check, which fails if the store has no working leader. A store
+  /// without leaders only has to serve a read.
+  func healthCheck() -> FailureOutcome {
+    if shape.access.hasClientReplicas { return .unaffected }
+    return asking(nil, for: nil, isOwn: false) { instance in
+      guard shape.scheme.hasLeader else { return read(instance, nil, nil) }
+      return shape.isConsensus
+        ? consensus(instance, nil, nil) : primary(instance, nil, nil, isWrite: false)
+    }
+  }
+
   /// Returns the outcome of a request. For a store that is deployed per region or zone, the result
   /// combines the outcomes of the instances that own the items. If items have no owner, any
   /// instance can serve the request.

@@ -123,7 +123,7 @@ struct SurvivalModel {
     let written: Set<Int>
     let read: Set<Int>
     let asked: Set<Int>
-    /// The union of `written`, `read` and `asked`.
+    /// The union of `written`, `read`, `asked` and the components that health checks query.
     let needed: [Int]
     /// The stores that hold the operation's acknowledged writes. The dictionary maps each store's
     /// component index to the store's position in the list of reported data losses.
@@ -141,7 +141,7 @@ struct SurvivalModel {
       let reads = route.neededReads.filter { !writes.contains($0) }
       let others = (route.hasFallback ? [] : route.calls) + route.consumes + route.dependencies
       (written, read, asked) = (Set(writes + route.publishes), Set(reads), Set(others))
-      needed = unique(writes + route.publishes + reads + others)
+      needed = unique(writes + route.publishes + reads + others + route.probes.map(\.component))
       func shape(_ index: Int) -> StoreShape? {
         if case .store(let shape) = shapes[route.components[index]] { shape } else { nil }
       }
@@ -469,7 +469,9 @@ struct SurvivalModel {
     -> FailureOutcome
   {
     guard let store = store(index, world) else {
-      return uses.asked.contains(index) ? serve(index, region, world) : .unaffected
+      if uses.asked.contains(index) { return serve(index, region, world) }
+      let isProbed = route.probes.contains { $0.component == index }
+      return isProbed ? serve(index, nil, world) : .unaffected
     }
     let keeps = store.instances.shape.ownership
     var whole = FailureOutcome.unaffected
@@ -482,6 +484,11 @@ struct SurvivalModel {
         from: region, for: client, isOwn: keeps == .items && route.consumes.contains(index))
       // The operation does not return this store's data, so staleness does not matter.
       whole.worsen(by: found.state == .ageing ? .unaffected : found)
+    }
+    for probe in route.probes where probe.component == index {
+      let found = store.healthCheck()
+      // The instances stay in rotation if the failover completes before the check fails.
+      if found.state != .pauses || probe.failsOverTooSlowly { whole.worsen(by: found) }
     }
     if route.consumes.contains(index), acceptsNoWrites(index, store, world) {
       whole.worsen(by: FailureOutcome(state: .refuses, isStarved: true))
