@@ -387,7 +387,20 @@
   why: >-
     The estimate uses typical figures for nodes, sites and failovers. The estimated downtime is more than twice what the
     SLO allows, a gap too large to be estimation error.
-  instead: Add a second node with automatic failover for {names(single_nodes)}, or agree on a lower SLO.
+  instead:
+    - say: >-
+        Run {names(operation.single_point_components)} on enough nodes in different zones to tolerate the loss of one,
+        or agree on a lower SLO.
+    - if: operation.stores.exists(s, s.name in operation.single_point_components)
+      also: >-
+        A store also needs automatic failover.
+    - if: operation.downtime_cause_kind == 'service' && known(operation.downtime_cause_assumed)
+      also: >-
+        The largest cause of downtime is {operation.downtime_cause}, whose availability is assumed to be
+        {percent(operation.downtime_cause_assumed)}. Declare the real value.
+    - if: operation.downtime_cause_kind in ['region', 'link', 'failover'] || operation.downtime_cause_kind == 'service' && !known(operation.downtime_cause_assumed)
+      also: >-
+        The largest cause of downtime is {operation.downtime_cause}, so address that too.
   points: [operation.requirements.availability]
   sources: [{cite: sre16, at: "ch. 3"}]
   milestone: placement
@@ -430,9 +443,31 @@
   why: >-
     The estimate sums the typical latencies of all the sequential calls that {operation.name} makes, and excludes
     queueing under load.
-  instead: >-
-    Set a deadline for the slowest call in the chain, or make fewer sequential calls. Alternatively, measure the
-    latency, and declare `latency` for any component that is faster than typical.
+  instead:
+    - if: operation.latency_cause != '' && operation.latency_cause_assumed
+      say: >-
+        Address the slowest part of {operation.name}, the wait for {operation.latency_cause}: its latency is assumed, so
+        measure it and declare `latency`. If the estimate still misses the SLO, take it off the request path, move it
+        closer or relax the SLO.
+    - if: operation.latency_cause_kind == 'call'
+      say: >-
+        Address the slowest part of {operation.name}, the call to {operation.latency_cause}: make it asynchronous, or give
+        it a deadline within the SLO and a fallback. Alternatively, relax the SLO.
+    - if: operation.latency_cause_kind == 'store'
+      say: >-
+        Address the slowest part of {operation.name}, the wait for {operation.latency_cause}: make fewer or cheaper
+        requests to it, or move it closer. Alternatively, relax the SLO.
+    - if: operation.latency_cause_kind == 'network'
+      say: >-
+        Address the slowest part of {operation.name}, the round trip from its farthest clients: run the service closer to
+        them. Alternatively, relax the SLO.
+    - if: operation.latency_cause_assumed
+      say: >-
+        Address the slowest part of {operation.name}, its own processing: that time is assumed, so measure it and declare
+        the service's `latency`.
+    - say: >-
+        Address the slowest part of {operation.name}, its own processing: shorten it, or move work off the request path.
+        Alternatively, relax the SLO.
   points: [operation.requirements.latency]
   sources: [{cite: dean13}]
   milestone: capacity

@@ -209,9 +209,31 @@
     The estimated p99 latency of {operation.name} is {operation.latency_p99}, but its SLO is
     {operation.requirements.latency['p99']}.
   why: The estimate adds up the round trips, store accesses and calls that each request waits for.
-  instead: >-
-    Measure the latencies of the stores and services that {operation.name} uses, and add them to the spec. If the
-    estimate still misses the SLO, remove a round trip or relax the SLO.
+  instead:
+    - if: operation.latency_cause != '' && operation.latency_cause_assumed
+      say: >-
+        Address the slowest part of {operation.name}, the wait for {operation.latency_cause}: its latency is assumed, so
+        measure it and declare `latency`. If the estimate still misses the SLO, take it off the request path, move it
+        closer or relax the SLO.
+    - if: operation.latency_cause_kind == 'call'
+      say: >-
+        Address the slowest part of {operation.name}, the call to {operation.latency_cause}: make it asynchronous, or give
+        it a deadline within the SLO and a fallback. Alternatively, relax the SLO.
+    - if: operation.latency_cause_kind == 'store'
+      say: >-
+        Address the slowest part of {operation.name}, the wait for {operation.latency_cause}: make fewer or cheaper
+        requests to it, or move it closer. Alternatively, relax the SLO.
+    - if: operation.latency_cause_kind == 'network'
+      say: >-
+        Address the slowest part of {operation.name}, the round trip from its farthest clients: run the service closer to
+        them. Alternatively, relax the SLO.
+    - if: operation.latency_cause_assumed
+      say: >-
+        Address the slowest part of {operation.name}, its own processing: that time is assumed, so measure it and declare
+        the service's `latency`.
+    - say: >-
+        Address the slowest part of {operation.name}, its own processing: shorten it, or move work off the request path.
+        Alternatively, relax the SLO.
   points: [operation.requirements.latency]
   sources: [{cite: dean13}]
   milestone: observe
@@ -248,9 +270,45 @@
     The estimated availability of {operation.name} is {rough_percent(operation.availability_estimate)}, but its SLO is
     {percent(operation.requirements.availability)}.
   why: The estimate combines the failure rates of the nodes, zones, regions and services that each request needs.
-  instead: >-
-    Use `--detail full` to find the main cause of downtime for {operation.name}. Add redundancy there, make that
-    dependency optional, or relax the SLO.
+  instead:
+    - if: operation.downtime_cause_kind == 'service' && known(operation.downtime_cause_assumed)
+      say: >-
+        Address the largest cause of downtime for {operation.name}, {operation.downtime_cause}: its availability is
+        assumed to be {percent(operation.downtime_cause_assumed)}, so find the real value and declare `availability`. If
+        the estimate still misses the SLO, add a fallback or relax the SLO.
+    - if: operation.downtime_cause_kind == 'service'
+      say: >-
+        Address the largest cause of downtime for {operation.name}, {operation.downtime_cause}: add a fallback for it,
+        or stop waiting for it. Alternatively, relax the SLO.
+    - if: operation.downtime_cause_kind in ['node', 'zone', 'shared-fate']
+      say: >-
+        Address the largest cause of downtime for {operation.name}, the loss of {operation.downtime_cause}: add or move
+        nodes so that {names(operation.downtime_cause_components)} can tolerate it. Alternatively, relax the SLO.
+    - if: operation.downtime_cause_kind == 'region' && known(operation.downtime_cause_assumed)
+      say: >-
+        Address the largest cause of downtime for {operation.name}, {operation.downtime_cause}: its availability is
+        assumed to be {percent(operation.downtime_cause_assumed)}, so find the real value and declare `availability`. If
+        the estimate still misses the SLO, run in another region as well or relax the SLO.
+    - if: operation.downtime_cause_kind == 'region'
+      say: >-
+        Address the largest cause of downtime for {operation.name}, {operation.downtime_cause}: run
+        {names(operation.downtime_cause_components)} in another region as well. Alternatively, relax the SLO.
+    - if: operation.downtime_cause_kind == 'link'
+      say: >-
+        Address the largest cause of downtime for {operation.name}, the {operation.downtime_cause}: run everything that
+        the operation needs on one side of it, or queue requests while it is down. The link's failure rate is assumed,
+        so check it against your records.
+    - if: operation.downtime_cause_kind == 'failover'
+      say: >-
+        Address the largest cause of downtime for {operation.name}, the {operation.downtime_cause}: make it automatic
+        and faster. The node failure rate is assumed, so check it against your records.
+    - say: >-
+        Address the largest cause of downtime for {operation.name}, simultaneous failures of redundant nodes or zones:
+        add a replica or instance in another zone. The failure rates are assumed, so check them against your records.
+    - if: operation.downtime_cause_kind in ['node', 'zone', 'shared-fate'] && known(operation.downtime_cause_assumed)
+      also: >-
+        The estimate assumes that {operation.downtime_cause} is up {percent(operation.downtime_cause_assumed)} of the
+        time, so check that against your records.
   points: [operation.requirements.availability]
   sources: [{cite: sre16}]
   milestone: observe

@@ -30,6 +30,8 @@ public struct AvailabilityEstimate: Sendable {
   /// The smallest set of failure domains whose combined failure causes an outage; empty if there is
   /// none.
   public let smallestCut: [String]
+  /// The largest contributor to the downtime.
+  let cause: DowntimeCause
   /// The assumed values that the estimate uses.
   let keys: AssumedKeySet
 
@@ -72,10 +74,11 @@ struct AvailabilityModel {
 
   private struct Element {
     var name: String
+    var kind: DowntimeCause.Kind
     var unavailability: Double
     var isStated = false
     /// Whether this element is a failure domain, such as a node, zone or region.
-    var isDomain = true
+    var isDomain: Bool { ![.service, .link, .failover].contains(kind) }
   }
 
   private struct Elements {
@@ -118,41 +121,50 @@ struct AvailabilityModel {
     if hasUnplacedComponent { return nil }
     var elements = Elements()
     var parts: [AvailabilityStructure] = []
-    if let service = route.service { parts += serve(service, &elements) }
+    // The component that each part belongs to. Links come last and belong to no component.
+    var owners: [Int] = []
+    func add(_ index: Int, _ structures: [AvailabilityStructure]) {
+      parts += structures
+      owners += structures.map { _ in index }
+    }
+    if let service = route.service { add(service, serve(service, &elements)) }
     for index in unique(route.neededWrites + route.publishes + route.locks + route.delegatedWrites)
     {
-      parts += store(index, isWrite: true, &elements)
+      add(index, store(index, isWrite: true, &elements))
     }
     let written = route.neededWrites
     for index in route.neededReads where !written.contains(index) {
-      parts += store(index, isWrite: false, &elements)
+      add(index, store(index, isWrite: false, &elements))
     }
     let calls = route.hasFallback ? [] : route.calls
     for index in calls + route.consumes + route.dependencies {
       switch shapes[route.components[index]] {
-      case .service: parts += serve(index, &elements)
-      case .store: parts += store(index, isWrite: false, &elements)
+      case .service: add(index, serve(index, &elements))
+      case .store: add(index, store(index, isWrite: false, &elements))
       }
     }
     for probe in route.probes {
       let index = probe.component
       switch shapes[route.components[index]] {
-      case .service: parts += serve(index, &elements)
-      case .store: parts += store(index, isWrite: false, probe: probe, &elements)
+      case .service: add(index, serve(index, &elements))
+      case .store: add(index, store(index, isWrite: false, probe: probe, &elements))
       }
     }
     // A broker that accepts no writes has no messages to deliver.
     for index in route.consumes where !(written + route.publishes).contains(index) {
-      parts += store(index, isWrite: true, &elements)
+      add(index, store(index, isWrite: true, &elements))
     }
     parts += links(&elements)
     guard !parts.isEmpty else { return nil }
-    return result(try AvailabilityCalculation(.all(parts), nodeLimit: 50_000), elements)
+    let calculation = try AvailabilityCalculation(.all(parts), nodeLimit: 50_000)
+    return result(calculation, elements, Array(zip(owners, parts)))
   }
 
-  private func result(_ calculation: AvailabilityCalculation, _ elements: Elements)
-    -> AvailabilityEstimate
-  {
+  /// - Parameter parts: The required structures, each with the component that it belongs to.
+  private func result(
+    _ calculation: AvailabilityCalculation, _ elements: Elements,
+    _ parts: [(Int, AvailabilityStructure)]
+  ) -> AvailabilityEstimate {
     let down = elements.all.map(\.unavailability)
     let whole = calculation.unavailability(down)
     let single = calculation.singlePointsOfFailure
@@ -166,11 +178,19 @@ struct AvailabilityModel {
     var perfect = down
     for index in single { perfect[index] = 0 }
     let domains = Set(elements.all.indices.filter { elements.all[$0].isDomain })
+    let rest = calculation.unavailability(perfect)
+    var cause = DowntimeCause(kind: .combination, name: "simultaneous failures")
+    if let worst = factors.first, let index = elements.indices[worst.name], down[index] >= rest {
+      let stopped = parts.filter { !$0.1.works(down: [index]) }.map { names[$0.0] }
+      cause = DowntimeCause(
+        kind: elements.all[index].kind, name: worst.name, components: unique(stopped),
+        assumedAvailability: worst.isStated ? nil : worst.availability)
+    }
     return AvailabilityEstimate(
-      availability: 1 - whole, factors: factors, rest: 1 - calculation.unavailability(perfect),
+      availability: 1 - whole, factors: factors, rest: 1 - rest,
       statedCeiling: factors.filter(\.isStated).reduce(1) { $0 * $1.availability },
       smallestCut: (calculation.smallestCut(among: domains) ?? []).map { elements.all[$0].name },
-      keys: elements.keys)
+      cause: cause, keys: elements.keys)
   }
 
   // MARK: Elements
@@ -185,11 +205,12 @@ struct AvailabilityModel {
   }
 
   private func assumedElement(
-    _ name: String, _ key: AssumedValues.Key, _ elements: inout Elements, isDomain: Bool = true
+    _ name: String, _ kind: DowntimeCause.Kind, _ key: AssumedValues.Key,
+    _ elements: inout Elements
   ) -> AvailabilityStructure {
     elements.keys.insert(key)
     return element(name, &elements) {
-      Element(name: name, unavailability: 1 - assumed[key], isDomain: isDomain)
+      Element(name: name, kind: kind, unavailability: 1 - assumed[key])
     }
   }
 
@@ -204,20 +225,22 @@ struct AvailabilityModel {
     if let stated = regions[place.region] {
       parts.append(
         element("region \(place.region)", &elements) {
-          Element(name: "region \(place.region)", unavailability: 1 - stated, isStated: true)
+          Element(
+            name: "region \(place.region)", kind: .region, unavailability: 1 - stated,
+            isStated: true)
         })
     } else {
       parts.append(
-        assumedElement("region \(place.region)", .regionAvailability, &elements))
+        assumedElement("region \(place.region)", .region, .regionAvailability, &elements))
     }
     if place.zone != nil {
-      parts.append(assumedElement("zone \(place)", .zoneAvailability, &elements))
+      parts.append(assumedElement("zone \(place)", .zone, .zoneAvailability, &elements))
     }
     // A shared failure cause is assumed to be as likely as a zone outage.
     for group in sharedFate where group.places.contains(where: { $0.contains(place) }) {
-      parts.append(assumedElement(group.of, .zoneAvailability, &elements))
+      parts.append(assumedElement(group.of, .sharedFate, .zoneAvailability, &elements))
     }
-    if let name { parts.append(assumedElement(name, .nodeAvailability, &elements)) }
+    if let name { parts.append(assumedElement(name, .node, .nodeAvailability, &elements)) }
     return .all(parts)
   }
 
@@ -230,13 +253,12 @@ struct AvailabilityModel {
       if let stated = shape.availability {
         return [
           element(name, &elements) {
-            Element(
-              name: name, unavailability: 1 - stated, isStated: true, isDomain: false)
+            Element(name: name, kind: .service, unavailability: 1 - stated, isStated: true)
           }
         ]
       }
       guard shape.isExternal else { return [] }
-      return [assumedElement(name, .externalAvailability, &elements, isDomain: false)]
+      return [assumedElement(name, .service, .externalAvailability, &elements)]
     }
     var counts: [Place: Int] = [:]
     let nodes = shape.instances.compactMap { place -> AvailabilityStructure? in
@@ -410,9 +432,9 @@ struct AvailabilityModel {
     let seconds = stated ?? assumed[key]
     return element(name, &elements) {
       Element(
-        name: name,
+        name: name, kind: .failover,
         unavailability: Downtime.unavailability(
-          eventsPerYear: perYear, minutesEach: seconds / 60), isDomain: false)
+          eventsPerYear: perYear, minutesEach: seconds / 60))
     }
   }
 
@@ -457,12 +479,11 @@ struct AvailabilityModel {
     let cuts = origins.flatMap { origin in ends.map { outages(origin, $0) ?? 0 } }
     let share = (cuts.min() ?? 0) / max(1, assumed[.linkCuts])
     guard share > 1 - assumed[.linkAvailability] else {
-      return assumedElement(
-        "link \(name)", .linkAvailability, &elements, isDomain: false)
+      return assumedElement("link \(name)", .link, .linkAvailability, &elements)
     }
     elements.keys.insert(.linkCuts)
     return element("link \(name)", &elements) {
-      Element(name: "link \(name)", unavailability: min(1, share), isDomain: false)
+      Element(name: "link \(name)", kind: .link, unavailability: min(1, share))
     }
   }
 }

@@ -63,6 +63,63 @@ final class LatencyModel: Sendable {
     return parts.table.sum(entry(route, service, from: here, to: worst.place), worst.part)
   }
 
+  /// Returns the part of a request from `client` that has the highest p99 latency.
+  func slowestPart(of route: Route, from client: String) -> LatencyCause? {
+    var slowest: LatencyCause?
+    var longest = 0.0
+    func consider(_ terms: [LatencyTerm]?, _ cause: LatencyCause) {
+      guard let time = terms?.first?.latency.milliseconds(atQuantile: 0.99), time > longest else {
+        return
+      }
+      slowest = cause
+      longest = time
+    }
+    let here = Place(region: client)
+    var place = here
+    if let own = service(route), let near = parts.nearest(own.places, to: here) {
+      place = near
+      consider([parts.hop(here, near)], LatencyCause(kind: .network))
+      consider(
+        [parts.work(of: own)], LatencyCause(kind: .processing, isAssumed: own.latency == nil))
+    }
+    if let duration = route.duration {
+      consider([parts.specified(duration)], LatencyCause(kind: .processing))
+    }
+    for stage in route.stages + [Route.Stage(writes: route.publishes)] {
+      let readsCache =
+        route.target == .cache && stage.reads.contains { placed($0, route)?.shape.role == .cache }
+      for index in stage.reads {
+        guard let shape = placed(index, route)?.shape, !readsCache || shape.role == .cache else {
+          continue
+        }
+        consider(
+          reads(route, Route.Stage(reads: [index]), at: place, nil),
+          LatencyCause(kind: .store, component: index, isAssumed: shape.read == nil))
+      }
+      for index in stage.writes {
+        guard let shape = placed(index, route)?.shape, isAwaited(shape, among: stage.writes, route)
+        else { continue }
+        consider(
+          writes(route, [index], at: place, nil, isStatement: false),
+          LatencyCause(kind: .store, component: index, isAssumed: shape.write == nil))
+      }
+      let isTimed = stage.milliseconds != nil
+      for index in stage.calls {
+        guard case .service(let shape) = shapes[route.components[index]] else { continue }
+        let isAssumed = shape.latency == nil && route.handlers[index] == nil
+        consider(
+          calls(Route.Stage(calls: [index]), route, at: place, onlyStated: isTimed),
+          LatencyCause(kind: .call, component: index, isAssumed: isAssumed))
+      }
+      if let milliseconds = stage.milliseconds {
+        consider(
+          [parts.table.part(.constant(milliseconds: milliseconds))], LatencyCause(kind: .processing)
+        )
+      }
+    }
+    return slowest
+  }
+
   private func service(_ route: Route) -> ServiceShape? {
     guard let index = route.service, case .service(let shape) = shapes[route.components[index]]
     else { return nil }
@@ -178,10 +235,7 @@ final class LatencyModel: Sendable {
   ) -> [LatencyTerm]? {
     var found: [LatencyTerm] = []
     for (index, shape) in stores.compactMap({ placed($0, route) }) {
-      // Caches and indexes are updated asynchronously, unless the operation writes to each store in
-      // turn.
-      let isCopy = [.cache, .searchIndex, .derived].contains(shape.role)
-      if stores.count > 1, isCopy, route.coordination != .uncoordinated { continue }
+      guard isAwaited(shape, among: stores, route) else { continue }
       let way = forced ?? shape.access.write.way
       guard
         let part = parts.access(index, shape, from: place, way, isStatement: isStatement)
@@ -189,6 +243,13 @@ final class LatencyModel: Sendable {
       found.append(part)
     }
     return found.isEmpty ? [] : [parts.table.slowest(found)]
+  }
+
+  /// Returns whether the operation waits for a write. Caches and indexes are updated
+  /// asynchronously, unless the operation writes to each store in turn.
+  private func isAwaited(_ shape: StoreShape, among stores: [Int], _ route: Route) -> Bool {
+    let isCopy = [.cache, .searchIndex, .derived].contains(shape.role)
+    return stores.count == 1 || !isCopy || route.coordination == .uncoordinated
   }
 
   private func placed(_ index: Int, _ route: Route) -> (index: Int, shape: StoreShape)? {

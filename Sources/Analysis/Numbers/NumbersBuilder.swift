@@ -88,8 +88,11 @@ struct NumbersBuilder {
         region: client,
         floorMilliseconds: floors.floor(of: operation, from: client)?.inMilliseconds, part: part)
     }
+    let cause = RouteNumbers.worst(of: latencies).flatMap {
+      latency.slowestPart(of: route, from: $0.region)
+    }
     return RouteNumbers(
-      route: route, latencies: latencies,
+      route: route, latencies: latencies, latencyCause: cause,
       survival: survival(of: route, latency.shapes, names: names).survival(),
       availability: Result {
         try AvailabilityModel(

@@ -1,5 +1,6 @@
 import Expressions
 import Quantities
+import SystemGraph
 import SystemModel
 import FactDefinitions
 
@@ -12,11 +13,14 @@ enum OperationNumberFacts {
     let mustSurvive: SystemModel.Loss?
     /// The single points of failure. They are computed once because seven facts depend on them.
     let singlePoints: [FailureCase]
+    let downtimeCause: DowntimeCause?
+    var latencyCause: LatencyCause? { numbers.numbers.latencyCause }
 
     init(numbers: OperationNumbers, mustSurvive: SystemModel.Loss?) {
       self.numbers = numbers
       self.mustSurvive = mustSurvive
       singlePoints = numbers.singlePoints
+      downtimeCause = numbers.downtimeCause
     }
   }
 
@@ -26,7 +30,9 @@ enum OperationNumberFacts {
       compute: fact.compute)
   }
 
-  static let all: [ComputedFact<Context>] = [
+  static let all: [ComputedFact<Context>] = estimates + causes
+
+  private static let estimates: [ComputedFact<Context>] = [
     .init(
       "latency_p50", .duration,
       "The estimated median latency from the slowest client region, excluding queueing delay.",
@@ -106,6 +112,57 @@ enum OperationNumberFacts {
         return .unstated
       }
       return .time(time.isFinite ? duration(time) : .endless)
+    },
+  ]
+
+  /// The largest contributors to the estimates.
+  private static let causes: [ComputedFact<Context>] = [
+    .init(
+      "latency_cause_kind", .string,
+      "The largest contributor to `latency_p99`: store, call, network or processing. Empty if there is no estimate.",
+      from: .requirements
+    ) { .string($0.latencyCause?.kind.rawValue ?? "") },
+    .init(
+      "latency_cause", .string,
+      "The store or called service that contributes most to `latency_p99`. Empty for other kinds of cause.",
+      from: .requirements
+    ) { context in
+      guard let index = context.latencyCause?.component else { return .string("") }
+      return .string(context.numbers.names[index])
+    },
+    .init(
+      "latency_cause_assumed", .bool,
+      "The spec omits the latency of the largest contributor to `latency_p99`.", from: .requirements
+    ) { .bool($0.latencyCause?.isAssumed ?? false) },
+    .init(
+      "downtime_cause_kind", .string,
+      "The largest contributor to its estimated downtime: service, node, zone, region, shared-fate, link, failover, or a combination of failures. Empty if there is no estimate.",
+      from: .requirements
+    ) { .string($0.downtimeCause?.kind.rawValue ?? "") },
+    .init(
+      "downtime_cause", .string,
+      "The name of the largest contributor to its estimated downtime.", from: .requirements
+    ) { .string($0.downtimeCause?.name ?? "") },
+    .init(
+      "downtime_cause_components", .list(.string),
+      "The stores and services that a failure of `downtime_cause` makes unavailable.",
+      from: .requirements
+    ) { .texts($0.downtimeCause?.components ?? []) },
+    .init(
+      "downtime_cause_assumed", .double, unit: "fraction of time",
+      "The availability that is assumed for `downtime_cause`. Unknown if the spec sets it.",
+      from: .requirements
+    ) { context in
+      guard let share = context.downtimeCause?.assumedAvailability else { return .unstated }
+      return .double(share)
+    },
+    .init(
+      "single_point_components", .list(.string),
+      "The stores and services that the entries of `single_point_nodes` belong to.",
+      from: .requirements
+    ) { context in
+      let components: [String] = context.singlePoints.compactMap(\.component)
+      return .texts(unique(components))
     },
   ]
 

@@ -27,17 +27,20 @@ public struct LatencyFigures: Sendable {
 final class RouteNumbers: Sendable {
   let route: Route
   let latencies: [LatencyFigures]
+  /// The slowest part of a request from the slowest client region.
+  let latencyCause: LatencyCause?
   let survival: Survival
   let availability: AvailabilityEstimate?
   let isAvailabilityLeftOut: Bool
   let staleness: StalenessEstimate?
 
   init(
-    route: Route, latencies: [LatencyFigures], survival: Survival,
+    route: Route, latencies: [LatencyFigures], latencyCause: LatencyCause?, survival: Survival,
     availability: Result<AvailabilityEstimate?, any Error>, staleness: StalenessEstimate?
   ) {
     self.route = route
     self.latencies = latencies
+    self.latencyCause = latencyCause
     self.survival = survival
     switch availability {
     case .success(let estimate): (self.availability, isAvailabilityLeftOut) = (estimate, false)
@@ -48,7 +51,9 @@ final class RouteNumbers: Sendable {
 
   /// The latency from the slowest client region. If several regions are within 1% of the slowest,
   /// the region with the longest round trips is chosen.
-  var worst: LatencyFigures? {
+  var worst: LatencyFigures? { Self.worst(of: latencies) }
+
+  static func worst(of latencies: [LatencyFigures]) -> LatencyFigures? {
     let longest = latencies.map { $0.milliseconds(atQuantile: 0.99) }.max() ?? 0
     return latencies.filter { $0.milliseconds(atQuantile: 0.99) >= longest * 0.99 }
       .reduce(nil) { worst, next in
@@ -139,6 +144,14 @@ public struct OperationNumbers: Sendable {
         name: named($0.name), availability: $0.availability, isStated: $0.isStated,
         minutesPerMonth: $0.minutesPerMonth)
     }
+  }
+
+  /// The largest contributor to the operation's downtime.
+  var downtimeCause: DowntimeCause? {
+    guard var cause = availability?.cause else { return nil }
+    cause.name = named(cause.name)
+    cause.components = cause.components.map { named($0) }
+    return cause
   }
 
   /// The assumed values that the operation's estimates depend on.

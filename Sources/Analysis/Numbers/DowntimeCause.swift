@@ -1,0 +1,16 @@
+/// The largest contributor to an operation's estimated downtime.
+struct DowntimeCause: Sendable {
+  enum Kind: String, Sendable {
+    case service, node, zone, region, link, failover
+    case sharedFate = "shared-fate"
+    /// Simultaneous failures of redundant parts, which outweigh every single point of failure.
+    case combination
+  }
+
+  var kind: Kind
+  var name: String
+  /// The stores and services that the failure makes unavailable.
+  var components: [String] = []
+  /// The availability that the estimate uses, or `nil` if the spec sets it.
+  var assumedAvailability: Double?
+}
