@@ -43,7 +43,7 @@ import Testing
     #expect(text.contains("Infeasible requirement for `pay`: `availability`"))
     #expect(
       text.contains(
-        "The operation waits for bank (99.5%). It becomes feasible if the availability target is lowered to less than 99.5%"
+        "while the operation waits for bank (99.5%). It becomes feasible if the availability target is lowered to less than 99.5%"
       ))
     #expect(text.contains("or the operation responds without waiting for the services it calls"))
   }

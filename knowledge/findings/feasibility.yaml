@@ -338,6 +338,10 @@
         availabilities.
     - if: size(weaker) == 1
       also: While {operation.name} waits for that call, its availability is at most {percent(weakest.availability)}.
+    - if: >-
+        known(operation.requirements.on_partition) && operation.requirements.on_partition == 'refuse'
+        && known(operation.availability_estimate)
+      also: With all its dependencies, the estimate is {rough_percent(operation.availability_estimate)}.
   points: [operation.requirements.availability]
   sources: [{cite: sre16, at: "ch. 3"}, {cite: dean13}]
   milestone: overload

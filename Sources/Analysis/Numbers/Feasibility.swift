@@ -265,8 +265,15 @@ struct FeasibilityModel: Sendable {
       let calls =
         demands.ceilingParts.isEmpty || demands.staysAvailable == false
         ? "" : ", or the operation responds without waiting for the services it calls"
+      var unrated = ""
+      if !demands.unratedCalls.isEmpty {
+        let share = demands.assumedAvailability
+        let lower = demands.unratedCalls.reduce(option.ceiling) { product, _ in product * share }
+        unrated =
+          " (\(percent(lower)) with the \(percent(share)) assumed for \(ValueText.joined(demands.unratedCalls)))"
+      }
       return (
-        "the availability target is lowered to less than \(percent(option.ceiling))\(calls)",
+        "the availability target is lowered to less than \(percent(option.ceiling))\(unrated)\(calls)",
         option.ceiling
       )
     case .clients: return ("", nil)
@@ -336,7 +343,7 @@ struct FeasibilityModel: Sendable {
     var text =
       "No design on this topology can provide \(ValueText.joined(parts))\(parts.count > 1 ? " at the same time" : "")"
     if clash.contains(.availability), !demands.ceilingParts.isEmpty {
-      text += ". The operation waits for \(ValueText.joined(demands.ceilingParts))"
+      text += " while the operation waits for \(ValueText.joined(demands.ceilingParts))"
     }
     if clash.contains(.latency) {
       let others = demands.only(clash.filter { $0 != .latency })

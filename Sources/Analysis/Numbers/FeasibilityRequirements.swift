@@ -50,6 +50,10 @@ struct FeasibilityRequirements: Sendable {
   /// The external services that the operation calls, each formatted with its specified
   /// availability.
   var ceilingParts: [String] = []
+  /// The external services that the operation waits for and that have no specified availability.
+  var unratedCalls: [String] = []
+  /// The availability that is assumed for each of `unratedCalls`.
+  var assumedAvailability = 1.0
 
   var kinds: [Kind] {
     var kinds: [Kind] = []
@@ -88,6 +92,8 @@ struct FeasibilityRequirements: Sendable {
       case .availability:
         copy.availability = availability
         copy.ceilingParts = ceilingParts
+        copy.unratedCalls = unratedCalls
+        copy.assumedAvailability = assumedAvailability
       case .clients: break
       }
     }

@@ -153,6 +153,9 @@ struct FeasibilityStage {
       demands.ceilingParts = node.calls.filter(\.isExternal).compactMap { service in
         service.value.availability.map { "\(service.name) (\($0.value.percent.plainText)%)" }
       }
+      let unrated = node.calls.filter { $0.isExternal && $0.value.availability == nil }
+      demands.unratedCalls = unrated.map(\.name)
+      demands.assumedAvailability = assumed[.externalAvailability]
     }
     return demands
   }

@@ -1,0 +1,19 @@
+import Testing
+
+@testable import Reporting
+
+struct AvailabilityCeilingTests {
+  @Test func `the feasible target accounts for a service with no specified availability`() throws {
+    let text = try Sample.markdown(
+      Sample.report(
+        """
+        dsdesign: 1
+        system: {name: Example}
+        topology: {regions: {us: {zones: [a, b]}}}
+        services: {bank: {external: true, availability: 99.5%}, mail: {external: true}}
+        operations:
+          pay: {calls: [bank, mail], from: [us], requirements: {availability: 99.9%}}
+        """))
+    #expect(text.contains("less than 99.5% (99.4005% with the 99.9% assumed for "))
+  }
+}
