@@ -51,7 +51,7 @@ import Testing
   @Test func `each failure has a column, and estimates list their assumptions`() throws {
     let text = try Sample.markdown(Sample.report(Self.system))
     #expect(text.contains("### Failure impact"))
-    #expect(text.contains("| region us |"))
+    #expect(text.contains("| region `us` |"))
     #expect(text.contains("**down** in `eu`"))
     #expect(text.contains("recovers with its data"))
     #expect(text.contains("`zone-availability` 99.9%"))

@@ -91,6 +91,12 @@ public struct FailureOutcome: Sendable, Hashable {
   public var isStarved = false
   /// Whether failover is uncertain because fewer than half of the store's nodes remain.
   public var lacksMajority = false
+  /// Whether the operation serves stale data after it resumes.
+  package var isStaleAfterPause = false
+  /// Whether the operation stays available only if its follower reads fall back to the leader.
+  package var lacksFollower = false
+  /// Whether writes are lost only if an operator promotes a replica.
+  package var losesOnManualFailover = false
 
   /// The data loss in one store.
   public struct StoreLoss: Sendable, Hashable {
@@ -115,12 +121,16 @@ public struct FailureOutcome: Sendable, Hashable {
       refusedIn = isPartial ? unique(refusedIn + other.refusedIn) : []
       isStarved = isStarved && other.isStarved
     }
+    let isStale = state == .ageing || other.state == .ageing
     if other.state > state {
       state = other.state
       refusedIn = other.refusedIn
       isStarved = other.isStarved
     }
     lacksMajority = state == .unknown && (lacksMajority || other.lacksMajority)
+    isStaleAfterPause =
+      state == .pauses && (isStale || isStaleAfterPause || other.isStaleAfterPause)
+    lacksFollower = state == .goesOn && (lacksFollower || other.lacksFollower)
     pauseSeconds = max(pauseSeconds, other.pauseSeconds)
     if let more = other.loses { loses = max(loses ?? more, more) }
   }

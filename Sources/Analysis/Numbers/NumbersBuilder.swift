@@ -73,8 +73,18 @@ struct NumbersBuilder {
       droppedWrites: timing.droppedWrites(), retries: timing.retries(),
       timeouts: timing.timeouts(all), placements: PlacementModel(graph: graph).numbers(),
       quorums: QuorumModel(graph: graph).numbers(),
-      fartherCopies: RemoteReplicaFallbackModel(graph: graph).copies(), namedStandbys: namedStandbys
-    )
+      fartherCopies: RemoteReplicaFallbackModel(graph: graph).copies(),
+      namedStandbys: namedStandbys,
+      unusedLocks: unusedLocks(all))
+  }
+
+  private func unusedLocks(_ operations: [OperationNumbers]) -> [(name: String, store: String)] {
+    guard !graph.coordination.isEmpty else { return [] }
+    let used = Set(operations.flatMap(\.names))
+    return graph.coordination.compactMap { lock -> (name: String, store: String)? in
+      guard let store = lock.store, !used.contains(store.name) else { return nil }
+      return (name: lock.name, store: store.name)
+    }
   }
 
   private func numbers(

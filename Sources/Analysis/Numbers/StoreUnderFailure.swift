@@ -119,8 +119,15 @@ struct StoreUnderFailure {
     let found = quorum(read.quorum, instance, region)
     guard read.way == .followerRead, found.goesOn else { return found }
     if read.partitionBehavior == .refuses { return write(instance, region, client) }
+    guard shape.scheme.hasLeader else { return .unaffected }
     // A replica that cannot reach the leader receives no updates.
-    return !shape.scheme.hasLeader || led().goesOn ? .unaffected : FailureOutcome(state: .ageing)
+    guard led().goesOn else { return FailureOutcome(state: .ageing) }
+    var outcome = FailureOutcome.unaffected
+    if read.avoidsLeader, shape.per == nil {
+      let followers = instance.holders.nodes.filter { !shape.nodes[$0].leads }
+      outcome.lacksFollower = !followers.isEmpty && !followers.contains(where: isUp)
+    }
+    return outcome
   }
 
   /// The number of replicas among `nodes` that a region can reach, for the worst-affected item.

@@ -541,6 +541,13 @@ struct SurvivalModel {
     }
     outcome.loses = losses.map(\.loses).max()
     if losses.contains(where: { $0.loses != outcome.loses }) { outcome.losesIn = losses }
+    guard outcome.loses == .unreplicated, outcome.losesIn.isEmpty else { return }
+    outcome.losesOnManualFailover = kept.allSatisfy { index in
+      guard let scheme = stores[index]?.shape.scheme,
+        losses.contains(where: { $0.store == names[index] })
+      else { return true }
+      return scheme.hasLeader && scheme.isAutomatic == false
+    }
   }
 
   // MARK: Capacity

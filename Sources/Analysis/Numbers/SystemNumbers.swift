@@ -261,6 +261,8 @@ public struct NumberDetails: Sendable {
   /// The stores whose writes wait for one named standby, each with the time needed to replace the
   /// standby. The time is `nil` if an operator has to designate the replacement.
   public let namedStandbys: [(store: String, seconds: Double?)]
+  /// The locks and elections whose store no operation is known to depend on.
+  package let unusedLocks: [(name: String, store: String)]
 
   /// The results for operations that take the same route through stores and services of the same
   /// shape.

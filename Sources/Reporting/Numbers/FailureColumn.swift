@@ -47,7 +47,7 @@ struct FailureColumn: Comparable {
       names.count > 3
         ? "network partition \(MarkdownText.tableCode(names[0])) or one of \(names.count - 1) others"
         : "network partition \(listed)"
-    case .region: "region \(names.count > 1 ? listed : plain)"
+    case .region: "region \(listed)"
     case .cutOff:
       "\(names.count > 1 ? "one of " : "")\(Phrasing.subjects(names, limit: 4, style: MarkdownText.tableCode)) partitioned"
     case .sharedFate, .power: plain

@@ -12,7 +12,7 @@ package enum HeatCell: String {
       case (.everyCopy?, _) where isPower: .lost
       case _ where isPower: .good
       case _ where outcome.isStarved: .stopped
-      case _ where outcome.isShort: .partly
+      case _ where outcome.isShort || outcome.lacksFollower: .partly
       case (_, .goesOn): .good
       case (_, .ageing): .aged
       case (_, .pauses): .paused

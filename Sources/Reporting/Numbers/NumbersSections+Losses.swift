@@ -111,7 +111,15 @@ extension NumbersSections {
   private var notes: [String] {
     let conflicting: [String] = conflictNote.map { [$0] } ?? []
     let failures: [String] = conflicting + unmetSurvival + singlePointNotes + pairs
-    return failures + leftOut + notEstimated + namedStandbys + distantReplicaNotes
+    let omitted: [String] = leftOut + unusedLocks + notEstimated
+    return failures + omitted + namedStandbys + distantReplicaNotes
+  }
+
+  /// Notes on the locks and elections that the table cannot attribute to an operation.
+  private var unusedLocks: [String] {
+    details.unusedLocks.prefix(4).map { lock in
+      "The table omits failures of \(MarkdownText.code(lock.store)), because the spec does not say which operations need \(MarkdownText.code(lock.name)). Add the store to `depends_on` of the services that use it."
+    }
   }
 
   private func cell(_ outcome: FailureOutcome, _ loss: FailureColumn.Key) -> String {
@@ -138,6 +146,7 @@ extension NumbersSections {
     if outcome.isStarved { return "**no new messages**" + dataLossText(outcome) }
     var text =
       switch outcome.state {
+      case .goesOn where outcome.lacksFollower: "down unless reads fall back to the leader"
       case .goesOn: "up"
       case .ageing: "up, stale reads"
       case .pauses: "down for \(Self.time(outcome.pauseSeconds * 1000))"
@@ -149,6 +158,7 @@ extension NumbersSections {
           ? "**down**"
           : "**down** in \(outcome.refusedIn.map(code).joined(separator: ", "))"
       }
+    if outcome.isStaleAfterPause { text += ", then stale reads" }
     if outcome.isShort { text += ", **insufficient capacity**" }
     return text + dataLossText(outcome)
   }
@@ -159,6 +169,8 @@ extension NumbersSections {
     guard !outcome.losesIn.isEmpty else {
       return switch outcome.loses {
       case .unflushed?: ", **data loss** (unflushed writes)"
+      case .unreplicated? where outcome.losesOnManualFailover:
+        ", **data loss** (unreplicated writes) after a manual failover"
       case .unreplicated?: ", **data loss** (unreplicated writes)"
       case .everyCopy?: " (no replica elsewhere)"
       case nil: ""

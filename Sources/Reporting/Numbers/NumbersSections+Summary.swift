@@ -33,10 +33,12 @@ extension NumbersSections {
     let contended = contendedData
     for column in columns where !repeatsRegion(column.key) {
       var stopped: [(how: String, names: [String])] = []
-      var (losing, uncopied): ([String], [String]) = ([], [])
+      var (losing, promoted, uncopied): ([String], [String], [String]) = ([], [], [])
       for row in rows {
         guard let outcome = row.cells[column.key] else { continue }
-        if outcome.dropsWrites {
+        if outcome.losesOnManualFailover {
+          promoted += row.names
+        } else if outcome.dropsWrites {
           losing += row.names
         } else if outcome.loses == .everyCopy {
           uncopied += row.names
@@ -49,11 +51,11 @@ extension NumbersSections {
         }
       }
       let conflicting = conflicts(among: contended, in: column.key, rows: rows)
-      guard !stopped.isEmpty || !losing.isEmpty || !conflicting.isEmpty else { continue }
+      if stopped.isEmpty, losing.isEmpty, promoted.isEmpty, conflicting.isEmpty { continue }
       let down = stopped.map { "\(names($0.names)): \($0.how)" }.joined(separator: "; ")
-      var losses =
-        (losing.isEmpty ? [] : [names(losing)])
-        + (uncopied.isEmpty ? [] : ["\(names(uncopied)) (if the outage is permanent)"])
+      var losses: [String] = losing.isEmpty ? [] : [names(losing)]
+      if !promoted.isEmpty { losses.append("\(names(promoted)) (after a manual failover)") }
+      if !uncopied.isEmpty { losses.append("\(names(uncopied)) (if the outage is permanent)") }
       if !conflicting.isEmpty {
         let listed = Phrasing.subjects(conflicting, limit: 3, style: MarkdownText.tableCode)
         losses.append("conflicting writes to \(listed)")
@@ -96,11 +98,14 @@ extension NumbersSections {
     guard failure.kind != .power else { return nil }
     if outcome.isStarved { return "no new messages" }
     switch outcome.state {
-    case .goesOn: return outcome.isShort ? "overloaded" : nil
+    case .goesOn:
+      if outcome.isShort { return "overloaded" }
+      return outcome.lacksFollower ? "down unless reads fall back to the leader" : nil
     case .ageing: return "stale reads" + (outcome.isShort ? ", overloaded" : "")
     case .pauses:
-      return "down for \(Self.time(outcome.pauseSeconds * 1000))"
-        + (outcome.isShort ? ", then overloaded" : "")
+      let stale = outcome.isStaleAfterPause ? ", then stale reads" : ""
+      let overloaded = outcome.isShort ? ", then overloaded" : ""
+      return "down for \(Self.time(outcome.pauseSeconds * 1000))\(stale)\(overloaded)"
     case .unknown: return outcome.lacksMajority ? "may be down" : "unknown"
     case .refuses:
       guard !outcome.refusedIn.isEmpty else { return "down" }
