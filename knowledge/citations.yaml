@@ -2494,6 +2494,14 @@ pg-ha:
   url: https://www.postgresql.org/docs/current/warm-standby.html
   checked: primary
   note: Read in part.
+pg-hot-standby:
+  short: PostgreSQL documentation, hot standby
+  authors: PostgreSQL Global Development Group
+  title: "Hot Standby: Handling Query Conflicts"
+  venue: PostgreSQL documentation
+  url: https://www.postgresql.org/docs/current/hot-standby.html
+  checked: primary
+  note: Read in part.
 pg-iso:
   short: PostgreSQL documentation, transaction isolation
   authors: PostgreSQL Global Development Group
@@ -4203,6 +4211,14 @@ step-functions:
   venue: documentation
   url: https://github.com/awsdocs/aws-step-functions-developer-guide
   checked: primary
+stripe-idempotency:
+  short: Stripe API reference, idempotent requests
+  authors: Stripe
+  title: Idempotent requests
+  venue: Stripe API reference
+  url: https://docs.stripe.com/api/idempotent_requests
+  checked: primary
+  note: Keys can be removed once they are 24 hours old.
 supabase-compute:
   short: Supabase, compute and disk
   authors: Supabase

@@ -92,3 +92,12 @@ restore_tests:
   without: {store.backups.restore_tested: false}
   settled_by: "restore_tested: true"
   missing: often
+
+retry_deadlines:
+  does: stops retries before the idempotency key expires
+  without:
+    # Providers commonly keep a key for 24 hours.
+    service.idempotency_window: 24h
+    operation.retries.max_elapsed: 876000h
+  settled_by: "retries: {max_elapsed: 12h}"
+  missing: often

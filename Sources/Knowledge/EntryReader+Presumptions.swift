@@ -71,6 +71,7 @@ extension EntryReader {
     switch field.type.fields[field.place].type {
     case .bool: return (field, .bool(text == "true"))
     case .int: return Int64(text).map { (field, .int($0)) }
+    case .duration: return SettingType.duration(text).map { (field, .duration($0)) }
     default: return (field, .string(text))
     }
   }

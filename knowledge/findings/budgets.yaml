@@ -720,6 +720,76 @@
       - services: {bank: {external: true, idempotency_keys: true, idempotency_window: 24h}}
         operations: {debit: {calls: [bank], idempotency_key: payment-id, retries: {attempts: 3}}}
 
+- id: retry-may-outlast-idempotency-window
+  title: "Duplicate side effect: a late retry can outlast its idempotency key"
+  category: non-idempotent-retry
+  severity: high
+  for: operation
+  let:
+    keyed: >-
+      operation.calls.filter(c, known(c.idempotency_keys) && c.idempotency_keys && !(known(c.read_only) && c.read_only))
+    windows: operation.budgets.filter(b, b.kind == 'idempotency-window' && b.bound == 'callee' && b.scenario == 'peak')
+    lacks_a_window: size(windows) < size(keyed)
+    callee: keyed.filter(c, operation.retries.max_elapsed > c.idempotency_window)[0]
+    # A delay that doubles from 1 s passes 24 hours in total before the 18th attempt.
+    backs_off_for_days:
+      - known(operation.retries.attempts) && operation.retries.attempts >= 18
+      - known(operation.retries.backoff) && operation.retries.backoff == 'exponential'
+  when:
+    - size(keyed) > 0
+    - known(operation.idempotency_key) || operation.steps.exists(s, known(s.idempotency_key))
+    - >-
+      known(operation.retries.max_elapsed) ? operation.retries.max_elapsed > duration('24h') :
+      backs_off_for_days || known(operation.retries.attempts) && operation.retries_without_end
+    # retry-outlasts-idempotency-window reports the cases that are certain.
+    - lacks_a_window || windows.exists(b, b.status == 'question')
+    - none: windows.exists(b, b.status == 'over')
+    - >-
+      size(operation.steps) == 0 ||
+      operation.steps.exists(s, size(s.calls) > 0 && !(known(s.on_timeout) && s.on_timeout == 'reconcile'))
+    - keyed.exists(c, operation.retries.max_elapsed > c.idempotency_window)
+  message:
+    - if: lacks_a_window && callee.idempotency_window == duration('24h')
+      say: >-
+        A retry of {operation.name} more than 24 h after the first attempt can reach {callee.name} as a new request,
+        because providers commonly keep keys only that long.
+    - say: >-
+        A retry of {operation.name} more than {callee.idempotency_window} after the first attempt reaches {callee.name}
+        as a new request.
+    - if: backs_off_for_days && !operation.retries_without_end
+      also: With exponential backoff, {operation.retries.attempts} attempts can span days.
+  why: >-
+    The provider treats an expired key as a new request, even if an earlier attempt succeeded and only its response was
+    lost.
+  instead: >-
+    Stop retrying {operation.name} within the time for which {callee.name} keeps keys (`idempotency_window`), or look up
+    the outcome by your own reference ID before any later attempt.
+  points: [operation.retries]
+  sources: [{cite: stripe-idempotency}, {cite: helland07}]
+  milestone: idempotency
+  examples:
+    caught:
+      - services: &keyed_bank {bank: {external: true, idempotency_keys: true}}
+        practices: &no_deadlines {retry_deadlines: false}
+        operations: {debit: {calls: [bank], idempotency_key: id, retries: {attempts: unbounded}}}
+      - services: *keyed_bank
+        practices: *no_deadlines
+        operations: {debit: {calls: [bank], idempotency_key: id, retries: {attempts: 20, backoff: exponential}}}
+    presumed:
+      - services: *keyed_bank
+        operations: &patient {debit: {calls: [bank], idempotency_key: id, retries: {attempts: 25, backoff: exponential}}}
+      - services: *keyed_bank
+        operations: {debit: {calls: [bank], idempotency_key: id, retries: {attempts: 5, max_elapsed: 3d}}}
+      - services: {bank: {external: true, idempotency_keys: true, idempotency_window: 24h}}
+        operations: *patient
+    allowed:
+      - services: *keyed_bank
+        operations: {debit: {calls: [bank], idempotency_key: id, retries: {attempts: 5, backoff: exponential}}}
+      - services: *keyed_bank
+        operations: {debit: {calls: [bank], idempotency_key: id, retries: {attempts: 25, backoff: exponential, max_elapsed: 12h}}}
+      - services: {bank: {external: true, idempotency_keys: true, idempotency_window: 365d}}
+        operations: *patient
+
 - id: cold-cache-overloads-service
   title: "Cold cache: misses exceed a service's capacity"
   category: cold-cache-overload

@@ -15,6 +15,7 @@ public struct Practices: Record {
   public var ownWrites: Stated<Bool>?
   public var backups: Stated<Bool>?
   public var restoreTests: Stated<Bool>?
+  package var retryDeadlines: Stated<Bool>?
 
   public init() {}
 
@@ -41,6 +42,7 @@ public struct Practices: Record {
       "own_writes", \.ownWrites, "Users see their own writes, even when reading from a replica.")
     Field("backups", \.backups, "Data that cannot be regenerated is backed up.")
     Field("restore_tests", \.restoreTests, "Restoring from backup is tested periodically.")
+    Field("retry_deadlines", \.retryDeadlines, "Retries stop before their idempotency key expires.")
   }
 
   /// The practices that the spec declares, by key.
