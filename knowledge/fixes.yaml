@@ -33,6 +33,8 @@ edits:
 
   coordination:
     lock-without-fencing:
+      - if: coordination.needs_transaction_scope && known(coordination.mechanism)
+        say: ".scope: transaction; .mechanism: ~"
       - if: coordination.needs_transaction_scope
         say: ".scope: transaction"
       - say: ".fencing: token"
@@ -42,6 +44,10 @@ edits:
           - size(coordination.protects) > 0 && size(coordination.protected_services) == 0
           - coordination.protected_stores.all(s, s.role == 'blob')
         say: ".purpose: efficiency"
+      - if:
+          - coordination.could_be_a_row && coordination.protected_stores.all(s, s.named_isolation != '')
+          - "!(known(coordination.purpose) && coordination.purpose == 'mutual-exclusion')"
+        say: ".store: {coordination.protects[0]}; .mechanism: database-row; .fencing: token"
       - if: coordination.could_be_a_row
         say: ".store: {coordination.protects[0]}; .fencing: token"
 
@@ -116,7 +122,7 @@ edits:
       - if: size(operation.steps) == 0 && size(operation.calls) == 1 && size(operation.writes) == 0
         say: >-
           .retries.attempts: 1; .calls: ~; .idempotent: ~; .progress: durable; .idempotency_key: request-id;
-          .steps: [{{do: call, calls: {operation.calls[0].name}, on_timeout: reconcile}}]
+          .steps: [{{do: call, calls: {operation.calls[0].name}, idempotent: false, on_timeout: reconcile}}]
       - say: ".retries.attempts: 1"
     refusal-without-way-back: >-
       .steps.{operation.final_steps.filter(s, size(s.writes) > 0)[0].name}.undo:
@@ -156,6 +162,9 @@ edits:
     redelivery-repeats-the-effect:
       - if: size(operation.external_calls) == 0
         say: ".idempotent: true; .idempotency_key: message-id"
+    retry-may-outlast-idempotency-window:
+      - if: operation.calls.all(c, !known(c.idempotency_window) || c.idempotency_window >= duration('24h'))
+        say: ".retries.max_elapsed: 12h"
     caller-sends-again: ".idempotent: true; .idempotency_key: event-id"
     every-instance-runs-it: ".fires_on: one-instance"
     half-done-operation-forgotten: ".progress: durable"
@@ -187,6 +196,10 @@ edits:
       - if: size(service.overloads) == 0
         say: ".capacity.headroom: {int(100.0 / double(service.zone_count) + 0.99)}%"
     service-limit-near:
+      - if: size(service.limits) == 1 && known(service.limits[0].grows)
+        say: >-
+          .limits: [{{of: {service.limits[0].of}, at: {int(service.limits[0].now) * 2},
+          now: {int(service.limits[0].now)}, grows: {service.limits[0].grows}, monitored: true}}]
       - if: size(service.limits) == 1
         say: >-
           .limits: [{{of: {service.limits[0].of}, at: {int(service.limits[0].now) * 2},
@@ -271,7 +284,9 @@ costs:
   "ordering_by: sequence": The sequencer limits throughput.
   "ordering_by: log-offset": The single log limits throughput.
   "ordering_by: vector": Every write must include dependency metadata.
+  max_elapsed: Work that still fails at the deadline must be reconciled.
   "attempts: 1": A failed call needs a status check before it is sent again.
+  "scope: transaction": A job that commits in batches must acquire the lock for each batch.
   "scope: session": The holder must keep a connection open.
   product: You must migrate the data and change every client.
   data_loss: A failure can lose the most recent writes.

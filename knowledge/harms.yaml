@@ -224,8 +224,7 @@ non-idempotent-retry:
             - size(operation.external_calls) > 0
             - operation.writes.exists(d, known(d.class) && d.class in ['money', 'order'])
           say: >-
-            {names(operation.external_calls)} can process the same request twice, causing a double charge or payout if
-            the call moves money.
+            {names(operation.external_calls)} can process the same request twice, including any charge or payout.
         - if: size(operation.writes) > 0 && size(operation.external_calls) == 0
           say: A single {operation.name} request can take effect twice.
         - if: size(operation.writes) + size(operation.acts_at) == 0

@@ -26,6 +26,11 @@ TABLES = [
     "DROP TABLE IF EXISTS items",
     "DROP TABLE IF EXISTS processed",
     "DROP TABLE IF EXISTS outbox",
+    "DROP TABLE IF EXISTS entries",
+    "DROP TABLE IF EXISTS leases",
+    "CREATE TABLE entries (item_id int, period_id int, value int)",
+    "CREATE TABLE leases (id int PRIMARY KEY, epoch int)",
+    "INSERT INTO leases VALUES (1, 2)",
     "CREATE TABLE items (id int PRIMARY KEY, name varchar(9), value int, version int, token int)",
     "CREATE TABLE processed (id int PRIMARY KEY)",
     "CREATE TABLE outbox (id int PRIMARY KEY, type int, payload int)",
@@ -73,6 +78,27 @@ def has_effect(key: str, code: str, client: sql.Client, other: sql.Client) -> bo
         with contextlib.suppress(*client.errors):
             execute(client, code, id=1)
         return bool(client.execute("SELECT count(*) FROM processed") == [(1,)])
+    if key == "idempotency_key: item-and-period":
+        execute(client, code, item=1, period=1, value=10)
+        insert = code[code.index("INSERT") :]
+        with contextlib.suppress(*client.errors):
+            execute(other, insert, item=1, period=1, value=20)
+        execute(other, insert, item=1, period=2, value=30)
+        return bool(client.execute("SELECT value FROM entries ORDER BY value") == [(10,), (30,)])
+    if key == "mechanism: database-row":
+        check = code[code.index("SELECT") :].replace(":id", "1").rstrip(";")
+        client.execute("BEGIN IMMEDIATE" if "BEGIN IMMEDIATE" in code else "BEGIN")
+        stale, current = (client.execute(check.replace(":epoch", epoch)) for epoch in "12")
+        # A takeover must wait for the holder's transaction.
+        takeover = "BEGIN IMMEDIATE" if "BEGIN IMMEDIATE" in code else "SELECT epoch FROM leases FOR UPDATE NOWAIT"
+        return not stale and bool(current) and is_rejected(other, takeover)
+    if key in ("scope: transaction", "scope: session"):
+        is_free = "SELECT pg_try_advisory_xact_lock(1)"
+        client.execute("BEGIN")
+        execute(client, code, key=1)
+        during = other.execute(is_free)
+        client.execute("COMMIT")
+        return bool(during == [(False,)] and other.execute(is_free) == [(key == "scope: transaction",)])
     if key == "via: outbox":
         execute(client, code, id=1, type=2, payload=3)
         return bool(client.execute("SELECT * FROM outbox") == [(1, 2, 3)])

@@ -80,7 +80,7 @@ import Testing
 
   @Test func `a managed service accepts only those engine parameters that do not matter`() throws {
     let rds = try #require(Self.knowledge.product(id: "rds"))
-    #expect(rds.isTuning("hot_standby_feedback"))
+    #expect(rds.isTuning("wal_keep_size"))
     #expect(!rds.isTuning("fsync"))
     let lazy = try Self.analysis("product: rds, settings: {synchronous_commit: off}")
     #expect(lazy.graph.stores[0].provided[.losesAcknowledged] == "process-crash")

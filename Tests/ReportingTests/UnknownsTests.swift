@@ -47,7 +47,7 @@ struct UnknownsTests {
   @Test func `the report names assumed defaults and the pitfalls of the setup`() throws {
     let report = try report(store: "\(Self.standbys), settings: {wal_level: logical}")
     #expect(
-      try Sample.markdown(report).contains("assumes the default for `synchronous_standby_names`"))
+      try Sample.markdown(report).contains("The spec omits `synchronous_standby_names`"))
     #expect(PitfallList(report.analysis).brief.contains { $0.contains("replication slot") })
   }
 

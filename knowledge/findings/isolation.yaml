@@ -194,8 +194,8 @@
     - if: size(handed_out) > 0
       say: Two concurrent {operation.name} requests can both find {names(handed_out)} available, and both succeed.
     - say: >-
-        Two concurrent {operation.name} requests can both read {names(changed)} before either writes, so the second
-        write overwrites the first.
+        {operation.name} can read {names(changed)} just before a concurrent request changes it, and then overwrite that
+        change.
   why:
     - say: >-
         Both requests act on the same value, so one update is lost or both take the last unit. No failure is needed,

@@ -505,11 +505,11 @@
   for: service
   let: {near_limits: "service.limits.filter(l, known(l.is_near) && l.is_near)"}
   when: service.limits.exists(l, l.is_near)
-  harm: "{service.name} is approaching a hard limit and, if it reaches that limit, will fail for all users at once."
+  harm: "{service.name} is approaching a hard limit and can reject new work once it reaches that limit."
   message:
     - say: >-
         {service.name} is at {near_limits[0].now} {near_limits[0].of}, and the limit is {near_limits[0].at}. Once the
-        limit is reached, all instances fail at about the same time.
+        limit is reached, anything that needs more of them fails.
     - if: near_limits.exists(l, !l.monitored)
       also: No alert fires before that happens.
   why: >-

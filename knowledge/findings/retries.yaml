@@ -179,13 +179,22 @@
     retrying_callees: >-
       operation.calls.filter(s, size(s.operations) > 0 && s.operations.all(o, known(o.retries.attempts) &&
       o.retries.attempts > 2))
+    inner: retrying_callees[0].operations[0].retries.attempts
+    is_exact: >-
+      !operation.retries_without_end && operation.retries.attempts < 1000 && inner < 1000 &&
+      retrying_callees[0].operations.all(o, o.retries.attempts == inner)
   when:
     - operation.retries.attempts > 2
     - operation.calls.exists(s, size(s.operations) > 0 && s.operations.all(o, o.retries.attempts > 2))
-  message: >-
-    {operation.name} makes three or more attempts, and so does every operation that it can call in
-    {names(retrying_callees)}. The attempts multiply, so one request can turn into nine or more. Each additional layer
-    that retries multiplies them again.
+  message:
+    - if: is_exact
+      say: >-
+        {operation.name} makes up to {operation.retries.attempts} attempts and {retrying_callees[0].name} makes up to
+        {inner} for each, so these two layers alone can turn one request into {operation.retries.attempts * inner}.
+    - say: >-
+        {operation.name} makes three or more attempts, and so does every operation that it can call in
+        {names(retrying_callees)}. The attempts multiply, so one request can turn into nine or more.
+    - also: Each additional layer that retries multiplies them again.
   why: >-
     Each layer repeats all the work of the layers below it. The load on the lowest layer is the product of the attempts
     at every layer, and it peaks when that layer is already failing.

@@ -1,4 +1,4 @@
-# Replacing a failed node: which standby is promoted, and whether a spare machine is available.
+# Standbys: which one is promoted, whether a spare machine is available, and what long reads on them cost.
 
 - id: unlisted-standby-promoted
   title: "Data loss on failover: an asynchronous standby can be promoted"
@@ -86,3 +86,68 @@
         stores: {db: {product: foundationdb, settings: {redundancy_mode: triple}, replicas: [r/a, r/a, r/b, r/b, r/c]}}
         data: *data
         operations: *survive
+
+- id: long-read-on-a-standby
+  title: "Long-running read: a standby query delays vacuum or replay"
+  category: scaling-limit
+  severity: medium
+  for: operation
+  let:
+    bloated: operation.read_stores.filter(s, s.reads_delay_cleanup)
+    stalled: operation.read_stores.filter(s, s.reads_stall_replay)
+    length: "'p99' in operation.duration ? operation.duration['p99'] : operation.duration['p50']"
+  when:
+    - known(operation.duration) && ('p99' in operation.duration || 'p50' in operation.duration)
+    - length >= duration('1h') && operation.reads_at_replicas
+    # Many short queries do not hold one snapshot.
+    - any:
+        - known(operation.coordinated_by) && operation.coordinated_by in ['local-transaction', 'database-transaction']
+        - known(operation.isolation) && operation.isolation in ['repeatable-read', 'snapshot-isolation']
+    - operation.read_stores.exists(s, s.nodes > 1 && size(s.writers) > 0 && (s.reads_delay_cleanup || s.reads_stall_replay))
+  harm:
+    - if: size(bloated) > 0 && size(stalled) > 0
+      say: "{operation.name} can bloat the {bloated[0].name} primary, and leave other readers of the standby with stale data."
+    - if: size(bloated) > 0
+      say: "{operation.name} can bloat the {bloated[0].name} primary and slow down its queries."
+    - say: "{operation.name} can leave other readers of the {stalled[0].name} standby with stale data."
+  message:
+    - if: size(bloated) > 0 && size(stalled) > 0
+      say: >-
+        While it holds one snapshot for {length}, vacuum cannot remove newly dead rows, and one conflicting lock, such
+        as a schema change, stops replay until the read ends.
+    - if: size(bloated) > 0
+      say: While {operation.name} holds one snapshot for {length}, vacuum on the primary cannot remove newly dead rows.
+    - say: While {operation.name} holds one snapshot for {length}, one conflicting change stops replay until the read ends.
+  why: >-
+    A standby cannot apply a change that removes what a running query needs. Either the primary keeps the old rows, or
+    replay waits, or the query is canceled.
+  instead: >-
+    Split {operation.name} into short transactions by key range, or run it on a restored backup if it needs one
+    consistent snapshot. Changing only the standby's settings gets the read canceled instead.
+  except: This is harmless if few rows are updated or deleted during the read, and nothing else relies on that standby.
+  points: [operation.duration]
+  sources: [{cite: pg-hot-standby}]
+  milestone: capacity
+  examples:
+    caught:
+      - topology: *zones
+        stores: &feedback {db: {product: postgresql, settings: {hot_standby_feedback: "on"}, replicas: [r/a, r/b]}}
+        data: *data
+        operations: &export
+          place: {writes: [order]}
+          export: {reads: [order], reads_from: follower, coordinated_by: local-transaction, duration: 5h}
+      - topology: *zones
+        stores: {db: {product: rds, settings: {max_standby_streaming_delay: -1}, replicas: [r/a, r/b, r/c]}}
+        data: *data
+        operations: *export
+    allowed:
+      - topology: *zones
+        stores: {db: {product: postgresql, replicas: [r/a, r/b]}}
+        data: *data
+        operations: *export
+      - topology: *zones
+        stores: *feedback
+        data: *data
+        operations:
+          place: {writes: [order]}
+          export: {reads: [order], reads_from: follower, coordinated_by: local-transaction, duration: 20s}

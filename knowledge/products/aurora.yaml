@@ -28,6 +28,10 @@ pitfalls:
     sources: [{cite: aurora-backup}]
   - when:
       - "!store.settings['engine'].contains('mysql')"
+      - >-
+        store.settings['default_transaction_isolation'] == 'serializable' || store.writers.exists(o,
+        size(o.read_then_write) > 0 || known(o.guard) && o.guard in ['row-lock', 'serializable'] ||
+        known(o.isolation) && o.isolation == 'serializable')
     say: >-
       Serializable isolation protects an invariant only if every transaction that writes the data runs at that level and
       is retried in full on error 40001. SELECT ... FOR UPDATE cannot lock rows that do not exist yet: use a unique or
@@ -101,7 +105,8 @@ settings:
     no_effect: What a forwarding session reads is determined by aurora_replica_read_consistency.
     sources: [{cite: aurora-forward}]
 tuning: [shared_buffers, work_mem, statement_timeout, innodb_buffer_pool_size, innodb_lock_wait_timeout,
-  rds.logical_replication, backup_retention_period, min_capacity, max_capacity, wal_level]
+  rds.logical_replication, backup_retention_period, min_capacity, max_capacity, wal_level, hot_standby_feedback,
+  max_standby_streaming_delay]
 limits:
   connections:
     - when: store.settings['engine'].contains('postgres') && store.settings['max_connections'].matches('^[0-9]+$')

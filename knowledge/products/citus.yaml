@@ -39,6 +39,17 @@ settings:
     meaning: Maximum number of connections to the coordinator.
     default: "100"
     sources: [{cite: pg-sample}]
+  hot_standby_feedback:
+    meaning: Whether standbys prevent the primary from removing row versions that their queries still need.
+    default: "off"
+    values: ["on", "off"]
+    # Turning it off is not a fix: long queries on a standby are then canceled.
+    examples: ["on"]
+    sources: [{cite: pg-sample}]
+  max_standby_streaming_delay:
+    meaning: How long a standby delays WAL replay for running queries before canceling them; -1 means no limit.
+    default: 30s
+    sources: [{cite: pg-sample}]
 tuning: [shared_buffers, work_mem, maintenance_work_mem, effective_cache_size, max_wal_size, min_wal_size,
   checkpoint_timeout, checkpoint_completion_target, wal_buffers, wal_compression, wal_log_hints, random_page_cost,
   effective_io_concurrency, max_worker_processes, max_parallel_workers, autovacuum_max_workers,
@@ -149,6 +160,14 @@ profiles:
     set: {isolation: read-committed, replica_isolation: read-committed, isolation_limit: read-committed}
     why: There is no cross-shard snapshot. A query can see a concurrent commit on some shards but not on others.
     sources: [{cite: citus-dml}]
+  - when: store.settings['hot_standby_feedback'] == 'on'
+    set: {reads_delay_cleanup: "true"}
+    why: Vacuum on the primary keeps every row version that a query on a standby can still see.
+    sources: [{cite: pg-hot-standby}]
+  - when: store.settings['max_standby_streaming_delay'] == '-1'
+    set: {reads_stall_replay: "true"}
+    why: WAL replay waits without limit for a conflicting query on the standby.
+    sources: [{cite: pg-hot-standby}]
 refuses:
   - when: size(store.serializable_replica_readers) > 0
     what: >-

@@ -14,7 +14,12 @@ pitfalls:
       its backups, unless they are configured to be retained or a final backup is taken. Otherwise, only Google support
       can recover the data, and only if you ask within four days of the deletion.
     sources: [{cite: cloudsql-backup}]
-  - when: store.settings['engine'] == 'postgres'
+  - when:
+      - store.settings['engine'] == 'postgres'
+      - >-
+        store.settings['default_transaction_isolation'] == 'serializable' || store.writers.exists(o,
+        size(o.read_then_write) > 0 || known(o.guard) && o.guard in ['row-lock', 'serializable'] ||
+        known(o.isolation) && o.isolation == 'serializable')
     say: >-
       Serializable isolation protects an invariant only if every transaction that writes the data runs at that level and
       is retried in full on error 40001. SELECT ... FOR UPDATE cannot lock rows that do not exist yet: use a unique or
@@ -65,6 +70,17 @@ settings:
     examples: ["on"]
     cost: each commit waits for a disk write
     sources: [{cite: pg-conf}]
+  hot_standby_feedback:
+    meaning: Whether standbys prevent the primary from removing row versions that their queries still need.
+    default: "off"
+    values: ["on", "off"]
+    # Turning it off is not a fix: long queries on a standby are then canceled.
+    examples: ["on"]
+    sources: [{cite: pg-sample}]
+  max_standby_streaming_delay:
+    meaning: How long a standby delays WAL replay for running queries before canceling them; -1 means no limit.
+    default: 30s
+    sources: [{cite: pg-sample}]
 tuning: [shared_buffers, work_mem, max_wal_size, innodb_buffer_pool_size, innodb_lock_wait_timeout,
   cloudsql.logical_decoding, wal_level, tier]
 limits:
@@ -157,6 +173,14 @@ profiles:
     set: {flush: interval, loses_acknowledged: process-crash}
     why: A commit is acknowledged before its WAL is flushed, so a crash of the primary can lose it.
     sources: [{cite: pg-conf}]
+  - when: store.settings['hot_standby_feedback'] == 'on'
+    set: {reads_delay_cleanup: "true"}
+    why: Vacuum on the primary keeps every row version that a query on a standby can still see.
+    sources: [{cite: pg-hot-standby}]
+  - when: store.settings['max_standby_streaming_delay'] == '-1'
+    set: {reads_stall_replay: "true"}
+    why: WAL replay waits without limit for a conflicting query on the standby.
+    sources: [{cite: pg-hot-standby}]
 refuses:
   - when: store.settings['availability_type'] == 'REGIONAL' && store.nodes == 2 && store.region_count == 1 && store.readers.exists(o, o.reads_at_replicas)
     what: >-

@@ -260,6 +260,13 @@ snippets:
     language: sql
     first: -- Also set this in the option file, and rpl_semi_sync_slave_enabled on the replicas.
     code: SET GLOBAL NAME = VALUE;
+  - implements: ["idempotency_key: item-and-period"]
+    language: sql
+    code: |-
+      -- On the table that the job writes. Entries of other kinds leave period_id NULL.
+      CREATE UNIQUE INDEX entries_once ON entries (item_id, period_id);
+      -- Error 1062: an earlier run wrote the entry, so skip the item.
+      INSERT INTO entries (item_id, period_id, value) VALUES (:item, :period, :value);
   - implements: [idempotency_key]
     language: sql
     code: |-
@@ -284,6 +291,11 @@ snippets:
       -- Fences only this row. :token grows with each lock acquisition. No row matched: a newer holder exists, so stop.
       -- Count matched rows (CLIENT_FOUND_ROWS): rewriting the same values changes none.
       UPDATE items SET value = :value, token = :token WHERE id = :id AND token <= :token;
+  - implements: ["mechanism: database-row", "fencing: token"]
+    language: sql
+    code: |-
+      -- Each acquisition increments epoch. Start every write transaction with this. No row: a newer holder exists, so stop.
+      SELECT 1 FROM leases WHERE id = :id AND epoch = :epoch LOCK IN SHARE MODE;
   - implements: ["guard: row-lock"]
     language: sql
     code: |-

@@ -210,12 +210,12 @@ settings:
     meaning: Whether standbys prevent the primary from removing row versions that their queries still need.
     default: "off"
     values: ["on", "off"]
-    no_effect: It determines whether long queries on a standby are canceled, not what they see.
+    # Turning it off is not a fix: long queries on a standby are then canceled.
+    examples: ["on"]
     sources: [{cite: pg-sample}]
   max_standby_streaming_delay:
-    meaning: How long a standby delays WAL replay for running queries before canceling them.
+    meaning: How long a standby delays WAL replay for running queries before canceling them; -1 means no limit.
     default: 30s
-    no_effect: It determines whether long queries on a standby are canceled, not what they see.
     sources: [{cite: pg-sample}]
   full_page_writes:
     meaning: Whether full pages are written to the WAL after a checkpoint, so that torn pages can be repaired.
@@ -445,6 +445,14 @@ profiles:
       A commit has a WAL position, and each standby reports how far it has replayed. A new leader is elected once the
       failed leader's key expires.
     sources: [{cite: pg-funcs}, {cite: patroni-dyn}]
+  - when: store.settings['hot_standby_feedback'] == 'on'
+    set: {reads_delay_cleanup: "true"}
+    why: Vacuum on the primary keeps every row version that a query on a standby can still see.
+    sources: [{cite: pg-hot-standby}]
+  - when: store.settings['max_standby_streaming_delay'] == '-1'
+    set: {reads_stall_replay: "true"}
+    why: WAL replay waits without limit for a conflicting query on the standby.
+    sources: [{cite: pg-hot-standby}]
 refuses:
   - when: size(store.serializable_replica_readers) > 0
     what: >-

@@ -168,12 +168,12 @@ settings:
     meaning: Whether standbys prevent the primary from removing row versions that their queries still need.
     default: "off"
     values: ["on", "off"]
-    no_effect: It determines whether long queries on a standby are canceled, not what they see.
+    # Turning it off is not a fix: long queries on a standby are then canceled.
+    examples: ["on"]
     sources: [{cite: pg-sample}]
   max_standby_streaming_delay:
-    meaning: How long a standby delays WAL replay for running queries before canceling them.
+    meaning: How long a standby delays WAL replay for running queries before canceling them; -1 means no limit.
     default: 30s
-    no_effect: It determines whether long queries on a standby are canceled, not what they see.
     sources: [{cite: pg-sample}]
   full_page_writes:
     meaning: Whether full pages are written to the WAL after a checkpoint, so that torn pages can be repaired.
@@ -365,6 +365,14 @@ profiles:
   - set: {positions: "true"}
     why: A commit has a WAL position, and each standby reports how far it has replayed.
     sources: [{cite: pg-funcs}]
+  - when: store.settings['hot_standby_feedback'] == 'on'
+    set: {reads_delay_cleanup: "true"}
+    why: Vacuum on the primary keeps every row version that a query on a standby can still see.
+    sources: [{cite: pg-hot-standby}]
+  - when: store.settings['max_standby_streaming_delay'] == '-1'
+    set: {reads_stall_replay: "true"}
+    why: WAL replay waits without limit for a conflicting query on the standby.
+    sources: [{cite: pg-hot-standby}]
 refuses:
   - when: size(store.serializable_replica_readers) > 0
     what: >-
@@ -419,6 +427,13 @@ snippets:
     language: sql
     first: -- Takes effect after a restart.
     code: ALTER SYSTEM SET NAME = 'VALUE';
+  - implements: ["idempotency_key: item-and-period"]
+    language: sql
+    code: |-
+      -- On the table that the job writes. Entries of other kinds leave period_id NULL.
+      CREATE UNIQUE INDEX entries_once ON entries (item_id, period_id);
+      -- No row inserted: an earlier run wrote the entry, so skip the item.
+      INSERT INTO entries (item_id, period_id, value) VALUES (:item, :period, :value) ON CONFLICT DO NOTHING;
   - implements: [idempotency_key]
     language: sql
     code: |-
@@ -442,6 +457,23 @@ snippets:
     code: |-
       -- Fences only this row. :token grows with each lock acquisition. No row updated: a newer holder exists, so stop.
       UPDATE items SET value = :value, token = :token WHERE id = :id AND token <= :token;
+  - implements: ["mechanism: database-row", "fencing: token"]
+    language: sql
+    code: |-
+      -- Each acquisition increments epoch. Start every write transaction with this. No row: a newer holder exists, so stop.
+      SELECT 1 FROM leases WHERE id = :id AND epoch = :epoch FOR SHARE;
+  - implements: ["scope: transaction"]
+    when: &has_advisory_locks "!(store.product in ['cockroachdb', 'yugabytedb'])"
+    language: sql
+    code: |-
+      -- Start every write transaction with this. Do not use pg_advisory_lock, which is session-scoped even in a transaction.
+      SELECT pg_advisory_xact_lock(:key);
+  - implements: ["scope: session"]
+    when: *has_advisory_locks
+    language: sql
+    code: |-
+      -- On the connection that writes, not through a transaction pooler. Release it with pg_advisory_unlock.
+      SELECT pg_advisory_lock(:key);
   - implements: ["guard: row-lock"]
     language: sql
     code: |-

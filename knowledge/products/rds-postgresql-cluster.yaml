@@ -63,6 +63,17 @@ settings:
     examples: ["on"]
     cost: each commit waits for a disk write
     sources: [{cite: pg-conf}]
+  hot_standby_feedback:
+    meaning: Whether standbys prevent the primary from removing row versions that their queries still need.
+    default: "off"
+    values: ["on", "off"]
+    # Turning it off is not a fix: long queries on a standby are then canceled.
+    examples: ["on"]
+    sources: [{cite: pg-sample}]
+  max_standby_streaming_delay:
+    meaning: How long a standby delays WAL replay for running queries before canceling them; -1 means no limit.
+    default: 30s
+    sources: [{cite: pg-sample}]
 tuning: [shared_buffers, work_mem, max_wal_size, statement_timeout, wal_level]
 limits:
   connections:
@@ -156,6 +167,14 @@ profiles:
     set: {flush: interval, loses_acknowledged: process-crash}
     why: A commit is acknowledged before its WAL is flushed, so a crash of the primary can lose it.
     sources: [{cite: pg-conf}]
+  - when: store.settings['hot_standby_feedback'] == 'on'
+    set: {reads_delay_cleanup: "true"}
+    why: Vacuum on the primary keeps every row version that a query on a standby can still see.
+    sources: [{cite: pg-hot-standby}]
+  - when: store.settings['max_standby_streaming_delay'] == '-1'
+    set: {reads_stall_replay: "true"}
+    why: WAL replay waits without limit for a conflicting query on the standby.
+    sources: [{cite: pg-hot-standby}]
 refuses:
   - when: size(store.serializable_replica_readers) > 0
     what: >-

@@ -31,7 +31,12 @@ pitfalls:
       A Multi-AZ failover drops every connection and repoints a DNS name. Clients must reconnect, and must not cache the
       DNS record for more than 60 s. An in-flight commit may or may not have succeeded.
     sources: [{cite: rds-instance}]
-  - when: store.settings['engine'] == 'postgres'
+  - when:
+      - store.settings['engine'] == 'postgres'
+      - >-
+        store.settings['default_transaction_isolation'] == 'serializable' || store.writers.exists(o,
+        size(o.read_then_write) > 0 || known(o.guard) && o.guard in ['row-lock', 'serializable'] ||
+        known(o.isolation) && o.isolation == 'serializable')
     say: >-
       Serializable isolation protects an invariant only if every transaction that writes the data runs at that level and
       is retried in full on error 40001. SELECT ... FOR UPDATE cannot lock rows that do not exist yet: use a unique or
@@ -87,6 +92,17 @@ settings:
     examples: ["on"]
     cost: each commit waits for a disk write
     sources: [{cite: pg-conf}]
+  hot_standby_feedback:
+    meaning: Whether standbys prevent the primary from removing row versions that their queries still need.
+    default: "off"
+    values: ["on", "off"]
+    # Turning it off is not a fix: long queries on a standby are then canceled.
+    examples: ["on"]
+    sources: [{cite: pg-sample}]
+  max_standby_streaming_delay:
+    meaning: How long a standby delays WAL replay for running queries before canceling them; -1 means no limit.
+    default: 30s
+    sources: [{cite: pg-sample}]
 tuning: [shared_buffers, work_mem, max_wal_size, statement_timeout, innodb_buffer_pool_size, innodb_lock_wait_timeout,
   rds.logical_replication, backup_retention_period, allocated_storage, storage_type, iops, wal_level]
 limits:
@@ -209,6 +225,14 @@ profiles:
     set: {flush: interval, loses_acknowledged: process-crash}
     why: A commit is acknowledged before its WAL is flushed, so a crash of the primary can lose it.
     sources: [{cite: pg-conf}]
+  - when: store.settings['hot_standby_feedback'] == 'on'
+    set: {reads_delay_cleanup: "true"}
+    why: Vacuum on the primary keeps every row version that a query on a standby can still see.
+    sources: [{cite: pg-hot-standby}]
+  - when: store.settings['max_standby_streaming_delay'] == '-1'
+    set: {reads_stall_replay: "true"}
+    why: WAL replay waits without limit for a conflicting query on the standby.
+    sources: [{cite: pg-hot-standby}]
 refuses:
   - when: store.settings['multi_az'] == 'true' && store.nodes == 2 && store.region_count == 1 && store.readers.exists(o, o.reads_at_replicas)
     what: >-

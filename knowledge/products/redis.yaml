@@ -48,8 +48,8 @@ pitfalls:
     sources: [{cite: redis-sent}, {cite: redis-repl}]
   - when: store.role == 'broker'
     say: >-
-      A job popped with BRPOP is lost if its worker crashes. Move it to a second list with BLMOVE instead, and requeue
-      jobs that stay there too long. In a stream, an unacknowledged entry stays assigned to its dead consumer until
+      A job popped with BRPOP is lost if its worker crashes. Use your job library's reliable mode, or move the job to a
+      second list with BLMOVE and requeue it if it stays too long. In a stream, an unacknowledged entry stays assigned to its dead consumer until
       another consumer claims it (XAUTOCLAIM), and trimming with MAXLEN also deletes unprocessed entries.
     sources: [{cite: redis-cmds}]
   - when:

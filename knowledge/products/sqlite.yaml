@@ -136,6 +136,13 @@ snippets:
     language: sql
     first: -- On every connection.
     code: PRAGMA NAME = VALUE;
+  - implements: ["idempotency_key: item-and-period"]
+    language: sql
+    code: |-
+      -- On the table that the job writes. Entries of other kinds leave period_id NULL.
+      CREATE UNIQUE INDEX entries_once ON entries (item_id, period_id);
+      -- No row inserted: an earlier run wrote the entry, so skip the item.
+      INSERT INTO entries (item_id, period_id, value) VALUES (:item, :period, :value) ON CONFLICT DO NOTHING;
   - implements: [idempotency_key]
     language: sql
     code: |-
@@ -159,3 +166,8 @@ snippets:
     code: |-
       -- Fences only this row. :token grows with each lock acquisition. No row updated: a newer holder exists, so stop.
       UPDATE items SET value = :value, token = :token WHERE id = :id AND token <= :token;
+  - implements: ["mechanism: database-row", "fencing: token"]
+    language: sql
+    code: |-
+      -- Each acquisition increments epoch. Run this after BEGIN IMMEDIATE in every write transaction. No row: stop.
+      SELECT 1 FROM leases WHERE id = :id AND epoch = :epoch;

@@ -140,6 +140,12 @@ struct ChangeWriter {
       isNamed || !namesSubject && others.isEmpty
       ? advice : "For \(subject), \(MarkdownText.lowercasingFirst(advice))"
     guard !others.isEmpty else { return text }
-    return "\(text) Do the same for \(Phrasing.subjects(others, limit: 3, style: { $0 }))."
+    let names = Phrasing.subjects(others, limit: 3, style: { $0 })
+    // If the instruction changes another component, the other subjects are not what must change.
+    let instruction = Sentences.first(text)
+    guard instruction.contains("`"), !instruction.contains(subject) else {
+      return "\(text) Do the same for \(names)."
+    }
+    return "\(text) The problem also affects \(names)."
   }
 }

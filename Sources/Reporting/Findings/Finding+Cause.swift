@@ -8,6 +8,16 @@ extension Finding {
     return subject.isSame(as: other.subject) || works(on: other.subject) || other.works(on: subject)
   }
 
+  /// Whether the model checker's fix for this finding already makes every edit that is advised for
+  /// `other`, a finding in the same category on the same subject.
+  func hasVerifiedFix(for other: Finding, in analysis: Analysis) -> Bool {
+    guard let lines = violation?.fix?.lines, other.violation == nil,
+      rule.category == other.rule.category, subject.isSame(as: other.subject)
+    else { return false }
+    let advised = SpecChange.advised(for: other, in: analysis).map(\.line)
+    return !advised.isEmpty && advised.allSatisfy { lines.contains($0) }
+  }
+
   /// Whether the subject is an operation that writes the given data item or runs in the given
   /// service.
   private func works(on part: Subject) -> Bool {

@@ -65,9 +65,7 @@ package struct FindingPresenter: Sendable {
       report.hasSpec && !$0.hasSuffix(".role") && $0 != "priorities"
     }
     let list = Phrasing.subjects(defaults, limit: 3, style: MarkdownText.code)
-    let assumed =
-      defaults.isEmpty
-      ? "" : " This assumes the default\(defaults.count == 1 ? "" : "s") for \(list)."
+    let assumed = defaults.isEmpty ? "" : " The spec omits \(list); this assumes the default."
     guard let presumption = finding.presumption else { return message + assumed }
     let consequence = MarkdownText.lowercasingFirst(message) + assumed
     guard presumption.ignoredSettings.isEmpty else {

@@ -17,12 +17,13 @@ package struct FindingSummary {
     package var groups: [FindingGroup] { [group] + related + sameSafeguard }
 
     /// Whether `other` can be listed as related to this entry without hiding anything.
-    func covers(_ other: FindingGroup) -> Bool {
+    func covers(_ other: FindingGroup, in analysis: Analysis) -> Bool {
       let hasSameHarm = other.rule.category == group.rule.category && other.rule.severity < .high
       return other.rule.severity <= group.rule.severity && (other.isPresumed || !group.isPresumed)
         && other.findings.allSatisfy { finding in
           group.findings.contains {
             $0.hasCause(of: finding) || hasSameHarm && $0.subject.isSame(as: finding.subject)
+              || $0.hasVerifiedFix(for: finding, in: analysis)
           }
         }
     }
@@ -49,7 +50,7 @@ package struct FindingSummary {
         })
       {
         entries[index].sameSafeguard.append(group)
-      } else if let index = entries.firstIndex(where: { $0.covers(group) }) {
+      } else if let index = entries.firstIndex(where: { $0.covers(group, in: report.analysis) }) {
         entries[index].related.append(group)
       } else {
         entries.append(Entry(group: group))

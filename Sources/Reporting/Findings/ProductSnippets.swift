@@ -11,7 +11,7 @@ struct ProductSnippets {
     var found: [(snippet: ProductSnippet, store: String, changes: [(key: String, value: String)])] =
       []
     for change in changes {
-      guard let value = change.value, let store = store(for: change, of: subject),
+      guard let value = change.value, let store = store(for: change, among: changes, of: subject),
         let (snippet, key) = snippet(for: change, value, in: store)
       else { continue }
       let same = found.firstIndex {
@@ -29,10 +29,18 @@ struct ProductSnippets {
   }
 
   /// The store in which the change is made.
-  private func store(for change: SpecChange, of subject: Subject) -> Subject? {
+  private func store(for change: SpecChange, among changes: [SpecChange], of subject: Subject)
+    -> Subject?
+  {
     var names: [String]
     if change.path.first == "stores" {
       names = Array(change.path.dropFirst().prefix(1))
+    } else if change.path.first == "coordination", ["scope", "mechanism"].contains(change.key) {
+      // A lock is acquired in the store that grants it, which the fix may also change.
+      let lock = analysis.description.coordination.entries.first { $0.name == change.path[1] }
+      let moved = changes.first { $0.path == ["coordination", change.path[1], "store"] }
+      let name: String? = moved?.value ?? lock?.value.store?.value.text
+      names = name.map { [$0] } ?? []
     } else if change.path.contains("consumes") {
       names = Self.records(subject.record["consumes"]).compactMap { $0["from"] }.map(
         ValueText.plain)

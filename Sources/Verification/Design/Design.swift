@@ -192,6 +192,7 @@ struct Design: Sendable {
     var scope: LockScope?
     /// Whether two concurrent holders would cause an error, as opposed to only wasting work.
     var isForCorrectness = true
+    var hasMechanism = false
     var hasLease = false
     var expires = true
     var timeToLive: Duration?

@@ -260,6 +260,7 @@ struct DesignReader: Sendable {
         name: entry.name, store: stated.store.flatMap { spec.stores.position(of: $0.value.text) },
         scope: stated.scope?.value,
         isForCorrectness: [nil, .mutualExclusion, .leaderElection].contains(stated.purpose?.value),
+        hasMechanism: stated.mechanism != nil,
         hasLease: stated.lease != nil, expires: stated.expires?.value != false,
         timeToLive: stated.lease?.value.timeToLive?.value,
         isRenewed: stated.lease?.value.renewEvery != nil,

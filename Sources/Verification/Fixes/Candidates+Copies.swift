@@ -11,7 +11,7 @@ extension Candidates {
         return [
           Candidate(
             summary: "Have \(name(index)) read changes in commit order, with log-based change "
-              + "data capture.",
+              + "data capture. Apply its deletes too, because polling never sees deleted rows.",
             edits: [design.edit(operation: index, "polls", "cursor", to: "commit-order")])
         ]
       }

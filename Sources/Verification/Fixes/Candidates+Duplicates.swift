@@ -35,9 +35,9 @@ extension Candidates {
       candidates.append(
         Candidate(
           summary:
-            "Record each attempt durably before calling `\(design.services[service].name)`. After a "
-            + "timeout, query the outcome of that attempt instead of resubmitting it.", edits: edits
-        ))
+            "Record each attempt durably, under its idempotency key, before calling "
+            + "`\(design.services[service].name)`. After a timeout, query the outcome of that "
+            + "attempt instead of resubmitting it.", edits: edits))
     }
     if design.operations[operation].isPeriodic, trace.contains(.overlapped) {
       candidates.append(
@@ -102,6 +102,13 @@ extension Candidates {
       summary +=
         callee.isExternal
         ? ", if it supports one" : ", and have that service deduplicate on the key"
+    }
+    // The key is declared for the whole operation, so its other external calls need it too.
+    let others = operation.steps.flatMap(\.calls).uniqued().filter {
+      $0 != service && design.services[$0].isExternal && design.services[$0].deduplicates == true
+    }
+    if !operation.hasKey, callee.deduplicates == true {
+      summary += others.map { " and to `\(design.services[$0].name)`" }.joined()
     }
     return [Candidate(summary: summary + ".", edits: edits)]
   }

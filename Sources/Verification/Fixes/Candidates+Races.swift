@@ -85,16 +85,18 @@ extension Candidates {
     func set(_ key: String, _ value: String?) -> SpecEdit {
       design.edit(["coordination", lock.name, key], to: value)
     }
+    // The mechanism that the spec names has the old scope.
+    let withoutMechanism = lock.hasMechanism ? [set("mechanism", nil)] : []
     let scoped = Candidate(
       summary: "Make `\(lock.name)` a transaction-scoped lock, which stays on one connection.",
-      edits: [set("scope", "transaction")])
+      edits: [set("scope", "transaction")] + withoutMechanism)
     if trace.contains(.acquiredShared) { return [scoped] }
     guard trace.contains(.leaseExpired) else {
       guard lock.scope == .transaction else { return [] }
       return [
         Candidate(
           summary: "Hold `\(lock.name)` for the session, so that it covers every transaction.",
-          edits: [set("scope", "session")])
+          edits: [set("scope", "session")] + withoutMechanism)
       ]
     }
     var candidates: [Candidate] = []
@@ -113,7 +115,9 @@ extension Candidates {
             summary:
               "Store the `\(lock.name)` lease and its epoch in a row of `\(store.name)`, and "
               + "check the epoch in every write.",
-            edits: [set("store", store.name), set("fencing", "token"), set("mechanism", nil)]))
+            edits: [
+              set("store", store.name), set("mechanism", "database-row"), set("fencing", "token"),
+            ]))
       }
       candidates.append(
         Candidate(

@@ -19,8 +19,9 @@ extension Narrator {
     case .dualWrite, .incompleteSaga, .rejectedStep, .partialFailure:
       let (applied, missing) = witness.effects
       let done = list(effects(applied))
+      let harm = applied.contains { $0.service != nil } ? ", along with any charge for it" : ""
       return witness.counterexample.contains(.aborted)
-        ? "\(subjectName) can \(subjectOperation?.ignoresErrors == true ? "ignore" : "report") a failure while \(done) stays in effect."
+        ? "\(subjectName) can \(subjectOperation?.ignoresErrors == true ? "ignore" : "report") a failure while \(done) stays in effect\(harm)."
         : "\(subjectName) can stop after \(done), without \(list(effects(missing)))."
     case .lostMessage:
       return

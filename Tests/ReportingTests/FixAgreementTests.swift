@@ -1,0 +1,66 @@
+import Analysis
+import Diagnostics
+import Testing
+
+@testable import Reporting
+
+/// A fix's advice, patch and SQL must describe the same change.
+struct FixAgreementTests {
+  private static func findings(_ body: String) throws -> [PresentedFinding] {
+    let file = SourceFile(name: "system.yaml", text: "dsdesign: 1\nsystem: {name: Shop}\n" + body)
+    return FindingPresenter(try Sample.verified(file)).all()
+  }
+
+  @Test func `a session lock behind a pooler is replaced once, with the product's call`() throws {
+    let findings = try Self.findings(
+      """
+      stores: {db: {product: postgresql, pooler: {mode: transaction}}}
+      data: {fee: {store: db, class: money}}
+      operations: {bill: {every: 1h, reads: [fee], writes: [fee], update: append, holds: run}}
+      coordination:
+        run: {purpose: mutual-exclusion, store: db, protects: [db], mechanism: old, scope: session}
+      """
+    ).filter { $0.patch?.contains("scope: transaction") == true }
+    try #require(findings.count == 1)
+    #expect(findings[0].changes[0].edits.contains("remove coordination.run.mechanism"))
+    #expect(findings[0].snippets.contains { $0.text.contains("pg_advisory_xact_lock") })
+  }
+
+  @Test(arguments: [
+    (["operations.bill.idempotency_key: item-and-period"], "CREATE UNIQUE INDEX"),
+    (
+      ["coordination.run.mechanism: database-row", "coordination.run.fencing: token"],
+      "FROM leases"
+    ),
+  ])
+  func `the most specific snippet is the only one shown`(lines: [String], code: String) throws {
+    let analysis = try Sample.report(
+      """
+      dsdesign: 1
+      system: {name: Shop}
+      stores: {db: {product: postgresql}}
+      data: {fee: {store: db}}
+      operations: {bill: {writes: [fee], holds: run}}
+      coordination: {run: {store: db}}
+      """
+    ).analysis
+    let snippets = ProductSnippets(analysis: analysis)
+      .snippets(for: lines.compactMap(SpecChange.init(line:)), of: analysis.operations[0].subject)
+    #expect(snippets.count == 1 && snippets[0].text.contains(code))
+  }
+
+  @Test func `advice about a dependency is not repeated for the services that use it`() throws {
+    let findings = try Self.findings(
+      """
+      requirements: {survive: zone}
+      topology: {regions: {r: {zones: [a, b]}}}
+      services:
+        web: {runs_in: [r/a, r/b], depends_on: [proxy]}
+        worker: {runs_in: [r/a, r/b], depends_on: [proxy]}
+        proxy: {runs_in: [r/a]}
+      operations: {view: {service: web}, work: {service: worker}}
+      """)
+    let finding = try #require(findings.first { $0.rules[0] == "service-rests-on-one-zone" })
+    #expect(finding.fix.hasSuffix("The problem also affects `worker`."))
+  }
+}
