@@ -58,7 +58,7 @@ options:
       - if: store.readers.exists(o, o.requirements.staleness > duration('0s'))
         strength: moderate
         why: >-
-          The spec states how stale a value may be. A shorter TTL enforces that bound without any extra components.
+          A TTL within the staleness bound enforces that bound without any extra components.
         sources: [{cite: terry13}]
       - if: invalidation == 'ttl'
         strength: moderate
@@ -156,8 +156,8 @@ options:
       - if: [own_writes_needed, size(late_writers) > 0]
         strength: weak
         why: >-
-          The data is updated after the write is acknowledged, so only the change log can tell the cache when to
-          refresh.
+          A background operation updates the cached data after the request has returned, so the request itself cannot
+          refresh the cache.
       - if: store.data.exists(d, size(d.writers) > 1)
         strength: moderate
         why: >-

@@ -156,8 +156,8 @@ options:
       - if: operation.is_write && in_total_order && operation.writes.all(d, !d.concurrent_writes)
         strength: moderate
         why: >-
-          Writes to the same {names(operation.writes)} record are already serialized. A shared log puts the writes to
-          all records in a total order.
+          {operation.name} needs a total order, which the positions in a shared log provide. Writes to the same
+          {names(operation.writes)} record are already serialized.
         sources: [{cite: klep17, at: "ch. 9"}]
       - if: in_total_order
         strength: moderate

@@ -205,8 +205,8 @@ options:
         why:
           - if: known(guard) && guard == 'compare-and-set' && size(apart) > 0
             say: >-
-              Each replica of {names(apart)} currently checks the condition independently. The check becomes reliable
-              once a single node or quorum performs it.
+              The condition is reliable only if a single node or quorum of {names(apart)} checks it. Each replica
+              currently checks it independently.
           - say: A conditional write detects a concurrent change without holding a lock between the read and the write.
           - if: size(multi_writers) == 0
             also: It costs nothing when there is no contention.

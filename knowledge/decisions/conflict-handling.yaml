@@ -771,7 +771,11 @@ options:
         why: Changes to {data.name} can be merged, so coordinating each one would add an unnecessary round trip.
         sources: [{cite: ha20}]
     costs:
-      - - if: size(hurried) > 0 && no_claim_may_be_lost
+      - - if: size(hurried) > 0 && no_claim_may_be_lost && data.stores.exists(s, s.plain_writes_race)
+          say: >-
+            Each conditional write takes two to four cross-region round trips and exceeds the latency SLO of
+            {hurried[0].requirements.latency['p99']}. Give {names(hurried)} {pick(hurried, 'its', 'their')} own SLO.
+        - if: size(hurried) > 0 && no_claim_may_be_lost
           say: >-
             Each write takes several cross-region round trips and exceeds the latency SLO of
             {hurried[0].requirements.latency['p99']}. Give {names(hurried)} {pick(hurried, 'its', 'their')} own SLO.
@@ -782,7 +786,9 @@ options:
         - if: size(data.writing_regions) > 1
           say: Writes from outside a record's home region incur cross-region latency.
         - say: Concurrent writes to one record wait for each other.
-        - if: size(data.writing_regions) > 1 && data.stores.exists(s, s.plain_writes_race)
+        - if:
+            - size(data.writing_regions) > 1 && data.stores.exists(s, s.plain_writes_race)
+            - "!(size(hurried) > 0 && no_claim_may_be_lost)"
           also: A conditional write across all regions takes two to four cross-region round trips.
         - also: A network partition blocks writers that cannot reach the home region or the majority.
     steps:

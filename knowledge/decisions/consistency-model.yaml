@@ -772,7 +772,12 @@ options:
           {operation.name} has an invariant that spans multiple records, and it must read the latest value of each
           record. It does not need real-time order across records.
         sources: [{cite: elle}, {cite: crdb}]
-    costs: ["Some transactions abort and must be retried, and reads must go to the leader."]
+    costs:
+      - - if: size(operation.external_calls) > 0
+          say: >-
+            The model holds for each transaction, not across calls, and an aborted transaction must be rerun without
+            repeating the call to {names(operation.external_calls)}. Reads must go to the leader.
+        - say: Some transactions abort and must be retried, and reads must go to the leader.
     steps:
       - *in-batches
       - milestone: consistency

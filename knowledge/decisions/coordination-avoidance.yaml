@@ -450,9 +450,10 @@ options:
           accept writes without coordination. That would have to stop.
         sources: [{cite: bailis15}]
     costs:
-      - >-
-        Every request takes a round trip to the leader or quorum. Requests are rejected while the leader or quorum is
-        unreachable.
+      - - if: operation.written_stores.exists(s, s.plain_writes_race)
+          say: Each conditional write takes two to four round trips to a majority.
+        - say: Every request takes a round trip to the leader or quorum.
+        - also: Requests are rejected while the leader or quorum is unreachable.
     steps:
       - milestone: consistency
         do:

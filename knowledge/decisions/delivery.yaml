@@ -242,8 +242,8 @@ options:
         why:
           - if: size(operation.external_calls) > 0
             say: >-
-              {operation.name} already has an idempotency key, but no transaction covers its call to
-              {names(operation.external_calls)}, so the callee must deduplicate as well.
+              {operation.name} can store its idempotency key with its writes to detect a redelivery, although
+              {names(operation.external_calls)} must deduplicate the call as well. No transaction covers that call.
           - say: "{operation.name} already stores {operation.idempotency_key} with its effect."
         sources: [{cite: helland07}]
       - if: operation.calls_know_no_repeat

@@ -25,8 +25,8 @@ options:
       - if: size(run_by_others) > 0
         strength: moderate
         why: >-
-          Another party operates {names(run_by_others)}. If all calls go through your own interface, a later replacement
-          affects only one part of your system.
+          Another party operates {names(run_by_others)}, and your own interface confines a later replacement to one part
+          of your system.
         sources: [{cite: fowler04}]
       - if: size(system.changes) == 0 && team.engineers <= 3
         strength: moderate

@@ -198,10 +198,7 @@ options:
         back: These are all client settings. Revert them one at a time.
   durable-retry:
     title: Durable retries
-    summary:
-      - say: The work stays in a queue or a progress record until it completes, so it survives restarts.
-      - if: may_outlast_keys
-        also: Stop retrying before the idempotency key expires, and after that look up the outcome before resending.
+    summary: The work stays in a queue or a progress record until it completes, so it survives restarts.
     excluded:
       - if: acts_again && !starts_from_a_message
         why: "{operation.name} is not yet safe to retry."
@@ -212,14 +209,13 @@ options:
       - if: "!starts_from_a_message && !operation.is_write && size(operation.acts_at) == 0"
         why: "{operation.name} has no work that could be deferred."
         sources: [{cite: awsjit}]
+      - if: may_outlast_keys
+        why: A retry after the idempotency key has expired can make the call take effect twice.
+        sources: [{cite: helland07}]
     supported:
       - if: starts_from_a_message
         strength: strong
         why:
-          - if: may_outlast_keys
-            say: >-
-              The queue can keep retrying, but must stop before the idempotency key expires, or the call can take effect
-              twice. After that, look up the outcome before resending.
           - say: "{operation.name} is triggered by a message, so no caller is waiting for it."
           - if: operation.messages_wait
             also: The queue keeps the message across restarts.
@@ -269,11 +265,6 @@ options:
         do: >-
           Configure {names(brokers)} to keep messages across restarts, or keep {operation.name} tasks in a table until
           they complete. Work that was held only in memory is never retried.
-      - milestone: idempotency
-        if: may_outlast_keys
-        do: >-
-          Check how long {names(operation.external_calls)} {pick(operation.external_calls, 'keeps', 'keep')} idempotency
-          keys, and end the retries of {operation.name} before then. After that, look up the outcome instead.
       - {milestone: observe, do: "Alert on the age of the oldest unfinished {operation.name} task."}
     revisit:
       - The oldest unfinished task is more than an hour old under light load.
@@ -288,6 +279,36 @@ options:
               unfinished tasks.
           - {milestone: observe, do: Alert on the age of the oldest entry.}
         back: Stop the worker once no tasks are pending. The existing retries are still in place.
+  durable-retry-until-key-expiry:
+    title: Retries that end before the idempotency key expires
+    summary: >-
+      The queue retries only while the callee still has the idempotency key. After that, look up the outcome before
+      resending.
+    excluded:
+      - if: "!may_outlast_keys"
+        why: Nothing in the spec suggests that the retries of {operation.name} outlast an idempotency key.
+        sources: [{cite: helland07}]
+    supported:
+      - if: may_outlast_keys
+        strength: strong
+        why: A retry after the idempotency key has expired can make the call take effect twice.
+        sources: [{cite: helland07}]
+    costs:
+      - Work that is still unfinished when the retries end must be reconciled with the callee.
+    steps:
+      - milestone: idempotency
+        do: >-
+          Check how long {names(operation.external_calls)} {pick(operation.external_calls, 'keeps', 'keep')} idempotency
+          keys, and end the retries of {operation.name} before then. After that, look up the outcome instead.
+      - {milestone: observe, do: "Alert on the age of the oldest unfinished {operation.name} task."}
+    revisit:
+      - The callee changes how long it keeps idempotency keys.
+    learn: [resilience]
+    moves:
+      - steps:
+          - {milestone: idempotency, do: "Add a job that looks up the outcome of each unfinished {operation.name} task."}
+          - {milestone: timeouts-and-retries, do: Lower the attempt limit so that the retries end before the key expires.}
+        back: Keep the lower limit, and look up unfinished tasks by hand.
 examples:
   - system:
       services: {bank: {external: true}}
@@ -322,7 +343,7 @@ examples:
       services: {bank: {external: true, idempotency_keys: true}}
       operations:
         debit: {consumes: {Due: {from: jobs}}, calls: [bank], idempotency_key: payment id, retries: {attempts: 25, backoff: exponential}}
-    chooses: {debit: durable-retry}
+    chooses: {debit: durable-retry-until-key-expiry}
   - system:
       stores: {events: {product: custom, role: broker}, db: {product: postgresql}}
       data: {shipment: {store: db}}

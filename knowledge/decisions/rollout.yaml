@@ -301,8 +301,8 @@ options:
       - if: change.mixed_versions == 'incompatible'
         strength: strong
         why: >-
-          The old and new versions are currently incompatible. With this pattern, each phase is compatible with the
-          previous version.
+          The old and new versions are incompatible, whereas each phase of this pattern is compatible with the previous
+          one.
         sources: [{cite: rich18, at: ch. 13}]
     costs:
       - The change takes three rollouts instead of one. Both formats are written during the transition.

@@ -625,9 +625,12 @@ options:
               state.
         sources: [{cite: rich18, at: "§4.3"}, {cite: frank98}]
     costs:
-      - >-
-        Other operations can see intermediate state. Records that are in progress need a status that those operations
-        check.
+      - - if: operation.needs.consistency.exists(m, implies(m, 'serializable'))
+          say: >-
+            Other operations can see intermediate state, so {operation.name} gives up the required serializability as a
+            whole and keeps it only for each step.
+        - say: Other operations can see intermediate state.
+        - also: Records that are in progress need a status that those operations check.
       - Every compensation must be written and tested, and must never fail permanently.
     steps:
       - milestone: idempotency
@@ -759,7 +762,11 @@ options:
               state.
         sources: [{cite: rich18, at: "§4.3"}]
     costs:
-      - No single component shows an execution's progress.
+      - - if: operation.needs.consistency.exists(m, implies(m, 'serializable'))
+          say: >-
+            {operation.name} gives up the required serializability as a whole and keeps it only for each step. No single
+            component shows an execution's progress.
+        - say: No single component shows an execution's progress.
     steps:
       - milestone: outbox
         do: Have each participant publish its outcome, whether success or rejection, through an outbox.
