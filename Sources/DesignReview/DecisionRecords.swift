@@ -22,7 +22,7 @@ struct DecisionRecords {
       proposals: numbering.proposals.prefix(ReviewBuilder.rowLimit).map(proposal),
       kept: kept == 0
         ? nil
-        : "\(Phrasing.count(kept, kept == all ? "design choice" : "other design choice")) in the spec \(kept == 1 ? "needs" : "need") no change.",
+        : "No alternative is proposed for \(Phrasing.count(kept, kept == all ? "design choice" : "other design choice")) in the spec.",
       records: records.map { record($0) }, settled: settled.map(line),
       furtherDecisions: ReviewBuilder.omissionNote(
         all, shown: records.count + settled.count, "decision"))

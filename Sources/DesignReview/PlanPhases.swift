@@ -1,4 +1,5 @@
 import Analysis
+import Expressions
 import Knowledge
 import Markup
 import Reporting
@@ -45,12 +46,15 @@ struct PlanPhases {
     if !numbering.proposals.isEmpty { steps.append((2, .decisions)) }
     let all = steps.map(\.step)
     let used = (0...2).filter { phase in steps.contains { $0.phase == phase } }
+    // A finding with several changes is closed in the phase of the last one.
+    let closings = Dictionary(
+      fixes.flatMap { fix in fix.findings.map { ($0, fix.phase) } }, uniquingKeysWith: max)
     return used.enumerated().map { place, phase in
       let own = steps.indices.filter { steps[$0].phase == phase }
       return .init(
         number: place + 1, title: title(phase),
         steps: own.map { .init(number: $0 + 1, text: text(at: $0, in: all)) },
-        exit: exit(Set(fixes.filter { $0.phase == phase }.flatMap(\.findings)).sorted()))
+        exit: exit(closings.filter { $0.value == phase }.keys.sorted()))
     }
   }
 
@@ -87,17 +91,48 @@ struct PlanPhases {
     }
     let order = findings.indices.filter { findings[$0].severity >= .low }
       .sorted { rank($0) < rank($1) }
-    return Self.merged(
+    var fixes = Self.merged(
       order.flatMap { index in findings[index].changes.map { fix($0, of: index) } })
+    for place in fixes.indices.reversed() {
+      let fix = fixes[place]
+      guard let last = fixes.lastIndex(where: { mustFollow(fix, $0) }), last > place else {
+        continue
+      }
+      fixes.remove(at: place)
+      fixes.insert(fix, at: last)
+    }
+    return fixes
   }
 
-  /// Combines fixes for the same subjects in the same phase if one's advice includes the other's.
+  /// The categories of findings about a missed latency or availability target.
+  private static let missedTargets: Set = ["availability-infeasible", "latency-below-rtt-floor"]
+  /// The milestones that make it safe to run an operation asynchronously or in more places.
+  private static let safeguards: Set = ["transactions", "conflicts-and-merges"]
+
+  private func category(of fix: Fix) -> String {
+    analysis.knowledge.category(of: findings[fix.findings[0]].first.rule)?.id ?? ""
+  }
+
+  /// Whether `fix` makes an operation faster or more available, and `other` adds a safeguard that
+  /// the operation or its data needs first.
+  private func mustFollow(_ fix: Fix, _ other: Fix) -> Bool {
+    guard fix.phase == other.phase,
+      let milestone = findings[other.findings[0]].first.rule.milestone,
+      Self.safeguards.contains(milestone), Self.missedTargets.contains(category(of: fix))
+    else { return false }
+    let own = fix.subjects + findings[fix.findings[0]].first.subject.names(of: "writes")
+    return other.subjects.contains(where: own.contains)
+  }
+
+  /// Combines fixes for the same subjects if one's advice includes the other's. A fix is moved to
+  /// an earlier phase only if that phase already does all of it.
   private static func merged(_ fixes: [Fix]) -> [Fix] {
     var merged: [Fix] = []
     for fix in fixes {
       let same = merged.firstIndex { other in
-        other.phase == fix.phase && other.subjects == fix.subjects
-          && (includes(other.advice, fix.advice) || includes(fix.advice, other.advice))
+        guard other.subjects == fix.subjects else { return false }
+        return includes(other.advice, fix.advice)
+          || other.phase == fix.phase && includes(fix.advice, other.advice)
       }
       guard let same else {
         merged.append(fix)
@@ -158,6 +193,37 @@ struct PlanPhases {
       && one.findings[0] != other.findings[0] && first.first.subject.kind == .operation
   }
 
+  /// Whether an earlier fix may also close the finding of a later one, of at most medium severity.
+  /// It may if one decision covers both, if it stages a change to the later subject, or if the later
+  /// finding is an unmet requirement and the earlier fix changes a component of the operation.
+  private func mayClose(_ earlier: Fix, _ later: Fix) -> Bool {
+    let (first, second) = (findings[earlier.findings[0]], findings[later.findings[0]])
+    guard second.severity <= .medium, !earlier.findings.contains(later.findings[0]) else {
+      return false
+    }
+    let subject = second.first.subject
+    var causes =
+      milestone(of: first) == milestone(of: second) ? subject.names(of: "changed_by") : []
+    let kind = category(of: later)
+    if Self.missedTargets.contains(kind) || kind == "consistency-not-met" {
+      causes += subject.names(of: "stores")
+      if case .record(let service)? = subject.record["service"],
+        case .string(let name)? = service["name"]
+      {
+        causes.append(name)
+      }
+    }
+    if earlier.subjects.contains(where: causes.contains) { return true }
+    let rules = [first.first.rule.id, second.first.rule.id]
+    let names = [subject.name] + subject.names(of: "writes")
+    guard earlier.subjects.contains(where: names.contains) else { return false }
+    return numbering.proposals.contains { group in
+      let covered = group.option.steps.flatMap(\.covers)
+      return rules.allSatisfy(covered.contains)
+        && group.decisions.contains { names.contains($0.subject.name) }
+    }
+  }
+
   // MARK: Text
 
   private func text(at place: Int, in all: [Step]) -> String {
@@ -170,6 +236,14 @@ struct PlanPhases {
       if let partner { words += " Design this and step \(partner + 1) as a single change." }
       if fix.findings.allSatisfy({ findings[$0].isPresumed }) {
         words += " Skip this step if the system already has this safeguard."
+      } else if partner == nil {
+        let causes = all[..<place].indices.filter {
+          if case .fix(let other) = all[$0] { mayClose(other, fix) } else { false }
+        }
+        if !causes.isEmpty {
+          let steps = "\(causes.count == 1 ? "step" : "steps") \(Numbering.list("", causes))"
+          words += " Check first what is left to do after \(steps)."
+        }
       }
       return annotated(words, ids: fix.findings.map(Numbering.findingID), subjects: fix.subjects)
     case .prerequisite(let index):

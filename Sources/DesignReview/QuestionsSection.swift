@@ -13,9 +13,11 @@ struct QuestionsSection {
 
   private var analysis: Analysis { builder.analysis }
 
-  /// The number of questions whose answer could reveal a high or critical finding.
+  /// The number of questions that every review lists and whose answer could reveal a high or
+  /// critical finding.
   var seriousCount: Int {
-    analysis.questions.prefix(analysis.keyQuestionCount).count { question in
+    let listed = min(analysis.keyQuestionCount, Self.keyLimits.upperBound)
+    return analysis.questions.prefix(listed).count { question in
       question.couldReveal.contains { $0.severity >= .high }
     }
   }

@@ -129,7 +129,7 @@ struct ChangeTable {
             || clashing.contains($0.subject.name)
         }
     }
-    let titles = sound.prefix(limit).map {
+    let titles = sound.filter { limit > 0 && !hasOpenFinding($0) }.prefix(limit).map {
       "\(MarkdownText.lowercasingFirst(MarkdownText.fragment($0.option.title))) (\($0.subjectNames))"
     }
     // If there is an argument against the consistency model that an operation needs, then two of
@@ -138,10 +138,28 @@ struct ChangeTable {
       $0.topic.decides == .consistency && !clashing.contains($0.subject.name)
     }
     let sentences = [
-      titles.isEmpty ? nil : "These choices need no change: \(titles.joined(separator: "; ")).",
+      titles.isEmpty
+        ? nil : "No alternative is proposed for these choices: \(titles.joined(separator: "; ")).",
       open.flatMap(objection).map { "Open trade-off: \(MarkdownText.lowercasingFirst($0))" },
     ].compactMap(\.self)
     return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+  }
+
+  /// Whether an open finding in the decision's topic concerns its subject, or a store or data item
+  /// that the subject uses.
+  private func hasOpenFinding(_ group: DecisionGroup) -> Bool {
+    let steps = group.topic.options.flatMap(\.steps)
+    let (rules, milestones) = (Set(steps.flatMap(\.covers)), Set(steps.map(\.milestone)))
+    let subjects = group.decisions.map(\.subject)
+    let related = Set(
+      subjects.flatMap { [$0.name] + $0.names(of: "stores") + $0.names(of: "writes") })
+    return analysis.findings.contains { finding in
+      guard !finding.isAccepted, finding.rule.severity >= .low,
+        related.contains(finding.subject.name)
+      else { return false }
+      return rules.contains(finding.rule.id)
+        || finding.rule.milestone.map(milestones.contains) == true
+    }
   }
 
   private func objection(_ decision: Decision) -> String? {

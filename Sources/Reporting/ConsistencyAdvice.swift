@@ -18,6 +18,8 @@ struct ConsistencyAdvice: Sendable, Hashable {
   /// The ID of an option of the decision topic on consistency.
   let model: String
   private(set) var reason: String
+  /// The part of the operation that the model applies to; `nil` if it applies to all of it.
+  private(set) var extent: String?
 
   private static let stalenessCaveat = "The staleness bound must be enforced separately."
 
@@ -26,7 +28,9 @@ struct ConsistencyAdvice: Sendable, Hashable {
   static func all(in analysis: Analysis) -> [ConsistencyAdvice?] {
     var stances: [String: Stance] = [:]
     var models: [String: String] = [:]
+    var sagas: Set<String> = []
     for decision in analysis.decisions {
+      if decision.option.plan == .saga { sagas.insert(decision.subject.name) }
       if let stance = decision.stance {
         stances[decision.subject.name] = stance == .refuses ? .consistent : .available
       } else if decision.topic.decides == .consistency {
@@ -40,7 +44,8 @@ struct ConsistencyAdvice: Sendable, Hashable {
       .map(\.subject.name))
     return analysis.operations.map { operation in
       let name = operation.subject.name
-      let advice = ConsistencyAdvice(operation, stance: stances[name], model: models[name])
+      var advice = ConsistencyAdvice(operation, stance: stances[name], model: models[name])
+      advice?.limitToTransactions(of: operation, isSaga: sagas.contains(name))
       guard staleReaders.contains(name), advice?.model == "eventual", stances[name] == nil,
         operation.needs.partition != .continue
       else { return advice }
@@ -48,6 +53,18 @@ struct ConsistencyAdvice: Sendable, Hashable {
         stance: .consistent, model: "linearizable",
         reason:
           "The operation must see the preceding write, so it cannot read from a lagging replica.")
+    }
+  }
+
+  /// Qualifies an isolation level, which holds only within each transaction of the operation.
+  private mutating func limitToTransactions(of operation: OperationAnalysis, isSaga: Bool) {
+    guard model.contains("serializable") || model == "snapshot-isolation" else { return }
+    if isSaga {
+      extent = "per saga step"
+      reason =
+        "The saga as a whole is not isolated, so it gives up the required model: relax the requirement, or have the steps place pending holds."
+    } else if !operation.subject.names(of: "external_calls").isEmpty {
+      extent = "not across calls"
     }
   }
 
@@ -62,10 +79,7 @@ struct ConsistencyAdvice: Sendable, Hashable {
     _ operation: OperationAnalysis, stance decidedStance: Stance?, model decidedModel: String?
   ) {
     let (record, needs) = (operation.subject.record, operation.needs)
-    let isReplicated = Self.records(record["stores"]).contains {
-      if case .int(1)? = $0["nodes"] { false } else { true }
-    }
-    guard isReplicated else { return nil }
+    guard Self.usesReplicas(operation) else { return nil }
     // If a poller writes the same data that it polls, it is only copying that data to other stores.
     var writes = Self.records(record["writes"])
     if case .record(let polls)? = record["polls"] {
@@ -77,7 +91,9 @@ struct ConsistencyAdvice: Sendable, Hashable {
     // If an operation's only effect is a call, the called service determines what the operation can
     // do during a partition.
     let onlyCalls = writes.isEmpty && !operation.subject.names(of: "external_calls").isEmpty
-    if onlyCalls, decidedStance == nil, needs.partition == .either { return nil }
+    if onlyCalls, decidedStance == nil, decidedModel == nil, needs.partition == .either {
+      return nil
+    }
 
     // A writing operation with a staleness bound gets the same advice as a reading operation,
     // unless a decision covers it.
@@ -149,6 +165,20 @@ struct ConsistencyAdvice: Sendable, Hashable {
       }
     }
     reason = reasons.joined(separator: " ")
+    if model == "bounded-staleness", decidedModel == nil,
+      !operation.subject.names(of: "writes").isEmpty
+    {
+      extent = "for its inputs"
+    }
+  }
+
+  /// Whether the operation uses a store with several nodes, or reads a cache under a staleness
+  /// bound. A cache is a copy even if it has only one node.
+  private static func usesReplicas(_ operation: OperationAnalysis) -> Bool {
+    records(operation.subject.record["stores"]).contains { store in
+      guard case .int(1)? = store["nodes"] else { return true }
+      return operation.needs.age != nil && store["role"] == .string("cache")
+    }
   }
 
   private static func requiredStance(_ needs: Needs, isWrite: Bool)
@@ -179,7 +209,7 @@ struct ConsistencyAdvice: Sendable, Hashable {
     return nil
   }
 
-  private static func records(_ value: Value?) -> [Expressions.Record] {
+  static func records(_ value: Value?) -> [Expressions.Record] {
     guard case .list(let items)? = value else { return [] }
     return items.compactMap { if case .record(let record) = $0 { record } else { nil } }
   }
@@ -188,7 +218,15 @@ struct ConsistencyAdvice: Sendable, Hashable {
   static func table(_ analysis: Analysis, limit: Int, isBrief: Bool = false) -> TemplateParts? {
     var order: [ConsistencyAdvice] = []
     var names: [ConsistencyAdvice: [String]] = [:]
-    for case (let operation, var advice?) in zip(analysis.operations, all(in: analysis)) {
+    var omitted: [String] = []
+    for (operation, advice) in zip(analysis.operations, all(in: analysis)) {
+      guard var advice else {
+        let calls = operation.subject.names(of: "external_calls")
+        if operation.touchesData, usesReplicas(operation), !calls.isEmpty {
+          omitted.append(operation.subject.name)
+        }
+        continue
+      }
       if isBrief {
         // Without the caveat, the model would appear to meet the staleness bound.
         let first = Sentences.first(advice.reason)
@@ -203,15 +241,25 @@ struct ConsistencyAdvice: Sendable, Hashable {
     let rows = order.prefix(limit).map { advice -> TemplateParts in
       let title = options.first { $0.id == advice.model }?.title ?? advice.model
       let losesBound = advice.stance == .available && advice.model == "bounded-staleness"
+      let extent = losesBound ? "while connected" : advice.extent
+      let model = MarkdownText.inline(title) + (extent.map { ", \($0)" } ?? "")
       return [
         "operation": Phrasing.subjects(
           names[advice] ?? [], limit: 6, style: MarkdownText.tableCode),
         "stance": advice.stance.rawValue, "why": advice.reason,
-        "model": MarkdownText.inline(title) + (losesBound ? ", while connected" : ""),
+        "model": model,
       ]
     }
     var table: TemplateParts = ["rows": rows]
-    if order.count > limit { table["more"] = "`--format json` lists the remaining operations." }
+    var notes: [String] = []
+    if order.count > limit { notes.append("`--format json` lists the remaining operations.") }
+    if !omitted.isEmpty {
+      let subjects = Phrasing.subjects(omitted, limit: 4, style: MarkdownText.code)
+      notes.append(
+        "There is no row for \(subjects), whose behavior in a partition depends on external services."
+      )
+    }
+    if !notes.isEmpty { table["more"] = notes.joined(separator: " ") }
     return table
   }
 }

@@ -191,14 +191,31 @@ package struct DecisionSections {
       : reasons.joined(separator: " ") + " (\(topic)\(lines(group)))"
   }
 
-  /// The first sentence of the first reason for the choice.
+  /// The first sentence of the main reason for the choice. If no sentence holds for all subjects,
+  /// each sentence says which subjects it is about.
   package func mainReason(_ group: DecisionGroup) -> String? {
-    let decision = group.decisions[0]
-    return decision.verdicts[group.choice].supported.first { _ in true }.map { place in
-      StepLine.firstSentence(
-        prose.full(
-          group.option.supported[place].why, analysis.facts.bindings(decision.subject)))
+    let decisions = Array(group.decisions.prefix(8))
+    let held: [[Int]] = decisions.map { $0.verdicts[group.choice].supported.map { $0 } }
+    let shared = held[0].first { place in held.allSatisfy { $0.contains(place) } }
+    var sentences: [String: String] = [:]
+    for (decision, places) in zip(decisions, held) {
+      guard let place = shared ?? places.first else { continue }
+      let bindings = analysis.facts.bindings(decision.subject)
+      sentences[decision.subject.name] = StepLine.firstSentence(
+        prose.full(group.option.supported[place].why, bindings))
     }
+    let explained = decisions.filter { sentences[$0.subject.name] != nil }
+    let variants = Self.groupedByText(explained) { sentences[$0.name] ?? "" }
+    guard let first = variants.first else { return nil }
+    if decisions.allSatisfy({ sentences[$0.subject.name] == first.text }) { return first.text }
+    return variants.prefix(3).map { variant -> String in
+      let subject = MarkdownText.code(variant.names[0])
+      let scope = variant.text.contains(subject) ? "" : "For \(subject): "
+      let others = Array(variant.names.dropFirst())
+      guard !others.isEmpty else { return scope + variant.text }
+      let names = Phrasing.subjects(others, limit: 3, style: MarkdownText.code)
+      return "\(scope)\(variant.text) The same reasoning applies to \(names)."
+    }.joined(separator: " ")
   }
 
   package func against(_ group: DecisionGroup, limit: Int = 3) -> String? {

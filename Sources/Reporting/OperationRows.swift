@@ -3,6 +3,7 @@ import Diagnostics
 import Expressions
 import Knowledge
 import Markup
+import SystemModel
 
 /// The operations table, which shows the guarantees that each operation needs, the reasons, and the
 /// guarantees that the design provides. If there are too many operations, the table shows those
@@ -22,7 +23,7 @@ package struct OperationRows {
       let operation = analysis.operations[index]
       return OperationRow(
         name: operation.subject.name, needs: needs(of: operation),
-        because: because(operation.needs), gets: gets(operation), verdict: status.text(operation))
+        because: because(operation), gets: gets(operation), verdict: status.text(at: index))
     }
   }
 
@@ -77,6 +78,8 @@ package struct OperationRows {
     if needs.atomicity { add("atomic", isStated: declared.contains(.atomicity)) }
     if needs.durability, operation.canLoseData {
       add("RPO 0", isStated: declared.contains(.durability))
+    } else if let loss = toleratedLoss(operation) {
+      add("RPO \(ValueText.plain(.duration(loss)))", isStated: true)
     }
     if needs.exactlyOnce { add("exactly-once effect", isStated: declared.contains(.exactlyOnce)) }
     if needs.convergence { add("mergeable writes", isStated: declared.contains(.convergence)) }
@@ -86,6 +89,15 @@ package struct OperationRows {
     var parts = stated.isEmpty ? [] : [stated.joined(separator: ", ")]
     if !inferred.isEmpty { parts.append("inferred: \(inferred.joined(separator: ", "))") }
     return parts.isEmpty ? "–" : parts.joined(separator: "; ")
+  }
+
+  /// Returns the operation's RPO if the spec states one that is greater than zero.
+  private func toleratedLoss(_ operation: OperationAnalysis) -> Duration? {
+    guard operation.canLoseData,
+      case .record(let requirements)? = operation.subject.record["requirements"],
+      case .duration(let loss)? = requirements["data_loss"], loss > .zero, loss < .endless
+    else { return nil }
+    return loss
   }
 
   private func text(models ids: [String], over extent: Need.Scope?) -> String {
@@ -114,12 +126,14 @@ package struct OperationRows {
 
   /// Returns the first three rules from which the requirements were derived, each with the spec
   /// line of the facts that triggered it.
-  private func because(_ needs: Needs) -> String {
+  private func because(_ operation: OperationAnalysis) -> String {
     var seen: Set<String> = []
-    let reasons = needs.because.filter {
+    let reasons = operation.needs.because.filter {
       seen.insert($0.rule?.id ?? "stated\($0.derivation.premises.first?.path ?? "")").inserted
     }
-    guard !reasons.isEmpty else { return "no requirement applies" }
+    guard !reasons.isEmpty else {
+      return toleratedLoss(operation) == nil ? "no requirement applies" : "`data_loss`"
+    }
     let texts = reasons.prefix(3).map { requirement -> String in
       let lines = requirement.derivation.premises.compactMap { premises.line($0.origin) }
       let place = lines.first.map { ", line \($0)" } ?? ""

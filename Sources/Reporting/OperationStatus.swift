@@ -17,9 +17,12 @@ struct OperationStatus {
   /// operation.
   private var causes: [String: Severity] = [:]
 
+  private let analysis: Analysis
+
   private typealias Risk = (name: String, severity: Severity)
 
   init(_ analysis: Analysis) {
+    self.analysis = analysis
     for finding in analysis.findings where !finding.isAccepted {
       let (kind, name) = (finding.subject.kind, finding.subject.name)
       if finding.isPresumed {
@@ -53,8 +56,10 @@ struct OperationStatus {
     stated[.operation]?[operation.subject.name] ?? .note
   }
 
-  func text(_ operation: OperationAnalysis) -> String {
-    let text = statedText(operation)
+  /// Returns the status of the operation at an index of `analysis.operations`.
+  func text(at index: Int) -> String {
+    let operation = analysis.operations[index]
+    let text = statedText(operation, at: index)
     let unverified =
       [presumed[.operation]?[operation.subject.name]]
       + operation.subject.names(of: "written_stores").map { presumed[.store]?[$0] }
@@ -62,7 +67,7 @@ struct OperationStatus {
     return isUnverified && !text.hasPrefix("**") ? "**to verify**" : text
   }
 
-  private func statedText(_ operation: OperationAnalysis) -> String {
+  private func statedText(_ operation: OperationAnalysis, at index: Int) -> String {
     if !operation.missing.isEmpty { return unmet(operation) }
     let (subject, own) = (operation.subject, worst(operation))
     let brokers = OperationRows.brokers(operation)
@@ -72,7 +77,8 @@ struct OperationStatus {
     if let risk = Self.worst(data + risks(.store, stores)), risk.severity >= .high,
       risk.severity > own
     {
-      return Self.text(risk)
+      let isCut = operation.needs.isPartitionStated && isUnavailableWhenCut(operation)
+      return Self.text(risk) + (isCut ? "; unavailable in a network partition" : "")
     }
     if own >= .high { return "**\(own.rawValue)** risk" }
     if let bound = exceededStaleness(operation) { return "**not met**: \(bound)" }
@@ -86,9 +92,17 @@ struct OperationStatus {
     if let risk = Self.worst(data + guards + lossy), risk.severity >= .medium {
       return Self.text(risk)
     }
-    let met = operation.provided == nil ? withoutModels(operation, brokers) : met(operation)
-    return own >= .medium ? "\(met), medium risk" : met
+    var gaps = [durabilityGap(operation), exactlyOnceGap(operation)].compactMap(\.self)
+    if missesSLO(at: index) { gaps.append("SLO missed") }
+    var text = gaps.joined(separator: "; ")
+    if gaps.isEmpty {
+      text = operation.provided == nil ? withoutModels(operation, brokers) : met(operation)
+    }
+    guard own >= .medium else { return text }
+    return text == Self.noSeriousFinding ? "medium risk" : "\(text), medium risk"
   }
+
+  private static let noSeriousFinding = "no serious finding"
 
   // MARK: Findings
 
@@ -138,9 +152,7 @@ struct OperationStatus {
   /// Returns a caveat if one of the operation's requirements is met only while nothing fails.
   private func caveat(_ operation: OperationAnalysis) -> String? {
     let (record, needs) = (operation.subject.record, operation.needs)
-    if needs.partition == .continue, case .list(let cuts)? = record["refused_when_cut"],
-      !cuts.isEmpty
-    {
+    if isUnavailableWhenCut(operation) {
       let text = "unavailable in a network partition"
       return needs.isPartitionStated && worst(operation) >= .medium ? "**\(text)**" : text
     }
@@ -148,10 +160,55 @@ struct OperationStatus {
     return nil
   }
 
-  /// Returns the status of an operation whose consistency requirements are met. The status mentions
-  /// only consistency, because findings cover the other requirements.
+  /// Whether the operation must stay available during a partition, but does not.
+  private func isUnavailableWhenCut(_ operation: OperationAnalysis) -> Bool {
+    guard case .list(let cuts)? = operation.subject.record["refused_when_cut"] else { return false }
+    return operation.needs.partition == .continue && !cuts.isEmpty
+  }
+
+  /// Names a store that can lose the input or the writes of an operation that needs RPO 0.
+  private func durabilityGap(_ operation: OperationAnalysis) -> String? {
+    guard operation.needs.durability, operation.touchesData else { return nil }
+    let subject = operation.subject
+    // An operation can ask a store for more acknowledgments than its default.
+    var stores = ConsistencyAdvice.records(subject.record["written_stores"]).filter { store in
+      ConsistencyAdvice.records(store["default_writers"]).contains { $0 === subject.record }
+    }
+    for source in ConsistencyAdvice.records(subject.record["consumes"]) {
+      if case .record(let broker)? = source["from"] { stores.append(broker) }
+    }
+    for store in stores {
+      guard case .string(let loss)? = store["loses_acknowledged"], loss != "no",
+        case .string(let name)? = store["name"]
+      else { continue }
+      let failure = loss.replacing("-", with: " ")
+      return "\(MarkdownText.tableCode(name)) can lose data on \(failure)"
+    }
+    return nil
+  }
+
+  /// Names the external services that must deduplicate calls for an exactly-once effect.
+  private func exactlyOnceGap(_ operation: OperationAnalysis) -> String? {
+    let callees = operation.subject.names(of: "external_calls")
+    guard operation.needs.exactlyOnce, !callees.isEmpty else { return nil }
+    let names = Phrasing.subjects(callees, limit: 2, style: MarkdownText.tableCode)
+    return "exactly-once effect depends on \(names)"
+  }
+
+  private func missesSLO(at index: Int) -> Bool {
+    analysis.numbers.operations.indices.contains(index)
+      && !NumbersSections(analysis: analysis).missedSLOs(index).isEmpty
+  }
+
+  /// Returns the status of an operation that has a known consistency model and no known gap.
   private func met(_ operation: OperationAnalysis) -> String {
-    operation.omitsReads ? "consistency met for writes only" : "consistency met"
+    let needs = operation.needs
+    let hasModel = !needs.consistency.isEmpty || !needs.session.isEmpty || needs.age != nil
+    guard hasModel || needs.convergence else {
+      return needs.hasMoreThanConsistency || needs.partition != .either
+        ? Self.noSeriousFinding : "no consistency requirement"
+    }
+    return operation.omitsReads ? "consistency met for writes only" : "consistency met"
   }
 
   /// Returns the status of an operation that has no known consistency model. An operation that
@@ -166,7 +223,7 @@ struct OperationStatus {
         ? "unknown" : "no consistency requirement"
     }
     guard needs.durability, !brokers.isEmpty else {
-      return needs.hasMoreThanConsistency ? "no serious finding" : "no consistency requirement"
+      return needs.hasMoreThanConsistency ? Self.noSeriousFinding : "no consistency requirement"
     }
     let losses = brokers.map { broker -> String? in
       if case .string(let loss)? = broker["loses_acknowledged"] { loss } else { nil }

@@ -156,7 +156,7 @@ extension NumbersSections {
       + notEstimated
   }
 
-  private func missedSLOs(_ operation: Int) -> [String] {
+  func missedSLOs(_ operation: Int) -> [String] {
     let (estimate, stated) = (numbers.operations[operation], analysis.operations[operation])
     var texts: [String] = []
     if let budget = stated.budget, let latency = estimate.latency {
