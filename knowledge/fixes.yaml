@@ -92,7 +92,9 @@ edits:
           - if: known(operation.requirements.atomicity) && operation.requirements.atomicity == 'all-or-nothing'
             say: ".fallback: respond with pending"
           - say: ".fallback: true"
-      - if: size(operation.calls) <= 2 && operation.calls.all(s, known(s.availability) && s.availability >= 0.995)
+      - if:
+          - size(operation.calls) <= 2 && operation.calls.all(s, known(s.availability) && s.availability >= 0.995)
+          - "!(known(operation.availability_estimate) && operation.availability_estimate < 0.99)"
         say: ".requirements.availability: 99%"
     served-from-behind-the-cut: &deploy-near-clients >-
       services.{operation.service.name}.runs_in: [{operation.service.runs_in},
