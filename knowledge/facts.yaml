@@ -674,6 +674,12 @@ data:
         - data.class in ['money', 'inventory', 'booking', 'order', 'cart', 'audit-log']
 
 store:
+  reads_delay_cleanup:
+    means: A read on a replica keeps the primary from removing old row versions.
+    is: "'hot_standby_feedback' in store.settings && store.settings['hot_standby_feedback'] == 'on'"
+  reads_stall_replay:
+    means: A replica stops applying changes for as long as a read conflicts with them.
+    is: "'max_standby_streaming_delay' in store.settings && store.settings['max_standby_streaming_delay'] == '-1'"
   circular_recovery:
     means: The components that it needs for recovery and that in turn depend on it.
     is: store.circular.filter(n, n in store.recovers_with)

@@ -281,8 +281,6 @@ package enum StoreFacts {
       .offersPBFT, "The store uses, or can be configured to use, a PBFT-style Byzantine protocol."),
     hazard(.oneSigner, "A single party's signature is enough to make a transaction valid."),
     hazard(.feedLostAtFailover, "The position of a change feed is lost on failover."),
-    hazard(.readsDelayCleanup, "A read on a replica delays the cleanup of old row versions."),
-    hazard(.readsStallReplay, "A replica stops applying changes while a read conflicts with them."),
     time(
       .dedupWindow, unset: never,
       "How long the store can detect a duplicate message; very long if the catalog does not say."),

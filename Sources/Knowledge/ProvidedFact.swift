@@ -194,10 +194,6 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case lapsesAfter = "lapses_after"
   /// How long a lock stays unavailable after its holder's lease has expired.
   case lockDelay = "lock_delay"
-  /// A read on a replica keeps the primary from removing old row versions.
-  case readsDelayCleanup = "reads_delay_cleanup"
-  /// A replica stops applying changes for as long as a read conflicts with them.
-  case readsStallReplay = "reads_stall_replay"
 
   /// The index in `allCases`, which equals the case's in-memory representation.
   public var place: Int { Int(unsafeBitCast(self, to: UInt8.self)) }

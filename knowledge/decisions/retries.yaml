@@ -297,6 +297,7 @@ options:
       - Work that is still unfinished when the retries end must be reconciled with the callee.
     steps:
       - milestone: idempotency
+        covers: [retry-may-outlast-idempotency-window]
         do: >-
           Check how long {names(operation.external_calls)} {pick(operation.external_calls, 'keeps', 'keep')} idempotency
           keys, and end the retries of {operation.name} before then. After that, look up the outcome instead.

@@ -131,8 +131,8 @@
   instead:
     - if: size(operation.external_calls) > 0
       say: >-
-        Track the progress of {operation.name} in {names(ledgers)}, and have the ledger accept a completion or
-        compensation only with the partner's signed response.
+        Record the progress of {operation.name} in {names(ledgers)}, and accept a completion or compensation there
+        only with the partner's signed response.
     - say: >-
         Have every {names(ledgers)} node validate the result of {operation.name}, so that no party can post a result
         that the others have not checked.

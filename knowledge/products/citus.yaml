@@ -160,14 +160,6 @@ profiles:
     set: {isolation: read-committed, replica_isolation: read-committed, isolation_limit: read-committed}
     why: There is no cross-shard snapshot. A query can see a concurrent commit on some shards but not on others.
     sources: [{cite: citus-dml}]
-  - when: store.settings['hot_standby_feedback'] == 'on'
-    set: {reads_delay_cleanup: "true"}
-    why: Vacuum on the primary keeps every row version that a query on a standby can still see.
-    sources: [{cite: pg-hot-standby}]
-  - when: store.settings['max_standby_streaming_delay'] == '-1'
-    set: {reads_stall_replay: "true"}
-    why: WAL replay waits without limit for a conflicting query on the standby.
-    sources: [{cite: pg-hot-standby}]
 refuses:
   - when: size(store.serializable_replica_readers) > 0
     what: >-

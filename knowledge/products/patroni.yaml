@@ -445,14 +445,6 @@ profiles:
       A commit has a WAL position, and each standby reports how far it has replayed. A new leader is elected once the
       failed leader's key expires.
     sources: [{cite: pg-funcs}, {cite: patroni-dyn}]
-  - when: store.settings['hot_standby_feedback'] == 'on'
-    set: {reads_delay_cleanup: "true"}
-    why: Vacuum on the primary keeps every row version that a query on a standby can still see.
-    sources: [{cite: pg-hot-standby}]
-  - when: store.settings['max_standby_streaming_delay'] == '-1'
-    set: {reads_stall_replay: "true"}
-    why: WAL replay waits without limit for a conflicting query on the standby.
-    sources: [{cite: pg-hot-standby}]
 refuses:
   - when: size(store.serializable_replica_readers) > 0
     what: >-

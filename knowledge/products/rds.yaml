@@ -225,14 +225,6 @@ profiles:
     set: {flush: interval, loses_acknowledged: process-crash}
     why: A commit is acknowledged before its WAL is flushed, so a crash of the primary can lose it.
     sources: [{cite: pg-conf}]
-  - when: store.settings['hot_standby_feedback'] == 'on'
-    set: {reads_delay_cleanup: "true"}
-    why: Vacuum on the primary keeps every row version that a query on a standby can still see.
-    sources: [{cite: pg-hot-standby}]
-  - when: store.settings['max_standby_streaming_delay'] == '-1'
-    set: {reads_stall_replay: "true"}
-    why: WAL replay waits without limit for a conflicting query on the standby.
-    sources: [{cite: pg-hot-standby}]
 refuses:
   - when: store.settings['multi_az'] == 'true' && store.nodes == 2 && store.region_count == 1 && store.readers.exists(o, o.reads_at_replicas)
     what: >-
