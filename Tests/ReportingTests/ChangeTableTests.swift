@@ -73,7 +73,7 @@ import Testing
         """))
     #expect(
       text.contains(
-        "| `a` partitioned | one of `b` and `c` partitioned | network partition `a–b`, `a–c`, `b–c` |"
+        "| `a` partitioned | one of `b` and `c` partitioned | network partition `a–b`, `a–c` or `b–c` |"
       ))
     #expect(text.contains("| **down** there, elsewhere down for 12 s | **down** there | up |"))
   }

@@ -97,6 +97,8 @@ public struct FailureOutcome: Sendable, Hashable {
   package var lacksFollower = false
   /// Whether writes are lost only if an operator promotes a replica.
   package var losesOnManualFailover = false
+  /// Whether the operation is down only because a service's instances fail their health check.
+  package var isCausedByHealthCheck = false
 
   /// The data loss in one store.
   public struct StoreLoss: Sendable, Hashable {
@@ -122,7 +124,9 @@ public struct FailureOutcome: Sendable, Hashable {
       isStarved = isStarved && other.isStarved
     }
     let isStale = state == .ageing || other.state == .ageing
+    if other.state == state, !other.isCausedByHealthCheck { isCausedByHealthCheck = false }
     if other.state > state {
+      isCausedByHealthCheck = other.isCausedByHealthCheck
       state = other.state
       refusedIn = other.refusedIn
       isStarved = other.isStarved

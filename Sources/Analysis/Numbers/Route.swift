@@ -18,6 +18,8 @@ struct Route: Hashable, Sendable {
   struct Probe: Hashable, Sendable {
     var component: Int
     var failsOverTooSlowly: Bool
+    /// Whether the check belongs to a called service instead of the operation's own service.
+    var isDelegated = false
   }
 
   /// The index in the shape table of each component on the route.
@@ -42,6 +44,9 @@ struct Route: Hashable, Sendable {
   var dependencies: [Int] = []
   /// The components whose outage fails the health check of every instance of a required service.
   var probes: [Probe] = []
+  /// The managed stores that have no specified location and can only be in the topology's single
+  /// region.
+  var regionalStores: [Int] = []
   /// For each called service, the routes of the operations that handle the call.
   var handlers: [Int: [Route]] = [:]
   /// The stores that the called operations must write to before they can respond.
@@ -98,6 +103,7 @@ struct Route: Hashable, Sendable {
     dependencies = unique(dependencies + needs.filter { $0 != service })
     for var probe in handler.probes {
       probe.component = local(probe.component)
+      probe.isDelegated = true
       if !probes.contains(probe) { probes.append(probe) }
     }
     if handler.omitsComponents { omitsComponents = true }

@@ -23,6 +23,7 @@ struct ShapeTable: Sendable {
   /// The dependencies that each service's health check queries.
   private var checked: [ObjectIdentifier: [HealthCheckTarget]] = [:]
   private let callRoutes: CallRoutes
+  private let hasOneRegion: Bool
 
   /// The inputs that determine a store's shape for an operation that does not override the store's
   /// settings.
@@ -34,6 +35,7 @@ struct ShapeTable: Sendable {
 
   init(_ graph: Graph, _ elections: ElectionModel) {
     callRoutes = CallRoutes(graph)
+    hasOneRegion = graph.description.topology?.regions.entries.count == 1
     var seconds: [ObjectIdentifier: Double] = [:]
     for store in graph.stores {
       let id = ObjectIdentifier(store)
@@ -136,8 +138,11 @@ struct ShapeTable: Sendable {
       nodes.append(node)
       return nodes.count - 1
     }
-    func stores(_ data: [DataNode]) -> [Int] {
-      unique(data.flatMap(operation.stores)).map(local)
+    func sources(_ data: [DataNode]) -> [Int] {
+      unique(data.flatMap { operation.storesRead(for: $0) }).map(local)
+    }
+    func destinations(_ data: [DataNode]) -> [Int] {
+      unique(data.flatMap { operation.storesWritten(for: $0) }).map(local)
     }
     route.service = operation.service.map(local)
     let rest = operation.outsideSteps
@@ -145,25 +150,27 @@ struct ShapeTable: Sendable {
     {
       route.stages = [
         Route.Stage(
-          reads: stores(rest.reads), calls: rest.calls.map(local), writes: stores(rest.writes))
+          reads: sources(rest.reads), calls: rest.calls.map(local),
+          writes: destinations(rest.writes))
       ]
     }
     route.stages += operation.steps.map { step in
       Route.Stage(
-        reads: stores(step.reads), calls: step.calls.map(local), writes: stores(step.writes),
+        reads: sources(step.reads), calls: step.calls.map(local), writes: destinations(step.writes),
         milliseconds: step.value.duration?.value.inMilliseconds)
     }
     if !operation.calls.isEmpty {
       route.fallbackAfterMilliseconds = operation.fallbackAfterMilliseconds
     }
+    let copies = operation.writes.flatMap { operation.copyTargets(of: $0) }
     route.optional = operation.stores.filter { store in
       // The store is optional if every item in it also has a source of truth.
-      !store.isSourceOfTruth && store.role != .broker
+      !store.isSourceOfTruth && store.role != .broker && !copies.contains(where: { $0 === store })
         && (operation.reads + operation.writes).allSatisfy { item in
           !item.stores.contains { $0 === store } || item.stores.contains(where: \.isSourceOfTruth)
         }
     }.map(local)
-    let read = operation.readStores
+    let read = unique(operation.reads.flatMap { operation.storesRead(for: $0) })
     route.filled = read.filter { PathGuarantee.isDerivedCopy($0, operation) }.map(local)
     route.current = read.filter {
       PathGuarantee.models(of: $0, for: operation)?.implies(.regular) == true
@@ -192,7 +199,7 @@ struct ShapeTable: Sendable {
     }
     // A read that any replica can serve does not depend on a coordination service that only elects
     // the store's leader, unless a health check queries the store.
-    let changed = operation.writtenStores
+    let changed = operation.writes.flatMap { operation.storesWritten(for: $0) }
     let managers = read.filter { store in
       !store.dependsOn.isEmpty && !changed.contains { $0 === store }
         && !targets.contains { $0.node === store }
@@ -207,6 +214,13 @@ struct ShapeTable: Sendable {
     }
     let own = overridden[ObjectIdentifier(operation)]
     route.components = nodes.map { own?[ObjectIdentifier($0)] ?? known[ObjectIdentifier($0)] ?? 0 }
+    if hasOneRegion {
+      let components = route.components
+      route.regionalStores = components.indices.filter { index in
+        guard case .store(let shape) = shapes[components[index]] else { return false }
+        return shape.nodes.isEmpty && shape.isManagedService && shape.keepsRemoteCopy
+      }
+    }
     if let time = operation.value.duration?.value, operation.value.durationPer?.value != .batch {
       route.duration =
         time.percentiles.delayModel
@@ -220,6 +234,25 @@ struct ShapeTable: Sendable {
 }
 
 extension OperationNode {
+  /// Returns the derived stores that the operation copies an item to. An operation copies an item
+  /// from its source of truth if it both polls and writes the item.
+  fileprivate func copyTargets(of item: DataNode) -> [StoreNode] {
+    guard value.polls?.value.data.value.text == item.name,
+      writes.contains(where: { $0 === item }), item.stores.contains(where: \.isSourceOfTruth)
+    else { return [] }
+    return stores(of: item).filter { $0.role == .derived || $0.role == .searchIndex }
+  }
+
+  fileprivate func storesRead(for item: DataNode) -> [StoreNode] {
+    let copies = copyTargets(of: item)
+    return stores(of: item).filter { store in !copies.contains { $0 === store } }
+  }
+
+  fileprivate func storesWritten(for item: DataNode) -> [StoreNode] {
+    let copies = copyTargets(of: item)
+    return copies.isEmpty ? stores(of: item) : copies
+  }
+
   /// The total time for all attempts of a call before the fallback is used; `nil` if it is
   /// unbounded.
   fileprivate var fallbackAfterMilliseconds: Double? {

@@ -59,14 +59,14 @@ struct StoreUnderFailure {
       ? FailureOutcome(state: .ageing) : answer
   }
 
-  /// Returns the outcome of a health check, which fails if the store has no working leader. A store
-  /// without leaders only has to serve a read.
-  func healthCheck() -> FailureOutcome {
+  /// Returns the outcome of a health check, which fails if `region` reaches no working leader. A
+  /// store without leaders only has to serve a read.
+  func healthCheck(from region: String?) -> FailureOutcome {
     if shape.access.hasClientReplicas { return .unaffected }
-    return asking(nil, for: nil, isOwn: false) { instance in
-      guard shape.scheme.hasLeader else { return read(instance, nil, nil) }
+    return asking(region, for: nil, isOwn: false) { instance in
+      guard shape.scheme.hasLeader else { return read(instance, region, region) }
       return shape.isConsensus
-        ? consensus(instance, nil, nil) : primary(instance, nil, nil, isWrite: false)
+        ? consensus(instance, region, region) : primary(instance, region, region, isWrite: false)
     }
   }
 

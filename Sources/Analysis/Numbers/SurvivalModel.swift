@@ -470,8 +470,7 @@ struct SurvivalModel {
   {
     guard let store = store(index, world) else {
       if uses.asked.contains(index) { return serve(index, region, world) }
-      let isProbed = route.probes.contains { $0.component == index }
-      return isProbed ? serve(index, nil, world) : .unaffected
+      return healthChecks(of: index, region) { serve(index, $0, world) }
     }
     let keeps = store.instances.shape.ownership
     var whole = FailureOutcome.unaffected
@@ -485,13 +484,27 @@ struct SurvivalModel {
       // The operation does not return this store's data, so staleness does not matter.
       whole.worsen(by: found.state == .ageing ? .unaffected : found)
     }
-    for probe in route.probes where probe.component == index {
-      let found = store.healthCheck()
-      // The instances stay in rotation if the failover completes before the check fails.
-      if found.state != .pauses || probe.failsOverTooSlowly { whole.worsen(by: found) }
-    }
+    whole.worsen(by: healthChecks(of: index, region) { store.healthCheck(from: $0) })
     if route.consumes.contains(index), acceptsNoWrites(index, store, world) {
       whole.worsen(by: FailureOutcome(state: .refuses, isStarved: true))
+    }
+    return whole
+  }
+
+  /// Returns the combined outcome of the health checks that query a component.
+  ///
+  /// - Parameter query: Returns the outcome of a query from a region, or from any location if the
+  ///   region is `nil`.
+  private func healthChecks(
+    of index: Int, _ region: String?, query: (String?) -> FailureOutcome
+  ) -> FailureOutcome {
+    var whole = FailureOutcome.unaffected
+    for probe in route.probes where probe.component == index {
+      var found = query(probe.isDelegated || entrances == nil ? nil : region)
+      // The instances stay in rotation if the failover completes before the check fails.
+      if found.state == .pauses, !probe.failsOverTooSlowly { continue }
+      found.isCausedByHealthCheck = found.state == .pauses || found.state == .refuses
+      whole.worsen(by: found)
     }
     return whole
   }
@@ -531,13 +544,14 @@ struct SurvivalModel {
     to outcome: inout FailureOutcome
   ) {
     let regions = entrances?.map(\.region) ?? route.clients
-    let kept = components.filter { uses.kept[$0] != nil }.sorted {
+    let regional = kind == .region ? route.regionalStores : []
+    let kept = (components + regional).filter { uses.kept[$0] != nil }.sorted {
       uses.kept[$0] ?? 0 < uses.kept[$1] ?? 0
     }
-    let losses = kept.compactMap { index in
-      store(index, world)?.loses(by: kind, writtenFrom: regions).map {
-        FailureOutcome.StoreLoss(store: names[index], loses: $0)
-      }
+    let losses = kept.compactMap { index -> FailureOutcome.StoreLoss? in
+      var loss = store(index, world)?.loses(by: kind, writtenFrom: regions)
+      if regional.contains(index) { loss = .everyCopy }
+      return loss.map { FailureOutcome.StoreLoss(store: names[index], loses: $0) }
     }
     outcome.loses = losses.map(\.loses).max()
     if losses.contains(where: { $0.loses != outcome.loses }) { outcome.losesIn = losses }

@@ -39,7 +39,10 @@ struct FailureColumn: Comparable {
   static func heading(_ columns: [FailureColumn]) -> String {
     let names = columns.map(\.key.name)
     let plain = MarkdownText.cell(MarkdownText.inline(names[0]))
-    let listed = names.map(MarkdownText.tableCode).joined(separator: ", ")
+    // The failures are alternatives and do not happen together.
+    let codes = names.map(MarkdownText.tableCode)
+    let others = codes.dropLast().joined(separator: ", ")
+    let listed = codes.count > 1 ? "\(others) or \(codes[codes.count - 1])" : codes[0]
     return switch columns[0].key.kind {
     case .zone: listed
     case .faultyLink: "network partition \(listed)"

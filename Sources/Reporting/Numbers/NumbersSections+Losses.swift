@@ -128,7 +128,8 @@ extension NumbersSections {
     if loss.kind == .cutOff, outcome.refusedIn == [loss.name], !outcome.isStarved {
       let pause = outcome.pauseSeconds * 1000
       text =
-        "**down** there" + (pause > 0 ? ", elsewhere down for \(Self.time(pause))" : "")
+        "**down** there\(outcome.causeSuffix)"
+        + (pause > 0 ? ", elsewhere down for \(Self.time(pause))" : "")
         + dataLossText(outcome)
     }
     return isForPage ? text + HeatCell(outcome, isPower: isPower).mark : text
@@ -158,6 +159,7 @@ extension NumbersSections {
           ? "**down**"
           : "**down** in \(outcome.refusedIn.map(code).joined(separator: ", "))"
       }
+    text += outcome.causeSuffix
     if outcome.isStaleAfterPause { text += ", then stale reads" }
     if outcome.isShort { text += ", **insufficient capacity**" }
     return text + dataLossText(outcome)
@@ -325,4 +327,9 @@ extension NumbersSections {
   private static func size(_ loss: FailureCase) -> Int {
     FailureCase.Kind.allCases.firstIndex(of: loss.kind) ?? 0
   }
+}
+
+extension FailureOutcome {
+  /// The text that follows "down" if the operation itself could keep working.
+  var causeSuffix: String { isCausedByHealthCheck ? " (health check)" : "" }
 }

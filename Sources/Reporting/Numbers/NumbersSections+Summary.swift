@@ -97,6 +97,7 @@ extension NumbersSections {
   private func interruption(_ outcome: FailureOutcome, _ failure: FailureColumn.Key) -> String? {
     guard failure.kind != .power else { return nil }
     if outcome.isStarved { return "no new messages" }
+    let cause = outcome.causeSuffix
     switch outcome.state {
     case .goesOn:
       if outcome.isShort { return "overloaded" }
@@ -105,12 +106,13 @@ extension NumbersSections {
     case .pauses:
       let stale = outcome.isStaleAfterPause ? ", then stale reads" : ""
       let overloaded = outcome.isShort ? ", then overloaded" : ""
-      return "down for \(Self.time(outcome.pauseSeconds * 1000))\(stale)\(overloaded)"
+      return "down for \(Self.time(outcome.pauseSeconds * 1000))\(cause)\(stale)\(overloaded)"
     case .unknown: return outcome.lacksMajority ? "may be down" : "unknown"
     case .refuses:
-      guard !outcome.refusedIn.isEmpty else { return "down" }
+      guard !outcome.refusedIn.isEmpty else { return "down\(cause)" }
       return failure.kind == .cutOff && outcome.refusedIn == [failure.name]
-        ? "down in that region" : "down in \(outcome.refusedIn.map(code).joined(separator: ", "))"
+        ? "down in that region\(cause)"
+        : "down in \(outcome.refusedIn.map(code).joined(separator: ", "))\(cause)"
     }
   }
 }

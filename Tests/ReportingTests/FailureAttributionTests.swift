@@ -1,0 +1,56 @@
+import Testing
+
+@testable import Reporting
+
+/// The failure table attributes each outage and data loss to the component that causes it.
+struct FailureAttributionTests {
+  private func summary(_ spec: String) throws -> String {
+    try Sample.short(Sample.report("dsdesign: 1\nsystem: {name: Shop}\n" + spec))
+  }
+
+  @Test func `a health check fails where the instances cannot reach the leader`() throws {
+    let text = try summary(
+      """
+      topology: {regions: {r: {zones: [a]}, s: {zones: [a]}}}
+      services:
+        api: {runs_in: [r/a, s/a], instances: 4, depends_on: [db], health_check: {depth: deep}}
+      stores: {db: {product: postgresql, replicas: [r/a, s/a], failover: {mode: manual}}}
+      data: {page: {store: db}}
+      operations: {show: {service: api, reads: [page], reads_from: follower, from: [s]}}
+      """)
+    #expect(text.contains("| region `r` | `show`: down (health check) |"))
+    #expect(text.contains("| network partition `r–s` | `show`: down (health check) |"))
+  }
+
+  @Test func `a poller that copies from a follower does not need the leader`() throws {
+    let text = try summary(
+      """
+      topology: {regions: {r: {zones: [a, b]}}}
+      services: {jobs: {runs_in: [r/a, r/b], instances: 2}}
+      stores:
+        db: {product: postgresql, replicas: [r/a, r/b], failover: {mode: manual}}
+        lake: {product: s3, role: derived}
+      data: {page: {stores: [db, lake]}}
+      operations:
+        copy:
+          service: jobs
+          polls: {data: page, cursor: timestamp}
+          reads_from: follower
+          writes: [page]
+      """)
+    #expect(text.contains("| zone `r/b` | `copy`: down unless reads fall back to the leader |"))
+    #expect(text.contains("| region `r` | `copy`: down | – |"))
+  }
+
+  @Test func `a managed store is lost with the only region`() throws {
+    let text = try summary(
+      """
+      topology: {regions: {r: {zones: [a, b]}}}
+      services: {api: {runs_in: [r/a, r/b], instances: 2}}
+      stores: {db: {product: dynamodb}}
+      data: {page: {store: db}}
+      operations: {save: {service: api, writes: [page]}}
+      """)
+    #expect(text.contains("| region `r` | `save`: down | `save` (if the outage is permanent) |"))
+  }
+}
