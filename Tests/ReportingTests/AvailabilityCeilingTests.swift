@@ -14,6 +14,23 @@ struct AvailabilityCeilingTests {
         operations:
           pay: {calls: [bank, mail], from: [us], requirements: {availability: 99.9%}}
         """))
-    #expect(text.contains("less than 99.5% (99.4005% with the 99.9% assumed for "))
+    #expect(text.contains("less than 99.5% (99.4% with the 99.9% assumed for "))
+  }
+
+  @Test func `the feasible target accounts for the dependencies of the service`() throws {
+    let text = try Sample.markdown(
+      Sample.report(
+        """
+        dsdesign: 1
+        system: {name: Example}
+        topology: {regions: {us: {zones: [a, b]}}}
+        services:
+          api: {runs_in: [us/a, us/b], depends_on: [login]}
+          bank: {external: true, availability: 99.5%}
+          login: {external: true, availability: 99.99%}
+        operations:
+          pay: {service: api, calls: [bank], from: [us], requirements: {availability: 99.9%}}
+        """))
+    #expect(text.contains("lowered to less than 99.49%"))
   }
 }

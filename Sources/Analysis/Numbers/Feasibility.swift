@@ -270,10 +270,10 @@ struct FeasibilityModel: Sendable {
         let share = demands.assumedAvailability
         let lower = demands.unratedCalls.reduce(option.ceiling) { product, _ in product * share }
         unrated =
-          " (\(percent(lower)) with the \(percent(share)) assumed for \(ValueText.joined(demands.unratedCalls)))"
+          " (\(ceilingText(lower)) with the \(percent(share)) assumed for \(ValueText.joined(demands.unratedCalls)))"
       }
       return (
-        "the availability target is lowered to less than \(percent(option.ceiling))\(unrated)\(calls)",
+        "the availability target is lowered to less than \(ceilingText(option.ceiling))\(unrated)\(calls)",
         option.ceiling
       )
     case .clients: return ("", nil)
@@ -364,6 +364,12 @@ struct FeasibilityModel: Sendable {
 
   private func percent(_ share: Double) -> String {
     "\((share * 1e6).rounded() / 1e4)%"
+  }
+
+  /// Formats an availability ceiling, rounded down to two decimals unless it exceeds 99.99%.
+  private func ceilingText(_ share: Double) -> String {
+    let scale: Double = share > 0.9999 ? 1e6 : 1e4
+    return percent((share * scale + 1e-6).rounded(.down) / scale)
   }
 
   /// Chooses the relaxation that sacrifices the lowest priority. A priority that the spec does not

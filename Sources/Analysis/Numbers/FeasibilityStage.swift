@@ -1,4 +1,5 @@
 import Consistency
+import FactDefinitions
 import Parallel
 import Quantities
 import SystemModel
@@ -90,9 +91,21 @@ struct FeasibilityStage {
 
   /// The availability limit set by the external services that the operation must wait for.
   private func ceiling(_ node: OperationNode) -> Double {
-    if node.value.fallback?.value.isPresent == true || node.canWait { return 1 }
-    return node.calls.filter(\.isExternal).compactMap { $0.value.availability?.value.fraction }
-      .reduce(1, *)
+    externalServices(node).compactMap { $0.value.availability?.value.fraction }.reduce(1, *)
+  }
+
+  /// Returns the external services that the operation calls or that its service depends on, unless
+  /// the operation can work without them.
+  private func externalServices(_ node: OperationNode) -> [ServiceNode] {
+    if node.value.fallback?.value.isPresent == true || node.canWait { return [] }
+    var services: [ServiceNode] = node.calls
+    if let own = node.service {
+      for case let service as ServiceNode in ComponentFacts.reach(own, \.dependsOn)
+      where !services.contains(where: { $0 === service }) {
+        services.append(service)
+      }
+    }
+    return services.filter(\.isExternal)
   }
 
   func demands(of node: OperationNode, _ needs: Needs) -> FeasibilityRequirements {
@@ -149,11 +162,12 @@ struct FeasibilityStage {
     default: break
     }
     demands.availability = stated(\.availability)?.fraction
-    if node.value.fallback?.value.isPresent != true, !node.canWait {
-      demands.ceilingParts = node.calls.filter(\.isExternal).compactMap { service in
+    let external = externalServices(node)
+    if !external.isEmpty {
+      demands.ceilingParts = external.compactMap { service in
         service.value.availability.map { "\(service.name) (\($0.value.percent.plainText)%)" }
       }
-      let unrated = node.calls.filter { $0.isExternal && $0.value.availability == nil }
+      let unrated = external.filter { $0.value.availability == nil }
       demands.unratedCalls = unrated.map(\.name)
       demands.assumedAvailability = assumed[.externalAvailability]
     }
