@@ -43,7 +43,8 @@ import Testing
     ("M01", "w", "majority"), ("M02", "readConcern", "linearizable"), ("M11", "acks", "all"),
     ("M12", "min.insync.replicas", "2"), ("M14", "unclean.leader.election.enable", "false"),
     ("M27", "serializable", "false"), ("M28", "consistency", "consistent"),
-    ("M29", "synchronous_standby_names", "ANY 1 (s1, s2)"), ("M36", "sync_interval", "always"),
+    ("M29", "synchronous_standby_names", "ANY 1 (STANDBY_NAME_1, STANDBY_NAME_2)"),
+    ("M36", "sync_interval", "always"),
     ("M39", "appendonly", "yes"), ("M57", "cp-member-count", "3"),
     ("M58", "commit-to-device", "true"), ("M68", "watchdog.mode", "required"),
   ])

@@ -54,8 +54,8 @@
         store.role == 'source-of-truth' && store.region_count > 1 && store.largest_region_voters == 2 &&
         !store.lacks_synchronous_standby
       also: >-
-        First add a second standby in {store.leader_region}, so that commits can wait for either of two local
-        standbys. Otherwise, commits cross regions whenever the local standby is down.
+        First add a second standby in {store.leader_region}, so that commits can wait for either local standby.
+        Otherwise, commits cross regions whenever the local standby is down.
   caution:
     - *far_standby
     - &second_standby

@@ -17,6 +17,7 @@ pitfalls:
   - when:
       - store.settings['engine'] == 'postgres'
       - >-
+        size(store.operations) == 0 ||
         store.settings['default_transaction_isolation'] == 'serializable' || store.writers.exists(o,
         size(o.read_then_write) > 0 || known(o.guard) && o.guard in ['row-lock', 'serializable'] ||
         known(o.isolation) && o.isolation == 'serializable')

@@ -77,11 +77,11 @@ settings:
       The standbys that a synchronous commit waits for: any of those listed (ANY), or the first ones that are connected
       (FIRST, or a plain list). Empty means none.
     default: ""
-    examples: ["", "ANY 1 (s1, s2)", "ANY 2 (s1, s2, s3)"]
+    examples: ["", "ANY 1 (STANDBY_NAME_1, STANDBY_NAME_2)", "ANY 2 (STANDBY_NAME_1, STANDBY_NAME_2, STANDBY_NAME_3)"]
     cost: >-
-      each commit waits for a round trip to a standby, and blocks while none is streaming. `s1` and `s2` are
-      placeholders
-      for the standbys' `application_name`; add the primary's name too, so that the list still works after a failover
+      commits wait for a listed standby and block without one; failover must promote the most advanced listed standby.
+      Replace the placeholders with each standby's `application_name`; add the primary's name too, so that the list still
+      works after a failover
     sources: [{cite: pg-conf}]
   fsync:
     meaning: Whether the WAL is ever fsynced to stable storage.

@@ -16,7 +16,8 @@ pitfalls:
       Point-in-time restore and availability groups require the full recovery model. In that model, only log backups
       truncate the log; full backups do not. Without log backups, the log grows until writes fail.
     sources: [{cite: mssql-recovery}]
-  - when: store.nodes > 1
+  # A managed service that has no AVAILABILITY_MODE setting runs the replicas itself.
+  - when: store.nodes > 1 && 'AVAILABILITY_MODE' in store.settings
     say: >-
       An availability group replicates databases, but not logins or Agent jobs, unless it is a contained availability
       group (2022 and later). Create them on every replica, or they will be missing after a failover.
