@@ -73,6 +73,11 @@ package struct Budget: Sendable {
   /// Whether the report should ask the user for this budget's unspecified inputs.
   var isAsked = false
 
+  /// The budget's name in a report. A store's `hot-key` budget covers all of its keys together.
+  package var label: String {
+    kind == .hotKey && subject is StoreNode ? "write-throughput" : kind.rawValue
+  }
+
   /// Demand divided by limit, with the best plausible values.
   package var utilization: Double { Figure.quotient(demand.low, limit.high) }
   /// Demand divided by limit, with the worst plausible values.

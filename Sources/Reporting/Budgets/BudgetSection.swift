@@ -31,7 +31,7 @@ struct BudgetSection {
   }
 
   private func name(_ budget: Budget) -> String {
-    "\(MarkdownText.code(budget.subject.name)) \(budget.kind.rawValue)"
+    "\(MarkdownText.code(budget.subject.name)) \(budget.label)"
   }
 
   private func bottleneck(_ budget: Budget) -> String {
