@@ -20,7 +20,29 @@ package enum PathGuarantee {
       // Each store has its own transactions, so no transaction spans the whole operation.
       common = ModelSet(common.impliedModels.filter { $0.family != .transactional })
     }
+    if readsWritesFromOnlyCopy(operation) { common = common.join(ModelSet([.readYourWrites])) }
     return session(operation).map { common.join(ModelSet($0)) } ?? common
+  }
+
+  /// Returns whether the operation reads all data that clients write from its only copy. Content
+  /// that no operation writes cannot hide a client's own write, even if it is read from a cache.
+  private static func readsWritesFromOnlyCopy(_ operation: OperationNode) -> Bool {
+    let changing = operation.reads.filter {
+      !$0.writers.isEmpty || $0.value.dataClass?.value != .content
+        || !$0.value.derivedFrom.values.isEmpty
+    }
+    guard !changing.isEmpty, changing.count < operation.reads.count else { return false }
+    return changing.allSatisfy { item in
+      guard item.stores.count == 1, let store = item.stores.first, store.isSourceOfTruth,
+        store.nodes.nodes.count == 1, store.copies == 1, !store.isDeployedPerSite,
+        item.value.derivedFrom.values.isEmpty, item.writers.allSatisfy({ $0.consumes.isEmpty })
+      else { return false }
+      // Reading from a cache or a replica implies a second copy, unless the store is that cache.
+      let isCache = store.value.roles?.value.all.contains(.cache) == true
+      let isDirect =
+        !operation.readsFromNonLeader || isCache && operation.value.readsFrom?.value == .cache
+      return isDirect && operation.models(.reads, of: store)?.implies(.readYourWrites) == true
+    }
   }
 
   /// Returns the stores that determine the operation's guarantees. Requirements that come from the
