@@ -48,6 +48,8 @@ extension Candidates {
     if design.operations[operation].trigger == .request, design.operations[operation].retries {
       let mayOnlyRead =
         steps.allSatisfy(\.writes.isEmpty) && design.operations[operation].isIdempotent == nil
+      // The call may have no side effect at all, and its retries should then stay.
+      if mayOnlyRead, !witness.isStated { return candidates }
       candidates.append(
         Candidate(
           summary: mayOnlyRead

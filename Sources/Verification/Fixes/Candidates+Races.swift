@@ -47,9 +47,7 @@ extension Candidates {
         offer(.constraint, "Enforce the bound on \(data) with a CHECK constraint.")
       }
     }
-    if store.isRelational {
-      offer(.rowLock, "Lock the rows that \(actor) reads with `SELECT ... FOR UPDATE`.")
-    }
+    let lockPosition = candidates.count
     // A conditional insert rejects a duplicate, but does not limit the number of rows.
     if write.kind != .insert || item.isUnique && !item.isBounded {
       offer(
@@ -57,11 +55,33 @@ extension Candidates {
         "Make the write to \(data) in \(actor) conditional on the value that was read, and retry on conflict."
       )
     }
+    if store.isRelational {
+      // A row lock could be held for the whole of an external call, so it is then tried later.
+      let callsOut = design.operations[operation].steps.flatMap(\.calls).contains {
+        design.services[$0].isExternal
+      }
+      candidates.insert(
+        Candidate(
+          summary: "Lock the rows that \(actor) reads with `SELECT ... FOR UPDATE`.",
+          edits: [guardEdit(operation, action, .rowLock)]),
+        at: callsOut ? candidates.count : lockPosition)
+    }
     if store.offersSerializable {
       // A row lock cannot protect an invariant over several rows, and serializable isolation
       // protects a transaction only from others at that level.
+      let spansRows = item.invariants.contains { $0 == .sumPreserved || $0 == .balanced }
+      let others = design.cells[write.cell].writers.filter { (writer: Int) -> Bool in
+        let access = design.operations[writer].access(to: design.cells[write.cell].store)
+        return spansRows && !group.operations.contains(writer) && access.isolation != .serializable
+      }
+      let sameForOthers: String = others.map {
+        " Do the same for \(name($0)), which also writes \(data)."
+      }.joined()
+      let levels: [SpecEdit] = ([operation] + others).map {
+        design.edit(operation: $0, "isolation", to: "serializable")
+      }
       let isNeeded =
-        item.invariants.contains { $0 == .sumPreserved || $0 == .balanced }
+        spansRows
         || group.operations.contains {
           design.operations[$0].access(to: design.cells[write.cell].store).isolation
             == .serializable
@@ -71,8 +91,8 @@ extension Candidates {
         Candidate(
           summary:
             "Run \(actor) at the serializable isolation level\(onReplica ? " on the primary" : ""), and retry on "
-            + "serialization failures.",
-          edits: [design.edit(operation: operation, "isolation", to: "serializable")]
+            + "serialization failures.\(sameForOthers)",
+          edits: levels
             + (onReplica ? [design.edit(operation: operation, "reads_from", to: "leader")] : [])),
         at: isNeeded ? 0 : candidates.count)
     }
