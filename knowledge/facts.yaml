@@ -1106,6 +1106,11 @@ service:
   is_in_one_zone:
     means: All of its instances are in a single named zone.
     is: service.zone_count == 1 && service.zones.all(z, z.contains('/'))
+  only_consumes:
+    means: All of its operations consume messages, and nothing calls it or depends on it.
+    is: >-
+      size(service.operations) > 0 && service.operations.all(o, size(o.consumes) > 0) && size(service.callers) == 0 &&
+      size(service.needed_by) == 0
   judges_itself:
     means: Its health is known to be self-reported.
     is: known(service.health_check.seen_from) && service.health_check.seen_from == 'itself'

@@ -9,7 +9,9 @@
 edits:
   automation:
     automation-without-limit-per-step: ".concurrency: 1"
-    automation-without-floor: ".floor: true"
+    automation-without-floor:
+      - if: automation.does != 'restart'
+        say: ".floor: true"
     deletion-without-limit: ".floor: true"
     unfinished-writes-look-unused: ".checks_current_state: each-action"
     automation-races-with-itself: ".checks_current_state: each-action; .fencing: token"
@@ -87,12 +89,13 @@ edits:
         say: ".fallback: true"
       - say: ".fallback: respond with pending"
     more-available-than-its-callee:
-      - if: "!(known(operation.requirements.on_partition) && operation.requirements.on_partition == 'refuse')"
-        say:
-          - if: known(operation.requirements.atomicity) && operation.requirements.atomicity == 'all-or-nothing'
-            say: ".fallback: respond with pending"
-          - say: ".fallback: true"
+      # The spec does not say whether a call is optional, so no edit makes the operation continue without it.
       - if:
+          - "!(known(operation.requirements.on_partition) && operation.requirements.on_partition == 'refuse')"
+          - known(operation.requirements.atomicity) && operation.requirements.atomicity == 'all-or-nothing'
+        say: ".fallback: respond with pending"
+      - if:
+          - known(operation.requirements.on_partition) && operation.requirements.on_partition == 'refuse'
           - size(operation.calls) <= 2 && operation.calls.all(s, known(s.availability) && s.availability >= 0.995)
           - "!(known(operation.availability_estimate) && operation.availability_estimate < 0.99)"
         say: ".requirements.availability: 99%"

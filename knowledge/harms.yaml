@@ -185,7 +185,10 @@ failover-untested:
   store: When {store.name} fails, it can stay down much longer than expected.
 
 gray-failure-blind:
-  service: Users can get errors from {service.name} while it is reported as healthy.
+  service:
+    - if: service.only_consumes
+      say: "{service.name} can stop processing messages while it is reported as healthy."
+    - say: Users can get errors from {service.name} while it is reported as healthy.
   store: Requests to {store.name} can hang while it is reported as healthy.
   failure_detection: An outage of {failure_detection.watches} can go undetected.
 

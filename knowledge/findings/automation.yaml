@@ -68,6 +68,11 @@
       say: >-
         Set a minimum capacity that {automation.name} cannot go below, regardless of its input. Page the on-call
         engineer when that minimum is reached. Size the minimum for the current peak load with one zone down.
+    - if: automation.does == 'restart'
+      say: >-
+        Make sure that no shared condition, such as a failed dependency, makes {automation.name} restart every instance
+        of {names(automation.acts_on)} at once. If {automation.name} can limit how many instances are out of service at
+        the same time, set that limit too.
     - say: >-
         Limit how many instances of {names(automation.acts_on)} can be out of service at the same time, so that the rest
         can handle peak load with one zone down. Page the on-call engineer when that limit is reached. If

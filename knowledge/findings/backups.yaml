@@ -464,6 +464,11 @@
     exceeds_stated_loss: >-
       store.writers.exists(o, o.requirements.data_loss > duration('0s') && store.backups.every >
       o.requirements.data_loss)
+    # Every write comes from a log with a retention period, which is longer than the backup interval.
+    can_replay: >-
+      size(store.writers) > 0 && store.writers.all(o, size(o.consumes) > 0 && o.consumes.all(c, known(c.from) &&
+      c.from.known_product && known(c.from.deletes_handled) && !c.from.deletes_handled && known(c.from.keeps_for) &&
+      c.from.keeps_for > store.backups.every && c.from.keeps_for < duration('87600h')))
   when:
     - store.nodes != 1
     - store.role in ['source-of-truth', 'blob']
@@ -475,8 +480,13 @@
         - exceeds_stated_loss || !store.backups.point_in_time
         - store.goes_back_to_a_backup && store.backups.every >= duration('12h')
   unless: known(store.backups.point_in_time) && store.backups.point_in_time
-  harm: Recovering from an operator error can lose up to {store.backups.every} of writes to {store.name}.
+  harm: Restoring the last backup after an operator error can lose up to {store.backups.every} of writes to {store.name}.
   message:
+    - if: can_replay
+      say: >-
+        The writes since the last backup of {store.name} can be recovered by replaying the messages that
+        {names(store.writers)} consumed, but only until those messages expire. Without a replay, the loss exceeds the RPO
+        of {names(stricter_writers)}.
     - if: known(store.backups.point_in_time)
       say: >-
         An accidental delete reaches every replica of {store.name} immediately, and the last backup can be
@@ -495,6 +505,10 @@
       say: >-
         Enable point-in-time recovery for {store.name} by archiving its log continuously, so that you can restore to the
         moment just before a mistake.
+    - if: can_replay
+      say: >-
+        Test restoring {store.name} and then replaying the retained messages through {names(store.writers)}. The replay
+        must start before the messages expire, and must skip the writes that the backup already has.
     - say: >-
         Archive the changes or input events of {store.name}, so that you can replay them after restoring the last
         backup.

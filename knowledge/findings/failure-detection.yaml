@@ -404,13 +404,22 @@
   message: >-
     The {service.name} health check ({service.health_check.depth}) passes even on an instance that hangs or drops work,
     so that instance is never replaced.
-  why: >-
-    Components rarely fail completely. One that still responds while dropping or delaying some of its work is not
-    replaced. Its callers wait, retry and fill up their own queues.
-  instead: >-
-    Measure the health of {service.name} from real requests, using the success rate and latency that its callers see.
-    Remove an instance from rotation if it performs worse than its peers. Give operators a single action to remove an
-    instance that the check misses.
+  why:
+    - say: >-
+        Components rarely fail completely. One that still responds while dropping or delaying some of its work is not
+        replaced.
+    - if: "!service.only_consumes"
+      also: Its callers wait, retry and fill up their own queues.
+  instead:
+    - &watch_progress
+      if: service.only_consumes
+      say: >-
+        Alert on the consumer lag and the processing failures of {service.name}. If an instance keeps failing while its
+        dependencies are healthy, reopen its connections or restart it.
+    - say: >-
+        Measure the health of {service.name} from real requests, using the success rate and latency that its callers
+        see. Remove an instance from rotation if it performs worse than its peers. Give operators a single action to
+        remove an instance that the check misses.
   points: [service.health_check.depth]
   sources: [{cite: huang17}, {cite: alquraishi20}, {cite: gunawi16}]
   milestone: failure-detection
@@ -433,11 +442,13 @@
   unless: service.health_check.depth in ['deep', 'end-to-end']
   message: >-
     {service.name} reports its own health ({service.health_check.depth} check), so it appears healthy even when it is
-    partitioned from its clients or stalled on a dependency.
-  why: The service sees only that it is running, while its clients see timeouts.
-  instead: >-
-    Measure the health of {service.name} from the client side, using the success rate and latency of real or synthetic
-    requests. Remove an instance from rotation only while enough others remain.
+    cut off by a network partition or stalled on a dependency.
+  why: The service sees only that it is running, not whether its work gets done.
+  instead:
+    - *watch_progress
+    - say: >-
+        Measure the health of {service.name} from the client side, using the success rate and latency of real or
+        synthetic requests. Remove an instance from rotation only while enough others remain.
   points: [service.health_check.seen_from, service.health_check.depth]
   sources: [{cite: huang17}]
   milestone: observe

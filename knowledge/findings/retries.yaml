@@ -84,7 +84,7 @@
         operations: {ask: {calls: [stock], retries: {attempts: 2, backoff: none}}}
 
 - id: retries-without-end
-  title: "Retry storm: retries are unbounded, and no backoff is specified"
+  title: "Retry storm: retries are unbounded, and no exponential backoff is specified"
   category: retry-storm
   severity: medium
   for: operation
