@@ -193,35 +193,39 @@ struct PlanPhases {
       && one.findings[0] != other.findings[0] && first.first.subject.kind == .operation
   }
 
-  /// Whether an earlier fix may also close the finding of a later one, of at most medium severity.
-  /// It may if one decision covers both, if it stages a change to the later subject, or if the later
-  /// finding is an unmet requirement and the earlier fix changes a component of the operation.
-  private func mayClose(_ earlier: Fix, _ later: Fix) -> Bool {
-    let (first, second) = (findings[earlier.findings[0]], findings[later.findings[0]])
-    guard second.severity <= .medium, !earlier.findings.contains(later.findings[0]) else {
-      return false
-    }
-    let subject = second.first.subject
-    var causes =
-      milestone(of: first) == milestone(of: second) ? subject.names(of: "changed_by") : []
-    let kind = category(of: later)
-    if Self.missedTargets.contains(kind) || kind == "consistency-not-met" {
-      causes += subject.names(of: "stores")
-      if case .record(let service)? = subject.record["service"],
-        case .string(let name)? = service["name"]
-      {
-        causes.append(name)
+  /// The components that a fix for a missed SLO names as the main cause.
+  private func causes(of fix: Fix) -> [String] {
+    guard Self.missedTargets.contains(category(of: fix)) else { return [] }
+    let operations = analysis.operations.map(\.subject).filter { fix.subjects.contains($0.name) }
+    let values = operations.flatMap { operation -> [Value?] in
+      var values = [operation.record["latency_cause"], operation.record["downtime_cause"]]
+      if case .list(let components)? = operation.record["downtime_cause_components"] {
+        for component in components { values.append(component) }
       }
+      return values
     }
-    if earlier.subjects.contains(where: causes.contains) { return true }
-    let rules = [first.first.rule.id, second.first.rule.id]
-    let names = [subject.name] + subject.names(of: "writes")
-    guard earlier.subjects.contains(where: names.contains) else { return false }
-    return numbering.proposals.contains { group in
-      let covered = group.option.steps.flatMap(\.covers)
-      return rules.allSatisfy(covered.contains)
-        && group.decisions.contains { names.contains($0.subject.name) }
+    return values.compactMap { value -> String? in
+      guard case .string(let name)? = value, !name.isEmpty else { return nil }
+      return fix.advice.contains(MarkdownText.code(name)) ? name : nil
     }
+  }
+
+  /// The milestones whose fixes help a component stay available.
+  private static let redundancy: Set = ["placement", "failover"]
+
+  /// Names the earlier steps that change the availability of a fix's main cause.
+  private func reference(from fix: Fix, to earlier: [Step]) -> String? {
+    for cause in causes(of: fix) {
+      let places = earlier.indices.filter { place in
+        guard case .fix(let other) = earlier[place] else { return false }
+        let milestone = findings[other.findings[0]].first.rule.milestone ?? ""
+        return other.subjects.contains(cause) && Self.redundancy.contains(milestone)
+      }
+      guard !places.isEmpty else { continue }
+      let steps = "\(places.count == 1 ? "step" : "steps") \(Numbering.list("", places))"
+      return "First rerun the analysis after the work on \(MarkdownText.code(cause)) in \(steps)."
+    }
+    return nil
   }
 
   // MARK: Text
@@ -236,14 +240,8 @@ struct PlanPhases {
       if let partner { words += " Design this and step \(partner + 1) as a single change." }
       if fix.findings.allSatisfy({ findings[$0].isPresumed }) {
         words += " Skip this step if the system already has this safeguard."
-      } else if partner == nil {
-        let causes = all[..<place].indices.filter {
-          if case .fix(let other) = all[$0] { mayClose(other, fix) } else { false }
-        }
-        if !causes.isEmpty {
-          let steps = "\(causes.count == 1 ? "step" : "steps") \(Numbering.list("", causes))"
-          words += " Check first what is left to do after \(steps)."
-        }
+      } else if partner == nil, let note = reference(from: fix, to: Array(all[..<place])) {
+        words += " \(note)"
       }
       return annotated(words, ids: fix.findings.map(Numbering.findingID), subjects: fix.subjects)
     case .prerequisite(let index):
