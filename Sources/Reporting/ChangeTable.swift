@@ -2,8 +2,8 @@ import Analysis
 import Knowledge
 import Markup
 
-/// The decisions in the default report: a table row for each change, and one line for the choices
-/// to keep.
+/// The decisions in the default report: a table row for each change, and one line for a trade-off
+/// that remains open.
 struct ChangeTable {
   let report: Report
   let prose: Prose
@@ -114,52 +114,14 @@ struct ChangeTable {
     ]
   }
 
-  /// The choices to keep, and any trade-off that no option resolves. Consistency and partition
-  /// requirements are omitted because the operations table shows them.
-  func kept(limit: Int) -> String? {
-    let opposed = report.decisionGroups.flatMap(\.decisions).filter(\.isOpposed)
-    let faulted = Set(
-      (analysis.findings.filter { $0.rule.severity >= .medium }.map(\.subject)
-        + opposed.map(\.subject)).map { ObjectIdentifier($0.record) })
+  /// A trade-off that no option resolves. If there is an argument against the consistency model
+  /// that an operation needs, then two of the operation's requirements conflict.
+  var openTradeOff: String? {
     let clashing = Set(analysis.clashes.map(\.subject))
-    let sound = decisions.unchanged.filter { group in
-      group.topic.decides != .partition && group.topic.decides != .consistency
-        && !group.decisions.contains {
-          faulted.contains(ObjectIdentifier($0.subject.record))
-            || clashing.contains($0.subject.name)
-        }
+    let open = report.decisionGroups.flatMap(\.decisions).first {
+      $0.isOpposed && $0.topic.decides == .consistency && !clashing.contains($0.subject.name)
     }
-    let titles = sound.filter { limit > 0 && !hasOpenFinding($0) }.prefix(limit).map {
-      "\(MarkdownText.lowercasingFirst(MarkdownText.fragment($0.option.title))) (\($0.subjectNames))"
-    }
-    // If there is an argument against the consistency model that an operation needs, then two of
-    // the operation's requirements conflict.
-    let open = opposed.first {
-      $0.topic.decides == .consistency && !clashing.contains($0.subject.name)
-    }
-    let sentences = [
-      titles.isEmpty
-        ? nil : "No alternative is proposed for these choices: \(titles.joined(separator: "; ")).",
-      open.flatMap(objection).map { "Open trade-off: \(MarkdownText.lowercasingFirst($0))" },
-    ].compactMap(\.self)
-    return sentences.isEmpty ? nil : sentences.joined(separator: " ")
-  }
-
-  /// Whether an open finding in the decision's topic concerns its subject, or a store or data item
-  /// that the subject uses.
-  private func hasOpenFinding(_ group: DecisionGroup) -> Bool {
-    let steps = group.topic.options.flatMap(\.steps)
-    let (rules, milestones) = (Set(steps.flatMap(\.covers)), Set(steps.map(\.milestone)))
-    let subjects = group.decisions.map(\.subject)
-    let related = Set(
-      subjects.flatMap { [$0.name] + $0.names(of: "stores") + $0.names(of: "writes") })
-    return analysis.findings.contains { finding in
-      guard !finding.isAccepted, finding.rule.severity >= .low,
-        related.contains(finding.subject.name)
-      else { return false }
-      return rules.contains(finding.rule.id)
-        || finding.rule.milestone.map(milestones.contains) == true
-    }
+    return open.flatMap(objection).map { "Open trade-off: \(MarkdownText.lowercasingFirst($0))" }
   }
 
   private func objection(_ decision: Decision) -> String? {

@@ -63,7 +63,7 @@ struct ShortReport {
     }
     let measured = changes.compactMap(table.measurement)
     if !measured.isEmpty { view["measured"] = ["items": measured] as TemplateParts }
-    view["kept"] = table.kept(limit: isBrief ? 0 : 4)
+    view["kept"] = table.openTradeOff
     view[isBrief ? "briefStances" : "stances"] = ConsistencyAdvice.table(
       analysis, limit: Self.operationLimit, isBrief: isBrief)
   }

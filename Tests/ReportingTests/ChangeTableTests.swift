@@ -23,7 +23,7 @@ import Testing
   @Test(arguments: [
     ("payments-ledger", "| 4 attempts at a fixed interval |"),
     ("payments-ledger", "| 4 voters in 2 zones |"),
-    ("payments-ledger", "| Full backups every 1 d, restore never tested |"),
+    ("payments-ledger", "| Backups every 1 d, restore never tested |"),
     ("order-platform", "| Only the leader acknowledges (`acks=1`) |"),
     ("order-platform", "| At least once, with no deduplication |"),
     ("social-feed", "cross-region round trips and exceeds the latency SLO of 200 ms"),
@@ -51,8 +51,8 @@ import Testing
   {
     let report = try Sample.starter("order-platform")
     let line = try #require(
-      ChangeTable(report: report, prose: Prose(report.analysis)).kept(limit: 4))
-    #expect(!line.contains("(`view-orders`)"))
+      ChangeTable(report: report, prose: Prose(report.analysis)).openTradeOff)
+    #expect(line.hasPrefix("Open trade-off: "))
     #expect(line.hasSuffix("stop serving `view-orders` or exceed the staleness bound."))
   }
 

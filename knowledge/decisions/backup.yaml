@@ -51,12 +51,14 @@ today:
       - store.role != 'blob' && !is_log && can_replay && !a_day_can_be_entered_again
     say:
       - if: "!store.backups.restore_tested"
-        say: Full backups every {store.backups.every}, restore never tested
-      - say: Full backups every {store.backups.every}
+        say: Backups every {store.backups.every}, restore never tested
+      - say: Backups every {store.backups.every}
   - if: has_backup && any_moment && !is_log && !known(store.backups.isolated)
     say: Point-in-time recovery, with unspecified isolation
   - if: has_backup && !is_log && store.role != 'blob' && known(store.backups.every) && !known(store.backups.isolated)
     say: Backups every {store.backups.every}, with unspecified isolation
+  - if: has_backup && !any_moment && !is_log && store.role != 'blob' && known(store.backups.isolated) && is_apart
+    say: Isolated backups
 options:
   none:
     title: No backup
@@ -419,7 +421,7 @@ options:
     simpler: copies-apart
     learn: [backup-and-recovery]
   versions-apart:
-    title: Object versioning with a retention lock
+    title: Object versioning with a second copy
     summary: >-
       When an object in {store.name} is changed or deleted, the previous version is retained for a fixed period. No
       account has permission to shorten that period. Every version is copied to a separate account.

@@ -66,7 +66,7 @@ options:
       - if: needs_others
         strength: strong
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics. A node cannot guarantee that without
+          {operation.name} needs {names(operation.needs.consistency)} semantics. A node cannot guarantee that without
           coordinating with the others.
         sources: [{cite: gl02, at: "theorem 1"}, {cite: hat, at: "table 3"}]
       - if: operation.needs.partition == 'refuse' && !operation.needs.coordination
@@ -201,7 +201,7 @@ options:
       - if: needs_others
         strength: strong
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics. One side of a partition cannot
+          {operation.name} needs {names(operation.needs.consistency)} semantics. One side of a partition cannot
           guarantee that on its own.
         sources: [{cite: gl02}]
     costs:

@@ -90,12 +90,12 @@ options:
     excluded:
       - if: "!needed.all(m, implies('eventual', m))"
         why: >-
-          {operation.name} requires {names(needed)} semantics. Eventual consistency guarantees only that replicas
+          {operation.name} needs {names(needed)} semantics. Eventual consistency guarantees only that replicas
           eventually converge.
         sources: [{cite: bg13}]
       - if: size(session) > 0
         why: >-
-          {operation.name} requires {names(session)}, but the next replica it reaches may not have the client's last
+          {operation.name} needs {names(session)}, but the next replica it reaches may not have the client's last
           write.
         sources: [{cite: terry94}]
       - if: operation.needs.convergence
@@ -144,7 +144,7 @@ options:
     excluded:
       - if: "!needed.all(m, implies_all(['eventual', 'read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'], m))"
         why: >-
-          {operation.name} requires {names(needed)} semantics. Session guarantees cover only a single client's own reads
+          {operation.name} needs {names(needed)} semantics. Session guarantees cover only a single client's own reads
           and writes.
         sources: [{cite: terry94}]
       - if: operation.needs.convergence
@@ -161,7 +161,7 @@ options:
     supported:
       - if: size(session) > 0
         strength: strong
-        why: "{operation.name} requires {names(session)} and nothing stronger."
+        why: "{operation.name} needs {names(session)} and nothing stronger."
         sources: [{cite: terry94}, {cite: terry13}]
     costs: ["Clients must send the log position of their last write with each read, or always use the same replica."]
     steps:
@@ -205,7 +205,7 @@ options:
         why: A staleness bound applies to reads, but {operation.name} writes data.
         sources: [{cite: terry13}]
       - if: "!needed.all(m, implies_all(['bounded-staleness', 'eventual', 'read-your-writes', 'monotonic-reads'], m))"
-        why: "{operation.name} requires {names(needed)} semantics. A staleness bound does not provide that."
+        why: "{operation.name} needs {names(needed)} semantics. A staleness bound does not provide that."
         sources: [{cite: terry13}]
       - if: operation.requirements.staleness > duration('87600h')
         why: "{operation.name} tolerates any amount of staleness."
@@ -272,13 +272,13 @@ options:
       {pick(operation.touches, 'merges', 'merge')} without losing any change.
     excluded:
       - if: "!needed.all(m, implies('strong-eventual', m))"
-        why: "{operation.name} requires {names(needed)} semantics. Merging alone does not provide that."
+        why: "{operation.name} needs {names(needed)} semantics. Merging alone does not provide that."
         sources: [{cite: shapiro11}, {cite: bailis15}]
       - if: needs_order
         why: "{operation.name} requires {operation.needs.ordering} order, and merging does not preserve order."
         sources: [{cite: mad11}]
       - if: "!operation.needs.convergence && size(session) > 0"
-        why: "{operation.name} requires {names(session)}. Merging does not provide that."
+        why: "{operation.name} needs {names(session)}. Merging does not provide that."
         sources: [{cite: terry94}]
     supported:
       - if: operation.needs.convergence && !operation.needs.coordination
@@ -319,7 +319,7 @@ options:
     summary: No client sees an effect of {operation.name} before its cause, and all replicas converge.
     excluded:
       - if: "!needed.all(m, implies('causal-plus', m))"
-        why: "{operation.name} requires {names(needed)} semantics. Causal order alone does not provide that."
+        why: "{operation.name} needs {names(needed)} semantics. Causal order alone does not provide that."
         sources: [{cite: mad11}, {cite: hat}]
       - if: operation.needs.ordering == 'total'
         why: It leaves concurrent {operation.name} events unordered.
@@ -354,7 +354,7 @@ options:
       {operation.name} sees only committed values. Once it sees one write of a transaction, it sees all of them.
     excluded:
       - if: "!needed.all(m, implies_all(['monotonic-atomic-view', 'eventual'], m))"
-        why: "{operation.name} requires {names(needed)} semantics. Read committed allows lost updates and read skew."
+        why: "{operation.name} needs {names(needed)} semantics. Read committed allows lost updates and read skew."
         sources: [{cite: berenson95}]
       - if: needs_order || operation.needs.convergence && operation.needs.partition != 'continue'
         why: This model neither orders nor merges changes across replicas.
@@ -364,7 +364,7 @@ options:
         strength: strong
         why:
           - if: known(stated)
-            say: "{operation.name} requires {names(needed)} semantics, and none of the weaker options provides that."
+            say: "{operation.name} needs {names(needed)} semantics, and none of the weaker options provides that."
           - say: Clients must not act on a change from {operation.name} that is later rolled back.
         sources: [{cite: hat}]
     costs: ["Each read-modify-write needs its own protection against lost updates."]
@@ -384,7 +384,7 @@ options:
       {operation.name} sees either all or none of another transaction's writes, without waiting for that transaction.
     excluded:
       - if: "!needed.all(m, implies_all(['read-atomic', 'eventual'], m))"
-        why: "{operation.name} requires {names(needed)} semantics. Read atomic isolation allows lost updates."
+        why: "{operation.name} needs {names(needed)} semantics. Read atomic isolation allows lost updates."
         sources: [{cite: ramp14}]
       - if: operation.needs.convergence || needs_order
         why: This model neither orders nor merges changes across replicas.
@@ -407,14 +407,14 @@ options:
       gaps.
     excluded:
       - if: "!needed.all(m, implies_all(['consistent-prefix', 'eventual'], m))"
-        why: "{operation.name} requires {names(needed)} semantics, but a read under this model can return stale data."
+        why: "{operation.name} needs {names(needed)} semantics, but a read under this model can return stale data."
         sources: [{cite: terry13}]
       - if: operation.is_write
         why: Consistent prefix is a read guarantee, but {operation.name} writes data.
         sources: [{cite: terry13}]
       - if: size(session) > 0
         why: >-
-          {operation.name} requires {names(session)}, but a client's next read may go to a replica that lags further
+          {operation.name} needs {names(session)}, but a client's next read may go to a replica that lags further
           behind.
         sources: [{cite: terry13}]
     supported:
@@ -453,10 +453,10 @@ options:
         why:
           - if: needed.exists(m, implies('linearizable', m) && !implies('sequential', m))
             say: >-
-              {operation.name} requires {names(needed)} semantics. Under sequential consistency, a read may miss a write
+              {operation.name} needs {names(needed)} semantics. Under sequential consistency, a read may miss a write
               that completed before it.
           - say: >-
-              {operation.name} requires {names(needed)} semantics. A total order of single-item operations does not
+              {operation.name} needs {names(needed)} semantics. A total order of single-item operations does not
               provide that.
         sources: [{cite: hw90}]
     supported:
@@ -496,7 +496,7 @@ options:
         sources: [{cite: elle}]
       - if: "!needed.all(m, implies('linearizable', m))"
         why: >-
-          {operation.name} requires {names(needed)} semantics. Linearizability alone gives no guarantees across multiple
+          {operation.name} needs {names(needed)} semantics. Linearizability alone gives no guarantees across multiple
           records.
         sources: [{cite: elle}, {cite: bailis15}]
     supported:
@@ -583,7 +583,7 @@ options:
     excluded:
       - if: "!needed.all(m, implies_all(['monotonic-atomic-view', 'linearizable'], m))"
         why: >-
-          {operation.name} requires {names(needed)} semantics. Neither per-record linearizability nor read committed is
+          {operation.name} needs {names(needed)} semantics. Neither per-record linearizability nor read committed is
           strong enough.
         sources: [{cite: elle}, {cite: hat}]
     supported:
@@ -647,9 +647,9 @@ options:
       - if: "!needed.all(m, implies_all(['snapshot-isolation', 'eventual'], m))"
         why:
           - if: needed.exists(m, implies(m, 'serializable'))
-            say: "{operation.name} requires {names(needed)} semantics. Snapshot isolation allows write skew."
+            say: "{operation.name} needs {names(needed)} semantics. Snapshot isolation allows write skew."
           - say: >-
-              {operation.name} requires {names(needed)} semantics. Snapshot isolation does not guarantee that reads see
+              {operation.name} needs {names(needed)} semantics. Snapshot isolation does not guarantee that reads see
               the latest state.
         sources: [{cite: berenson95}, {cite: elle}]
     supported:
@@ -657,7 +657,7 @@ options:
           needed.exists(m, m in ['snapshot-isolation', 'parallel-snapshot-isolation', 'update-atomic',
           'consistent-view', 'cursor-stability'])
         strength: strong
-        why: "{operation.name} requires {names(needed)} semantics, and write skew is harmless here."
+        why: "{operation.name} needs {names(needed)} semantics, and write skew is harmless here."
         sources: [{cite: berenson95}]
     opposed:
       - if: "!needed.exists(m, implies(m, 'cursor-stability'))"
@@ -710,14 +710,14 @@ options:
     excluded:
       - if: "!needed.all(m, implies_all(['serializable', 'eventual'], m))"
         why: >-
-          {operation.name} requires {names(needed)} semantics, but serializability alone does not guarantee real-time
+          {operation.name} needs {names(needed)} semantics, but serializability alone does not guarantee real-time
           order.
         sources: [{cite: elle}]
     supported:
       - if: &needs-serial-order needed.exists(m, m in ['serializable', 'repeatable-read', 'update-serializable', 'view-serializable'])
         strength: strong
         why: >-
-          {operation.name} requires {names(needed)} semantics, because the invariant spans multiple items of
+          {operation.name} needs {names(needed)} semantics, because the invariant spans multiple items of
           {names(operation.touches)}.
         sources: [{cite: bailis15}, {cite: adya99}]
     opposed:
@@ -763,7 +763,7 @@ options:
       to two different records may be observed out of real-time order.
     excluded:
       - if: "!needed.all(m, implies_all(['serializable', 'linearizable'], m))"
-        why: "{operation.name} requires {names(needed)} semantics, including real-time order across records."
+        why: "{operation.name} needs {names(needed)} semantics, including real-time order across records."
         sources: [{cite: elle}]
     supported:
       - if: needed.exists(m, m == 'serializable') && needed.exists(m, m == 'linearizable')
@@ -828,7 +828,7 @@ options:
     supported:
       - if: &needs-real-time needed.exists(m, m in ['strict-serializable', 'strong-session-serializable', 'strong-snapshot-isolation'])
         strength: strong
-        why: "{operation.name} requires {names(needed)} semantics."
+        why: "{operation.name} needs {names(needed)} semantics."
         sources: [{cite: hw90}, {cite: spanner}]
     opposed:
       - if: {none: *needs-real-time}

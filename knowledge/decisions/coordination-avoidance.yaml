@@ -67,7 +67,7 @@ options:
     excluded:
       - if: operation.needs.coordination
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics for {names(data_with_invariants)}.
+          {operation.name} needs {names(operation.needs.consistency)} semantics for {names(data_with_invariants)}.
           Without coordination, two replicas can make changes that are valid individually but invalid together.
         sources: [{cite: bailis15, at: "theorem 1, table 2"}]
       - if: operation.can_spend_shares
@@ -124,7 +124,7 @@ options:
     excluded:
       - if: operation.needs.coordination
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics for {names(data_with_invariants)}.
+          {operation.name} needs {names(operation.needs.consistency)} semantics for {names(data_with_invariants)}.
           Without coordination, two replicas can make changes that are valid individually but invalid together.
         sources: [{cite: bailis15, at: "theorem 1, table 2"}]
       - if: operation.can_spend_shares
@@ -292,7 +292,7 @@ options:
       - if: "operation.needs.coordination && operation.can_spend_shares && !operation.spends_shares"
         strength: strong
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics. Escrow enforces the bound, but a
+          {operation.name} needs {names(operation.needs.consistency)} semantics. Escrow enforces the bound, but a
           site cannot see how much the others have spent.
         sources: [{cite: balegas15}]
       - if: "operation.writes.all(d, !d.concurrent_writes)"
@@ -405,7 +405,7 @@ options:
       - if: operation.needs.coordination
         strength: strong
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics. A leader or quorum can provide that,
+          {operation.name} needs {names(operation.needs.consistency)} semantics. A leader or quorum can provide that,
           because it sees every change to {names(data_with_invariants)}.
         sources: [{cite: bailis15, at: "table 2"}, {cite: gl02}]
       - if: >-

@@ -60,6 +60,8 @@ current: >-
 today:
   - if: known(via) && via == 'transaction' && operation.written_stores.exists(s, s.role != 'broker')
     say: Publish inside the transaction
+  - if: known(via) && via == 'outbox' && !has_connector
+    say: Transactional outbox
 options:
   dual-write:
     title: Dual write (commit, then publish)

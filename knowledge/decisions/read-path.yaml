@@ -35,6 +35,9 @@ when:
 current: >-
   carries_session ? 'near-with-position' : reads_several || answered_by == 'quorum' ? 'quorum'
   : answered_by == 'leader' ? 'leader' : answered_by == 'near' ? 'near' : ''
+today:
+  - if: answered_by == 'near' && !carries_session && known(operation.reads_from) && operation.reads_from == 'cache'
+    say: Reads from a cache
 options:
   near:
     title: Replica reads
@@ -42,11 +45,11 @@ options:
     excluded:
       - if: needs_latest
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics. A replica cannot tell whether it is
+          {operation.name} needs {names(operation.needs.consistency)} semantics. A replica cannot tell whether it is
           up to date without contacting other nodes.
         sources: [{cite: hat, at: "table 3"}]
       - if: size(session) > 0
-        why: "{operation.name} requires {names(session)}, but the nearest replica may not have the client's last write."
+        why: "{operation.name} needs {names(session)}, but the nearest replica may not have the client's last write."
         sources: [{cite: terry94}]
       - if: operation.requirements.staleness == duration('0s')
         why: Reads must return the latest value.
@@ -97,7 +100,7 @@ options:
     excluded:
       - if: needs_latest
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics, but a session-consistent read can
+          {operation.name} needs {names(operation.needs.consistency)} semantics, but a session-consistent read can
           miss other clients' writes.
         sources: [{cite: hat, at: "table 3"}]
       - if: is_leaderless && !stays_with_one_copy
@@ -192,7 +195,7 @@ options:
       - if: needs_latest
         strength: strong
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics. The leader can provide that if it
+          {operation.name} needs {names(operation.needs.consistency)} semantics. The leader can provide that if it
           first verifies its leadership with a majority or a lease.
         sources: [{cite: ongaro14, at: "§6.4"}, {cite: zksync}]
       - if: operation.requirements.staleness == duration('0s')
@@ -288,7 +291,7 @@ options:
       - if: needs_latest && operation.read_stores.exists(s, s.replication == 'bft')
         strength: strong
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics. No single node of {names(byzantine)}
+          {operation.name} needs {names(operation.needs.consistency)} semantics. No single node of {names(byzantine)}
           can be trusted to report that it is up to date. Matching responses prove that a value was agreed on, not that
           it is the latest.
         sources: [{cite: pbft99}, {cite: comet}]

@@ -12,6 +12,10 @@ let:
   a_keyless_call_acts_again: >-
     size(keyless_callees) > 0 && operation.steps.exists(s, s.changes_state && (known(s.idempotent) ? !s.idempotent :
     !known(operation.safe_to_repeat)) && s.calls.exists(c, !c.idempotency_keys && !(known(c.read_only) && c.read_only)))
+  # The operation's own idempotency key does not make an external service deduplicate requests.
+  unconfirmed_callees: >-
+    operation.external_calls.filter(c, !(known(c.idempotency_keys) && c.idempotency_keys) &&
+    !(known(c.read_only) && c.read_only))
   # Fifteen doublings turn a delay of a few seconds into a day, after which many providers forget a key.
   may_outlast_keys: >-
     known(operation.retries.attempts) && operation.retries.attempts >= 15 && known(operation.idempotency_key) &&
@@ -58,6 +62,8 @@ today:
     say: "{operation.retries.attempts} attempts at a fixed interval"
   - if: "!operation.messages_wait && operation.retries.attempts > 1 && !known(operation.retries.backoff)"
     say: "{operation.retries.attempts} attempts, with unspecified backoff"
+  - if: operation.messages_wait && !may_lose_messages
+    say: Redelivery by the broker
 options:
   no-retry:
     title: No retries
@@ -145,9 +151,14 @@ options:
     supported:
       - if: size(operation.calls) > 0 && has_caller && operation.safe_to_repeat && !is_retried_below
         strength: strong
-        why: >-
-          {operation.name} is safe to retry, so its caller does not need to see a transient failure of
-          {pick(operation.calls, 'its', 'a')} dependency.
+        why:
+          - if: operation.is_write && size(unconfirmed_callees) > 0
+            say: >-
+              Retries hide transient failures, but first confirm that repeating a call to {names(unconfirmed_callees)}
+              has no additional effect.
+          - say: >-
+              {operation.name} is safe to retry, so its caller does not need to see a transient failure of
+              {pick(operation.calls, 'its', 'a')} dependency.
         sources: [{cite: awsjit}]
       - if:
           - size(operation.calls) > 0 && size(operation.acts_at) == 0

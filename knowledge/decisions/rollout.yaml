@@ -22,6 +22,11 @@ asks: How much of the system can {change.name} affect before the change is verif
 current: >-
   change.scope == 'global' ? 'everywhere-at-once' : change.scope in ['canary', 'instance'] ?
   'canary-then-waves' : change.scope in ['cell', 'zone', 'region'] ? 'waves' : ''
+today:
+  - if: known(change.scope) && change.scope == 'instance'
+    say: One instance at a time
+  - if: known(change.scope) && change.scope == 'canary'
+    say: Canary release
 options:
   everywhere-at-once:
     title: All-at-once rollout

@@ -485,7 +485,7 @@ options:
       - if: size(operation.participants) > 1 && needs_isolation
         strength: strong
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics, but other operations can see the
+          {operation.name} needs {names(operation.needs.consistency)} semantics, but other operations can see the
           `pending` record.
         sources: [{cite: rich18, at: "§4.3"}]
     costs:
@@ -621,7 +621,7 @@ options:
               An operation with only one call and one database does not need a saga. A saga would not hide partial state
               any better.
           - say: >-
-              {operation.name} requires {names(operation.needs.consistency)} semantics, but a saga exposes partial
+              {operation.name} needs {names(operation.needs.consistency)} semantics, but a saga exposes partial
               state.
         sources: [{cite: rich18, at: "§4.3"}, {cite: frank98}]
     costs:
@@ -758,7 +758,7 @@ options:
               An operation with only one call and one database does not need a saga. A saga would not hide partial state
               any better.
           - say: >-
-              {operation.name} requires {names(operation.needs.consistency)} semantics, but a saga exposes partial
+              {operation.name} needs {names(operation.needs.consistency)} semantics, but a saga exposes partial
               state.
         sources: [{cite: rich18, at: "§4.3"}]
     costs:
@@ -850,7 +850,7 @@ options:
       - if: size(operation.participants) > 1 && needs_isolation
         strength: moderate
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics across several stores. Two-phase
+          {operation.name} needs {names(operation.needs.consistency)} semantics across several stores. Two-phase
           commit provides that if each store holds its locks, including read locks, until the decision.
         sources: [{cite: bhg87, at: "ch. 7"}, {cite: mysql-xa}]
     opposed:
@@ -939,13 +939,13 @@ options:
       - if: needs_isolation && led_from_several_regions
         strength: strong
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics across regions. A saga does not
+          {operation.name} needs {names(operation.needs.consistency)} semantics across regions. A saga does not
           provide that, and a coordinator failure leaves locks held in every region.
         sources: [{cite: spanner}, {cite: gray06}]
       - if: size(operation.participants) > 1 && needs_isolation && commits_by_majority
         strength: strong
         why: >-
-          {operation.name} requires {names(operation.needs.consistency)} semantics, and {names([majority_store])}
+          {operation.name} needs {names(operation.needs.consistency)} semantics, and {names([majority_store])}
           supports transactions across all its data.
         sources: [{cite: spanner}, {cite: crdb20}]
     opposed:
