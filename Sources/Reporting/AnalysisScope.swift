@@ -54,7 +54,6 @@ package struct AnalysisScope {
     let unenforced = operations.filter {
       if case .bool(false)? = $0.subject.record["age_bounded"] { true } else { false }
     }
-    let questions = analysis.keyQuestionCount
     return [
       clause(unknown.map(\.subject.name)) { "the consistency of \($0) (store guarantees unknown)" },
       clause(unplaced.map(\.name)) { "node and zone failures of \($0) (no `replicas`)" },
@@ -62,7 +61,7 @@ package struct AnalysisScope {
       clause(unenforced.map(\.subject.name)) {
         "the worst-case staleness of \($0) (bound not enforced)"
       },
-      questions == 0 ? nil : "risks that depend on \(Phrasing.count(questions, "open question"))",
+      analysis.keyQuestionCount == 0 ? nil : "risks that depend on open questions",
       "whether the implementation matches the spec",
     ].compactMap(\.self)
   }

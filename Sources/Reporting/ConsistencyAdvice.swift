@@ -46,13 +46,40 @@ struct ConsistencyAdvice: Sendable, Hashable {
       let name = operation.subject.name
       var advice = ConsistencyAdvice(operation, stance: stances[name], model: models[name])
       advice?.limitToTransactions(of: operation, isSaga: sagas.contains(name))
-      guard staleReaders.contains(name), advice?.model == "eventual", stances[name] == nil,
+      guard advice?.model == "eventual", stances[name] == nil,
         operation.needs.partition != .continue
       else { return advice }
+      if staleReaders.contains(name) {
+        return ConsistencyAdvice(
+          stance: .consistent, model: "linearizable",
+          reason:
+            "The operation must see the preceding write, so it cannot read from a lagging replica.")
+      }
+      guard models[name] == nil, hasGuardedWrites(operation.subject, in: analysis) else {
+        return advice
+      }
       return ConsistencyAdvice(
         stance: .consistent, model: "linearizable",
-        reason:
-          "The operation must see the preceding write, so it cannot read from a lagging replica.")
+        reason: "A lock or condition guards its writes, and must be checked against current state.")
+    }
+  }
+
+  /// Whether the operation writes under a condition or a lock, including a lock that protects a
+  /// store that only this operation writes.
+  private static func hasGuardedWrites(_ operation: Subject, in analysis: Analysis) -> Bool {
+    guard !operation.names(of: "writes").isEmpty else { return false }
+    if case .string(let kind)? = operation.record["guard"],
+      ["compare-and-set", "row-lock"].contains(kind)
+    {
+      return true
+    }
+    if case .string(let lock)? = operation.record["holds"], !lock.isEmpty { return true }
+    let stores = analysis.facts.all(.coordination).flatMap {
+      records($0.record["protected_stores"])
+    }
+    return stores.contains { store in
+      guard case .list(let writers)? = store["writers"], writers.count == 1 else { return false }
+      return ValueText.plain(writers[0]) == operation.name
     }
   }
 
@@ -133,7 +160,12 @@ struct ConsistencyAdvice: Sendable, Hashable {
       }
     } else {
       let isBounded = needs.age != nil && (usual.level == .eventual || isLaggingRead)
-      model = decidedModel ?? (isBounded ? "bounded-staleness" : usual.model)
+      // Session guarantees do not show other sessions' writes, so they cannot meet a CP stance
+      // that only the class of the data calls for.
+      let isTooWeak =
+        decidedModel == "eventual-with-session" && usual.level == .strong && reasons.isEmpty
+      let fallback = isBounded ? "bounded-staleness" : usual.model
+      model = isTooWeak ? usual.model : decidedModel ?? fallback
       // Mention the data class as a reason only if the class and the requirements lead to the same
       // advice.
       let agrees = needs.needsCoordination == (usual.level >= .unclassified)

@@ -93,7 +93,10 @@ struct OperationStatus {
       return Self.text(risk)
     }
     var gaps = [durabilityGap(operation), exactlyOnceGap(operation)].compactMap(\.self)
-    if missesSLO(at: index) { gaps.append("SLO missed") }
+    if missesSLO(at: index) {
+      let isAssumed = !analysis.numbers.operations[index].assumed.isEmpty
+      gaps.append(isAssumed ? "SLO at risk" : "SLO missed")
+    }
     var text = gaps.joined(separator: "; ")
     if gaps.isEmpty {
       text = operation.provided == nil ? withoutModels(operation, brokers) : met(operation)
@@ -103,6 +106,7 @@ struct OperationStatus {
   }
 
   private static let noSeriousFinding = "no serious finding"
+  private static let noRequirement = "no consistency requirement stated"
 
   // MARK: Findings
 
@@ -206,7 +210,7 @@ struct OperationStatus {
     let hasModel = !needs.consistency.isEmpty || !needs.session.isEmpty || needs.age != nil
     guard hasModel || needs.convergence else {
       return needs.hasMoreThanConsistency || needs.partition != .either
-        ? Self.noSeriousFinding : "no consistency requirement"
+        ? Self.noSeriousFinding : Self.noRequirement
     }
     return operation.omitsReads ? "consistency met for writes only" : "consistency met"
   }
@@ -220,10 +224,10 @@ struct OperationStatus {
     let needs = operation.needs
     guard !operation.touchesData else {
       return needs.hasMoreThanConsistency || !needs.consistency.isEmpty || !needs.session.isEmpty
-        ? "unknown" : "no consistency requirement"
+        ? "unknown" : Self.noRequirement
     }
     guard needs.durability, !brokers.isEmpty else {
-      return needs.hasMoreThanConsistency ? Self.noSeriousFinding : "no consistency requirement"
+      return needs.hasMoreThanConsistency ? Self.noSeriousFinding : Self.noRequirement
     }
     let losses = brokers.map { broker -> String? in
       if case .string(let loss)? = broker["loses_acknowledged"] { loss } else { nil }

@@ -36,7 +36,7 @@ import Testing
   @Test func `an operation without requirements is shown as having none`() throws {
     let row = try Self.row("{\(Self.publishes)}")
     #expect(row.gets == "–")
-    #expect(row.verdict == "no consistency requirement")
+    #expect(row.verdict == "no consistency requirement stated")
   }
 
   @Test func `a staleness requirement is listed and is met only by an enforced bound`() throws {

@@ -42,15 +42,30 @@ import Testing
   }
 
   @Test func `conflicts are merged before a second region accepts writes`() throws {
-    let steps = try Self.steps("order-platform")
+    // The model checker supplies the fix that merges the changes.
+    let report = try Sample.verified(Sample.starter("order-platform").analysis.facts.file)
+    let steps = Review(report).plan.phases.flatMap(\.steps).map(\.text)
     let merge = try #require(steps.firstIndex { $0.contains("CRDT") })
     let deploy = try #require(steps.firstIndex { $0.contains("Deploy `checkout`") })
     #expect(merge < deploy)
   }
 
-  @Test func `a step names the earlier steps that may already do its work`() throws {
-    let steps = try Self.steps("settlement-network")
-    let step = try #require(steps.first { $0.contains("in a single store") })
-    #expect(step.contains("Check first what is left to do after step"))
+  @Test func `a step cites only the earlier steps that work on its main cause`() throws {
+    let ledger = try Self.steps("payments-ledger")
+    let voters = try #require(ledger.firstIndex { $0.contains("three `cluster-config` voters") })
+    #expect(ledger.contains { $0.contains("work on `cluster-config` in step \(voters + 1).") })
+    #expect(try !Self.steps("order-platform").contains { $0.contains("First rerun") })
+  }
+
+  @Test func `the default report does not list the choices that are kept`() throws {
+    let text = try Sample.short(Sample.starter("social-feed"))
+    #expect(!text.contains("No alternative is proposed"))
+  }
+
+  @Test func `a writer that a lock protects is not advised to stay available`() throws {
+    let analysis = try Sample.starter("collaborative-editor").analysis
+    let names = analysis.operations.map(\.subject.name)
+    let index = try #require(names.firstIndex(of: "compact-document"))
+    #expect(ConsistencyAdvice.all(in: analysis)[index]?.stance == .consistent)
   }
 }
