@@ -274,7 +274,10 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
 }
 
 package final class OperationNode: Node, @unchecked Sendable {
-  package let value: Operation
+  /// All operations of the spec. The node shares them, because one takes about 2 KB.
+  private let entries: [Named<Operation>]
+  private let entry: Int
+  package var value: Operation { _read { yield entries[entry].value } }
   package var service: ServiceNode?
   package var reads: [DataNode] = []
   package var writes: [DataNode] = []
@@ -291,9 +294,9 @@ package final class OperationNode: Node, @unchecked Sendable {
   /// The stores with the operation's own settings applied, keyed by store name.
   package var effectiveStores: [String: StoreNode] = [:]
 
-  package init(_ operation: Named<Operation>, _ type: RecordType) {
-    value = operation.value
-    super.init(operation.name, at: operation.nameSpan, type, section: "operations")
+  package init(_ entries: [Named<Operation>], at entry: Int, _ type: RecordType) {
+    (self.entries, self.entry) = (entries, entry)
+    super.init(entries[entry].name, at: entries[entry].nameSpan, type, section: "operations")
   }
 
   /// Creates a copy of the operation that uses `store` in place of the store with the same name.
@@ -308,7 +311,7 @@ package final class OperationNode: Node, @unchecked Sendable {
     func copied(_ link: (event: String, store: StoreNode?)) -> (event: String, store: StoreNode?) {
       link.store?.name == store.name ? (link.event, store) : link
     }
-    value = operation.value
+    (entries, entry) = (operation.entries, operation.entry)
     service = operation.service
     reads = copied(operation.reads)
     writes = copied(operation.writes)

@@ -88,7 +88,7 @@ extension SystemDescription {
 
   /// Warns about `publishes: [kafka]`, which names an event although the author meant a store.
   private func checkEvents(reportingTo reader: inout DescriptionReader) {
-    for operation in operations.entries.map(\.value) {
+    for operation in operations.entries.lazy.map(\.value) {
       let published = operation.publishes.entries.filter { $0.value.to == nil }
       let consumed = operation.consumes.entries.filter { $0.value.from == nil }
       let events =

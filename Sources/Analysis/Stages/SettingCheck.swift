@@ -107,9 +107,9 @@ public struct SettingCheck {
   private static func misspelledEvents(_ description: SystemDescription, in file: SourceFile)
     -> [Diagnostic]
   {
-    let operations = description.operations.entries.map(\.value)
-    let published = Set(operations.flatMap { $0.publishes.entries.map(\.name) })
-    let consumed = operations.flatMap { $0.consumes.entries }
+    let operations = description.operations.entries
+    let published = Set(operations.flatMap { $0.value.publishes.entries.map(\.name) })
+    let consumed = operations.flatMap { $0.value.consumes.entries }
     let unconsumed = published.subtracting(consumed.map(\.name))
     return consumed.compactMap { event in
       guard !published.contains(event.name),

@@ -129,8 +129,13 @@ extension DescriptionReader {
       let entries: [Named<Value>] = reader.readEntries(pairs)
       return (entries, reader)
     }
-    for (_, reader) in parts { add(reader) }
-    return parts.flatMap(\.0)
+    var entries: [Named<Value>] = []
+    entries.reserveCapacity(pairs.count)
+    for (part, reader) in parts {
+      entries += part
+      add(reader)
+    }
+    return entries
   }
 
   private mutating func readEntries<Value: Statable>(_ pairs: ArraySlice<YAMLPair>)
