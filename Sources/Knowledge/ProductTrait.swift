@@ -6,6 +6,8 @@ package enum ProductTrait: String, Sendable, CaseIterable {
   case alwaysTransactional = "always-transactional"
   /// A worker fetches a delayed message at once, and holds it unacknowledged until it is due.
   case prefetchesDelayed = "prefetches-delayed-messages"
+  /// The service can keep data in several regions although the spec names none.
+  case maySpanRegions = "may-span-regions"
 }
 
 extension Product {

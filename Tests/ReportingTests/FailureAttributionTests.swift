@@ -42,15 +42,18 @@ struct FailureAttributionTests {
     #expect(text.contains("| region `r` | `copy`: down | – |"))
   }
 
-  @Test func `a managed store is lost with the only region`() throws {
+  @Test(arguments: [("dynamodb", "`save` (if the outage is permanent)"), ("cloudflare-kv", "–")])
+  func `a managed store is lost with the only region, unless it may span regions`(
+    product: String, loss: String
+  ) throws {
     let text = try summary(
       """
       topology: {regions: {r: {zones: [a, b]}}}
       services: {api: {runs_in: [r/a, r/b], instances: 2}}
-      stores: {db: {product: dynamodb}}
+      stores: {db: {product: \(product)}}
       data: {page: {store: db}}
       operations: {save: {service: api, writes: [page]}}
       """)
-    #expect(text.contains("| region `r` | `save`: down | `save` (if the outage is permanent) |"))
+    #expect(text.contains("| region `r` | `save`: down | \(loss) |"))
   }
 }

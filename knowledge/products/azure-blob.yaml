@@ -4,6 +4,7 @@ also: [azure-blobs, blob-storage]
 kind: managed object store
 family: object
 managed: only
+traits: [may-span-regions]
 platform: azure
 settings:
   redundancy:

@@ -3,6 +3,7 @@ name: Google BigQuery
 kind: managed data warehouse
 family: analytics
 managed: only
+traits: [may-span-regions]
 platform: gcp
 recommend: false
 failover_takes: managed

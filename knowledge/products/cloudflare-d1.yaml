@@ -4,6 +4,7 @@ also: [d1]
 kind: managed SQLite database with one primary
 family: relational
 managed: only
+traits: [may-span-regions]
 platform: cloudflare
 recommend: false
 failover_takes: managed

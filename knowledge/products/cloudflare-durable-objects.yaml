@@ -4,6 +4,7 @@ also: [durable-objects, durable-object, cloudflare-durable-object]
 kind: single-threaded objects, each with its own transactional storage
 family: key-value
 managed: only
+traits: [may-span-regions]
 platform: cloudflare
 recommend: false
 failover_takes: managed

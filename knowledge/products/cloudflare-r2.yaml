@@ -4,6 +4,7 @@ also: [r2]
 kind: managed object store
 family: object
 managed: only
+traits: [may-span-regions]
 platform: cloudflare
 recommend: false
 failover_takes: managed

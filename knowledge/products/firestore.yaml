@@ -4,6 +4,7 @@ also: [cloud-firestore, firebase-firestore, gcp-firestore]
 kind: managed document store with one Paxos group per split and offline-capable clients
 family: document
 managed: only
+traits: [may-span-regions]
 platform: gcp
 failover_takes: managed
 pitfalls:

@@ -4,6 +4,7 @@ also: [gcp-storage]
 kind: managed object store
 family: object
 managed: only
+traits: [may-span-regions]
 platform: gcp
 failover_takes: managed
 settings:

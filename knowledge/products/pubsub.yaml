@@ -4,6 +4,7 @@ also: [cloud-pubsub, gcp-pubsub, google-pubsub, gcloud-pubsub]
 kind: managed publish/subscribe messaging
 family: queue
 managed: only
+traits: [may-span-regions]
 platform: gcp
 failover_takes: managed
 pitfalls:

@@ -4,6 +4,7 @@ also: [cloud-spanner, gcp-spanner, google-spanner]
 kind: managed distributed SQL, one Paxos group per split, TrueTime
 family: relational
 managed: only
+traits: [may-span-regions]
 platform: gcp
 failover_takes: managed
 settings:

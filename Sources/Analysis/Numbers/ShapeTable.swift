@@ -219,6 +219,7 @@ struct ShapeTable: Sendable {
       route.regionalStores = components.indices.filter { index in
         guard case .store(let shape) = shapes[components[index]] else { return false }
         return shape.nodes.isEmpty && shape.isManagedService && shape.keepsRemoteCopy
+          && (nodes[index] as? StoreNode)?.product?.has(.maySpanRegions) != true
       }
     }
     if let time = operation.value.duration?.value, operation.value.durationPer?.value != .batch {
