@@ -42,6 +42,7 @@ struct ConsistencyAdvice: Sendable, Hashable {
         !$0.isPresumed && $0.violation?.property == "read-your-writes"
       }
       .map(\.subject.name))
+    let protected = soleWritersOfProtectedStores(in: analysis)
     return analysis.operations.map { operation in
       let name = operation.subject.name
       var advice = ConsistencyAdvice(operation, stance: stances[name], model: models[name])
@@ -55,7 +56,8 @@ struct ConsistencyAdvice: Sendable, Hashable {
           reason:
             "The operation must see the preceding write, so it cannot read from a lagging replica.")
       }
-      guard models[name] == nil, hasGuardedWrites(operation.subject, in: analysis) else {
+      guard models[name] == nil, hasGuardedWrites(operation.subject) || protected.contains(name)
+      else {
         return advice
       }
       return ConsistencyAdvice(
@@ -64,23 +66,28 @@ struct ConsistencyAdvice: Sendable, Hashable {
     }
   }
 
-  /// Whether the operation writes under a condition or a lock, including a lock that protects a
-  /// store that only this operation writes.
-  private static func hasGuardedWrites(_ operation: Subject, in analysis: Analysis) -> Bool {
+  /// Whether the operation writes under a condition or a lock.
+  private static func hasGuardedWrites(_ operation: Subject) -> Bool {
     guard !operation.names(of: "writes").isEmpty else { return false }
     if case .string(let kind)? = operation.record["guard"],
       ["compare-and-set", "row-lock"].contains(kind)
     {
       return true
     }
-    if case .string(let lock)? = operation.record["holds"], !lock.isEmpty { return true }
+    guard case .string(let lock)? = operation.record["holds"] else { return false }
+    return !lock.isEmpty
+  }
+
+  /// The operations that are the only writer of a store that a lock protects.
+  private static func soleWritersOfProtectedStores(in analysis: Analysis) -> Set<String> {
     let stores = analysis.facts.all(.coordination).flatMap {
       records($0.record["protected_stores"])
     }
-    return stores.contains { store in
-      guard case .list(let writers)? = store["writers"], writers.count == 1 else { return false }
-      return ValueText.plain(writers[0]) == operation.name
-    }
+    return Set(
+      stores.compactMap { store in
+        guard case .list(let writers)? = store["writers"], writers.count == 1 else { return nil }
+        return ValueText.plain(writers[0])
+      })
   }
 
   /// Qualifies an isolation level, which holds only within each transaction of the operation.

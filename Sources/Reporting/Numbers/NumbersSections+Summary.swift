@@ -52,7 +52,16 @@ extension NumbersSections {
       }
       let conflicting = conflicts(among: contended, in: column.key, rows: rows)
       if stopped.isEmpty, losing.isEmpty, promoted.isEmpty, conflicting.isEmpty { continue }
-      let down = stopped.map { "\(names($0.names)): \($0.how)" }.joined(separator: "; ")
+      var effects = stopped.map { "\(names($0.names)): \($0.how)" }
+      // "All but x" would read as if x were unaffected.
+      if stopped.count == 2,
+        let rest = stopped.firstIndex(where: {
+          $0.names.count > 2 && $0.names.count == all.count - 1
+        })
+      {
+        effects = [effects[1 - rest], "all others: \(stopped[rest].how)"]
+      }
+      let down = effects.joined(separator: "; ")
       var losses: [String] = losing.isEmpty ? [] : [names(losing)]
       if !promoted.isEmpty { losses.append("\(names(promoted)) (after a manual failover)") }
       if !uncopied.isEmpty { losses.append("\(names(uncopied)) (if the outage is permanent)") }

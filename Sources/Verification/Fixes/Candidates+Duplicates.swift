@@ -48,8 +48,14 @@ extension Candidates {
     if design.operations[operation].trigger == .request, design.operations[operation].retries {
       let mayOnlyRead =
         steps.allSatisfy(\.writes.isEmpty) && design.operations[operation].isIdempotent == nil
-      // The call may have no side effect at all, and its retries should then stay.
-      if mayOnlyRead, !witness.isStated { return candidates }
+      if mayOnlyRead, !witness.isStated {
+        // The call may have no side effect at all, and its retries should then stay.
+        let declaration = Candidate(
+          summary: "If \(name(operation)) only reads, declare it idempotent; otherwise, "
+            + "send an idempotency key with each call, or disable its retries.",
+          edits: [design.edit(operation: operation, "idempotent", to: "true")])
+        return [declaration] + candidates
+      }
       candidates.append(
         Candidate(
           summary: mayOnlyRead
