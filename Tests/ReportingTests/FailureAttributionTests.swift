@@ -42,6 +42,26 @@ struct FailureAttributionTests {
     #expect(text.contains("| region `r` | `copy`: down | – |"))
   }
 
+  @Test(arguments: [(3, "`save`"), (1, "`save` (if the outage is permanent)")])
+  func `a broker can lose the events of an outbox without stopping their publisher`(
+    copies: Int, loss: String
+  ) throws {
+    let text = try summary(
+      """
+      topology: {regions: {r: {zones: [a, b, c]}}}
+      stores:
+        db: {product: postgresql, replicas: [r/a]}
+        log:
+          product: kafka
+          role: broker
+          replicas: [r/a, r/b, r/c]
+          settings: {acks: "1", replication.factor: \(copies)}
+      data: {page: {store: db}}
+      operations: {save: {writes: [page], publishes: {Saved: {to: log, via: outbox}}}}
+      """)
+    #expect(text.contains("| zone `r/b` or `r/c` | – | \(loss) |"))
+  }
+
   @Test(arguments: [("dynamodb", "`save` (if the outage is permanent)"), ("cloudflare-kv", "–")])
   func `a managed store is lost with the only region, unless it may span regions`(
     product: String, loss: String

@@ -146,11 +146,12 @@ struct ShapeTable: Sendable {
     }
     route.service = operation.service.map(local)
     let rest = operation.outsideSteps
+    let copied = operation.writes.filter { !operation.copyTargets(of: $0).isEmpty }
     if operation.steps.isEmpty || !rest.reads.isEmpty || !rest.calls.isEmpty || !rest.writes.isEmpty
     {
       route.stages = [
         Route.Stage(
-          reads: sources(rest.reads), calls: rest.calls.map(local),
+          reads: sources(rest.reads + copied), calls: rest.calls.map(local),
           writes: destinations(rest.writes))
       ]
     }
@@ -162,7 +163,7 @@ struct ShapeTable: Sendable {
     if !operation.calls.isEmpty {
       route.fallbackAfterMilliseconds = operation.fallbackAfterMilliseconds
     }
-    let copies = operation.writes.flatMap { operation.copyTargets(of: $0) }
+    let copies = copied.flatMap { operation.copyTargets(of: $0) }
     route.optional = operation.stores.filter { store in
       // The store is optional if every item in it also has a source of truth.
       !store.isSourceOfTruth && store.role != .broker && !copies.contains(where: { $0 === store })
@@ -170,7 +171,7 @@ struct ShapeTable: Sendable {
           !item.stores.contains { $0 === store } || item.stores.contains(where: \.isSourceOfTruth)
         }
     }.map(local)
-    let read = unique(operation.reads.flatMap { operation.storesRead(for: $0) })
+    let read = unique((operation.reads + copied).flatMap { operation.storesRead(for: $0) })
     route.filled = read.filter { PathGuarantee.isDerivedCopy($0, operation) }.map(local)
     route.current = read.filter {
       PathGuarantee.models(of: $0, for: operation)?.implies(.regular) == true
@@ -211,6 +212,9 @@ struct ShapeTable: Sendable {
         let index = local(need)
         if !route.dependencies.contains(index) { route.dependencies.append(index) }
       }
+    }
+    route.relayed = unique(operation.publishes.compactMap(\.store)).map(local).filter {
+      !written.contains($0) && !route.publishes.contains($0)
     }
     let own = overridden[ObjectIdentifier(operation)]
     route.components = nodes.map { own?[ObjectIdentifier($0)] ?? known[ObjectIdentifier($0)] ?? 0 }

@@ -148,7 +148,7 @@ struct SurvivalModel {
       let written = route.writtenStores + route.publishes
       // If a log loses messages, they are never processed, so the loss also affects the log's
       // consumers.
-      let keeping = unique(written + route.consumes).filter { index in
+      let keeping = unique(written + route.consumes + route.relayed).filter { index in
         shape(index).map { ![.cache, .searchIndex, .derived].contains($0.role) } ?? false
       }
       kept = Dictionary(uniqueKeysWithValues: zip(keeping, 0...))

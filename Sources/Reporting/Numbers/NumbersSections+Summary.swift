@@ -51,7 +51,7 @@ extension NumbersSections {
         }
       }
       let conflicting = conflicts(among: contended, in: column.key, rows: rows)
-      if stopped.isEmpty, losing.isEmpty, promoted.isEmpty, conflicting.isEmpty { continue }
+      if stopped.isEmpty, (losing + promoted + uncopied + conflicting).isEmpty { continue }
       var effects = stopped.map { "\(names($0.names)): \($0.how)" }
       // "All but x" would read as if x were unaffected.
       if stopped.count == 2,
