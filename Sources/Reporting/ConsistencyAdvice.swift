@@ -189,7 +189,7 @@ struct ConsistencyAdvice: Sendable, Hashable {
     }
     if reasons.isEmpty {
       // This model does not guarantee fresh reads, so the class of the data cannot justify it.
-      reasons = [model == "read-committed" ? "It must read only committed data." : usual.reason]
+      reasons = [model == "read-committed" ? "Reads must see only committed data." : usual.reason]
     }
     if stance == .available, !writes.isEmpty {
       let sources = Self.records(record["written_stores"]).filter {

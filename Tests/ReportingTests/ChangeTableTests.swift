@@ -26,7 +26,7 @@ import Testing
     ("payments-ledger", "| Backups every 1 d, restore never tested |"),
     ("order-platform", "| Only the leader acknowledges (`acks=1`) |"),
     ("order-platform", "| At least once, with no deduplication |"),
-    ("social-feed", "cross-region round trips and exceeds the latency SLO of 200 ms"),
+    ("social-feed", "cross-region round trips, which can exceed the latency SLO of 200 ms"),
     ("settlement-network", "misses the 500 ms SLO"),
     (
       "iot-telemetry", "`store-reading` and `track-device-state` | The message crashes the consumer"

@@ -58,7 +58,7 @@ options:
       - if: store.readers.exists(o, o.requirements.staleness > duration('0s'))
         strength: moderate
         why: >-
-          A TTL within the staleness bound enforces that bound without any extra components.
+          A TTL of at most the staleness bound minus the source's lag needs no extra components.
         sources: [{cite: terry13}]
       - if: invalidation == 'ttl'
         strength: moderate

@@ -45,7 +45,7 @@ current: >-
   : operation.cut_off == 'diverges' ? 'both-sides-by-accident' : ''
 today:
   - if: operation.requirements.on_partition == 'refuse' && operation.cut_off == 'goes-on'
-    say: Required to reject requests during a partition, but configured to stay available
+    say: Required to reject requests during a partition, but its store keeps serving them
 options:
   cp:
     title: Consistent during a partition (CP)

@@ -773,11 +773,11 @@ options:
     costs:
       - - if: size(hurried) > 0 && no_claim_may_be_lost && data.stores.exists(s, s.plain_writes_race)
           say: >-
-            Each conditional write takes two to four cross-region round trips and exceeds the latency SLO of
+            Each conditional write takes two to four cross-region round trips, which can exceed the latency SLO of
             {hurried[0].requirements.latency['p99']}. Give {names(hurried)} {pick(hurried, 'its', 'their')} own SLO.
         - if: size(hurried) > 0 && no_claim_may_be_lost
           say: >-
-            Each write takes several cross-region round trips and exceeds the latency SLO of
+            Each write takes several cross-region round trips, which can exceed the latency SLO of
             {hurried[0].requirements.latency['p99']}. Give {names(hurried)} {pick(hurried, 'its', 'their')} own SLO.
         - if: size(hurried) > 0
           say: >-

@@ -1,3 +1,4 @@
+import Knowledge
 import Markup
 
 /// The Markdown layout of a finding. The caller writes the heading.
@@ -14,9 +15,15 @@ extension PresentedFinding {
     }
     let more = places.count > shown.count ? " and \(places.count - shown.count) more" : ""
     let unverified = isPresumed ? 0 : findings.count(where: \.isPresumed)
+    let lower = findings.filter { $0.rule.severity < severity && (isPresumed || !$0.isPresumed) }
+    var parts = Severity.allCases.reversed().compactMap { level in
+      let count = lower.count { $0.rule.severity == level }
+      return count > 0 ? "\(count) \(level.rawValue)" : nil
+    }
+    if unverified > 0 { parts.append("\(unverified) to verify") }
     let count =
       Phrasing.count(findings.count, "finding")
-      + (unverified > 0 ? " (\(unverified) to verify)" : "")
+      + (parts.isEmpty ? "" : " (\(parts.joined(separator: ", ")))")
     let ids = rules.prefix(3).map(MarkdownText.code) + (rules.count > 3 ? ["…"] : [])
     return "**\(severityLabel)**\(findings.count > 1 ? " · \(count)" : "") · "
       + shown.joined(separator: ", ") + more + " · "

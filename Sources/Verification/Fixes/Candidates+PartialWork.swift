@@ -101,7 +101,7 @@ extension Candidates {
       // An earlier step fails after this one only if its transaction commits at the end.
       let failure = to < from ? "the final commit" : "`\(failedName)`"
       let undo = Candidate(
-        summary: "Add a compensation for `\(name)`, and run it if \(failure) fails.",
+        summary: "Add a compensation for `\(name)`, and run it if \(failure) definitely fails.",
         edits: [design.edit(operation: index, step: step, "undo", to: "undo-\(name)")])
       guard steps[failed].undo != nil else { return [undo] }
       let swap = Candidate(
