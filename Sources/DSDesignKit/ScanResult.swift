@@ -29,8 +29,7 @@ package struct ScanResult: Sendable {
       return [try HTMLReport(report, files: BuiltIn.page).page(markdown: markdown)]
     case .json:
       let comparison = options.baselineName.map { BaselineJSON(fileName: $0, triage) }
-      let pieces = Array(JSONReport(report, comparison: comparison).pieces())
-      return [pieces[0], ",\n  \"scan\": ", JSONWriter.text(json)] + pieces.dropFirst()
+      return JSONReport(report, comparison: comparison).pieces(scan: json)
     default: return try result.reportPieces(format, options: options, triage: triage)
     }
   }

@@ -29,15 +29,17 @@ package struct JSONReport: Sendable {
 
   /// The document as a sequence of chunks to write in order. The chunks are rendered in batches on
   /// demand, so that a large report is never held in memory all at once.
-  package func pieces() -> AnySequence<String> {
-    let batches = document.batches() + [{ ["\n"] }]
+  ///
+  /// - Parameter scan: The `scan` member, for a report on deployment files.
+  package func pieces(scan: JSONValue? = nil) -> AnySequence<String> {
+    let batches = document(scan: scan).batches() + [{ ["\n"] }]
     return AnySequence(AnySequence(batches).lazy.flatMap { $0() })
   }
 
   /// The document as a tree, equal to the result of parsing `text()`.
-  package var value: JSONValue { document.value }
+  package var value: JSONValue { document(scan: nil).value }
 
-  private var document: JSONSection {
+  private func document(scan: JSONValue?) -> JSONSection {
     var sections: [(key: String, section: JSONSection)] = [("dsdesign", .value(1))]
     func add(_ key: String, _ value: JSONValue) { sections.append((key, .value(value))) }
     func addAll<Item: Sendable>(
@@ -46,20 +48,22 @@ package struct JSONReport: Sendable {
       sections.append((key, JSONSection(items, convert)))
     }
     let numbers = Background { NumbersJSON(analysis: analysis).system }
+    // Grouping copies the findings, so it runs first, and the sections reuse its memory.
+    let report = Report(analysis)
+    let toldWith = FindingSummary(report: report, prose: Prose(analysis)).groupedWith
+    if let scan { add("scan", scan) }
     add("system", system)
     add("counts", counts)
     addAll("assumptions", analysis.assumptions) { assumption($0) }
     let advice = ConsistencyAdvice.all(in: analysis)
-    addAll("operations", Array(analysis.operations.enumerated())) {
-      operation($0.offset, $0.element, advice[$0.offset])
+    addAll("operations", Array(analysis.operations.indices)) {
+      operation($0, analysis.operations[$0], advice[$0])
     }
     addAll("stores", analysis.facts.all(.store)) { Self.store($0) }
-    addAll("labels", SpecLabels.json(analysis)) { $0 }
+    sections.append(("labels", SpecLabels.json(analysis)))
     addAll("products", analysis.productNotes()) { product($0) }
     addAll("decisions", analysis.decisions) { decision($0) }
     if let comparison { add("baseline", comparison.value(analysis.findings)) }
-    let report = Report(analysis)
-    let toldWith = FindingSummary(report: report, prose: Prose(analysis)).groupedWith
     addAll("findings", analysis.findings) { finding($0, toldWith: toldWith[$0.fingerprint]) }
     addAll("questions", analysis.questions) { question($0) }
     let clashes = analysis.clashes.map(NumbersJSON(analysis: analysis).clash)

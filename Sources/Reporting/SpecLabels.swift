@@ -6,27 +6,33 @@ import JSONDocument
 enum SpecLabels {
   /// Lists each label with the subjects whose findings the label can affect. A value of `null`
   /// means all subjects.
-  static func json(_ analysis: Analysis) -> [JSONValue] {
-    func label(_ fact: String, _ value: String?, _ subjects: [String]?) -> JSONValue {
-      [
-        "fact": .string(fact), "value": value.map { .string($0) } ?? .null,
-        "subjects": subjects.map { .array($0.map { .string($0) }) } ?? .null,
-      ]
-    }
-    func label(_ key: String, of subject: Subject, related: [String]) -> JSONValue {
-      var value: String?
-      if case .string(let text)? = subject.record[key] { value = text }
-      var seen: Set<String> = []
-      let names = ([subject.name] + related.flatMap(subject.names)).filter {
-        seen.insert($0).inserted
-      }
-      return label("\(subject.record.path).\(key)", value, names)
-    }
+  static func json(_ analysis: Analysis) -> JSONSection {
     let stage = analysis.description.system.value.stage?.value.rawValue
-    return [label("system.stage", stage, nil)]
-      + analysis.facts.all(.store).map { label("role", of: $0, related: ["data", "operations"]) }
-      + analysis.facts.all(.data).map {
-        label("class", of: $0, related: ["stores", "readers", "writers"])
+    let (stores, data) = (analysis.facts.all(.store), analysis.facts.all(.data))
+    return .list(count: 1 + stores.count + data.count) { index in
+      if index == 0 { return label("system.stage", stage, nil) }
+      if index <= stores.count {
+        return label("role", of: stores[index - 1], related: ["data", "operations"])
       }
+      return label(
+        "class", of: data[index - 1 - stores.count], related: ["stores", "readers", "writers"])
+    }
+  }
+
+  private static func label(_ fact: String, _ value: String?, _ subjects: [String]?) -> JSONValue {
+    [
+      "fact": .string(fact), "value": value.map { .string($0) } ?? .null,
+      "subjects": subjects.map { .array($0.map { .string($0) }) } ?? .null,
+    ]
+  }
+
+  private static func label(_ key: String, of subject: Subject, related: [String]) -> JSONValue {
+    var value: String?
+    if case .string(let text)? = subject.record[key] { value = text }
+    var seen: Set<String> = []
+    let names = ([subject.name] + related.flatMap(subject.names)).filter {
+      seen.insert($0).inserted
+    }
+    return label("\(subject.record.path).\(key)", value, names)
   }
 }

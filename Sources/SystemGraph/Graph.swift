@@ -97,7 +97,10 @@ package class ComponentNode: Node, @unchecked Sendable {
 }
 
 package final class DataNode: Node, @unchecked Sendable {
-  package let value: DataItem
+  /// All data items of the spec, which the nodes share instead of copying them.
+  private let entries: [Named<DataItem>]
+  private let entry: Int
+  package var value: DataItem { _read { yield entries[entry].value } }
   package var stores: [StoreNode] = []
   package var readers: [OperationNode] = []
   package var writers: [OperationNode] = []
@@ -115,14 +118,14 @@ package final class DataNode: Node, @unchecked Sendable {
   /// Whether any writer overrides the store's settings.
   package var hasWriterWithOwnSettings = false
 
-  package init(_ item: Named<DataItem>, _ type: RecordType) {
-    value = item.value
-    super.init(item.name, at: item.nameSpan, type, section: "data")
+  package init(_ entries: [Named<DataItem>], at entry: Int, _ type: RecordType) {
+    (self.entries, self.entry) = (entries, entry)
+    super.init(entries[entry].name, at: entries[entry].nameSpan, type, section: "data")
   }
 
   /// A copy of `item` that uses `store` in place of the store with the same name.
   package init(_ item: DataNode, keptIn store: StoreNode) {
-    value = item.value
+    (entries, entry) = (item.entries, item.entry)
     stores = item.stores.map { $0.name == store.name ? store : $0 }
     readers = item.readers
     writers = item.writers
@@ -274,7 +277,7 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
 }
 
 package final class OperationNode: Node, @unchecked Sendable {
-  /// All operations of the spec. The node shares them, because one takes about 2 KB.
+  /// All operations of the spec. The nodes share them, because each takes about 2 KB.
   private let entries: [Named<Operation>]
   private let entry: Int
   package var value: Operation { _read { yield entries[entry].value } }

@@ -11,6 +11,14 @@ import Testing
       Session().model(named: "shop", tree: FileTree(files), variables: Variables(values: values)))
   }
 
+  @Test func `the JSON report is valid and lists the scanned files`() throws {
+    let result = try scan(["compose.yaml": Self.queue])
+    let parsed = try JSONSerialization.jsonObject(with: Data(result.report(.json).utf8))
+    let report = try #require(parsed as? [String: Any])
+    #expect(report["dsdesign"] as? Int == 1 && report["findings"] is [Any])
+    #expect("\(report["scan"] ?? "")".contains("compose.yaml"))
+  }
+
   /// Each finding as `RULE SUBJECT FILE:LINE`.
   private func findings(_ files: [String: String], _ values: [String: String] = [:]) throws
     -> [String]

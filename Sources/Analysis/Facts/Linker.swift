@@ -9,7 +9,7 @@ struct Linker: Sendable {
 
   func link() {
     let description = graph.description
-    graph.data = nodes(description.data) { DataNode($0[$1], FactTypes.data.type) }
+    graph.data = nodes(description.data) { DataNode($0, at: $1, FactTypes.data.type) }
     graph.stores = description.stores.map { StoreNode($0, FactTypes.store.type) }
     graph.services = description.services.map { ServiceNode($0, FactTypes.service.type) }
     graph.operations = nodes(description.operations) {

@@ -381,6 +381,8 @@ struct Compiler {
   // MARK: Duplicates, recovery and compensation
 
   private mutating func compileEnding() {
+    // Plans are kept for every operation, so do not double the capacity for the last action.
+    plan.actions.reserveCapacity(plan.actions.count + 1)
     plan.actions.append(PlannedAction(.finish))
     // Reserve room for two instructions per action, because each action may need a compensation.
     plan.fitsModel = 2 * plan.actions.count <= Model.maximumInstructions
