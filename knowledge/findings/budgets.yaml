@@ -727,7 +727,8 @@
   for: operation
   let:
     keyed: >-
-      operation.calls.filter(c, known(c.idempotency_keys) && c.idempotency_keys && !(known(c.read_only) && c.read_only))
+      operation.external_calls.filter(c, known(c.idempotency_keys) && c.idempotency_keys &&
+      !(known(c.read_only) && c.read_only))
     windows: operation.budgets.filter(b, b.kind == 'idempotency-window' && b.bound == 'callee' && b.scenario == 'peak')
     lacks_a_window: size(windows) < size(keyed)
     callee: keyed.filter(c, operation.retries.max_elapsed > c.idempotency_window)[0]
@@ -788,6 +789,9 @@
       - services: *keyed_bank
         operations: {debit: {calls: [bank], idempotency_key: id, retries: {attempts: 25, backoff: exponential, max_elapsed: 12h}}}
       - services: {bank: {external: true, idempotency_keys: true, idempotency_window: 365d}}
+        operations: *patient
+      # The usual window of a provider says nothing about the system's own services.
+      - services: {bank: {idempotency_keys: true}}
         operations: *patient
 
 - id: cold-cache-overloads-service
