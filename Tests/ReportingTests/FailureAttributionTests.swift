@@ -42,7 +42,7 @@ struct FailureAttributionTests {
     #expect(text.contains("| region `r` | `copy`: down | – |"))
   }
 
-  @Test(arguments: [(3, "`save`"), (1, "`save` (if the outage is permanent)")])
+  @Test(arguments: [(3, "events of `save`"), (1, "`save` (if the outage is permanent)")])
   func `a broker can lose the events of an outbox without stopping their publisher`(
     copies: Int, loss: String
   ) throws {

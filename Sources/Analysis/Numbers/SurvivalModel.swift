@@ -555,6 +555,8 @@ struct SurvivalModel {
     }
     outcome.loses = losses.map(\.loses).max()
     if losses.contains(where: { $0.loses != outcome.loses }) { outcome.losesIn = losses }
+    let relayed = route.relayed.filter { !route.consumes.contains($0) }.map { names[$0] }
+    outcome.losesOnlyEvents = !losses.isEmpty && losses.allSatisfy { relayed.contains($0.store) }
     guard outcome.loses == .unreplicated, outcome.losesIn.isEmpty else { return }
     outcome.losesOnManualFailover = kept.allSatisfy { index in
       guard let scheme = stores[index]?.shape.scheme,

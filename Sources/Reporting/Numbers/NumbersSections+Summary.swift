@@ -34,9 +34,12 @@ extension NumbersSections {
     for column in columns where !repeatsRegion(column.key) {
       var stopped: [(how: String, names: [String])] = []
       var (losing, promoted, uncopied): ([String], [String], [String]) = ([], [], [])
+      var relayed: [String] = []
       for row in rows {
         guard let outcome = row.cells[column.key] else { continue }
-        if outcome.losesOnManualFailover {
+        if outcome.losesOnlyEvents, outcome.dropsWrites {
+          relayed += row.names
+        } else if outcome.losesOnManualFailover {
           promoted += row.names
         } else if outcome.dropsWrites {
           losing += row.names
@@ -51,7 +54,9 @@ extension NumbersSections {
         }
       }
       let conflicting = conflicts(among: contended, in: column.key, rows: rows)
-      if stopped.isEmpty, (losing + promoted + uncopied + conflicting).isEmpty { continue }
+      if stopped.isEmpty, (losing + relayed + promoted + uncopied + conflicting).isEmpty {
+        continue
+      }
       var effects = stopped.map { "\(names($0.names)): \($0.how)" }
       // "All but x" would read as if x were unaffected.
       if stopped.count == 2,
@@ -63,6 +68,7 @@ extension NumbersSections {
       }
       let down = effects.joined(separator: "; ")
       var losses: [String] = losing.isEmpty ? [] : [names(losing)]
+      if !relayed.isEmpty { losses.append("events of \(names(relayed))") }
       if !promoted.isEmpty { losses.append("\(names(promoted)) (after a manual failover)") }
       if !uncopied.isEmpty { losses.append("\(names(uncopied)) (if the outage is permanent)") }
       if !conflicting.isEmpty {
