@@ -1,6 +1,9 @@
 # Named expressions that rules share. A name such as `store.certifies` evaluates to its expression.
 
 operation:
+  can_be_called:
+    means: It handles requests, as opposed to consuming messages or running on a schedule.
+    is: size(operation.consumes) == 0 && !known(operation.every)
   holds_lock_per_transaction:
     means: It runs under a database lock that lasts for one transaction, or must do so because of a pooler.
     is: >-

@@ -59,14 +59,15 @@
   for: operation
   let:
     slower: >-
-      operation.calls.filter(s, size(s.operations) > 0 && s.operations.all(o, known(o.timeout) && o.timeout >
-      operation.timeout))
+      operation.calls.filter(s, s.operations.exists(o, o.can_be_called) && s.operations.all(o, !o.can_be_called ||
+      known(o.timeout) && o.timeout > operation.timeout))
     # Their own dependencies whose median latency exceeds the caller's timeout.
     too_slow: >-
       system.services.filter(x, known(x.latency) && 'p50' in x.latency && x.latency['p50'] > operation.timeout &&
       x.callers.exists(o, known(o.service.name) && slower.exists(s, s.name == o.service.name)))
   when: >-
-    operation.calls.exists(s, size(s.operations) > 0 && s.operations.all(o, o.timeout > operation.timeout))
+    operation.calls.exists(s, s.operations.exists(o, o.can_be_called) && s.operations.all(o, !o.can_be_called ||
+    o.timeout > operation.timeout))
   pressing: size(too_slow) > 0
   harm:
     - if: size(too_slow) > 0
@@ -78,8 +79,8 @@
         {operation.name} times out after {operation.timeout}, but {too_slow[0].name}, which it depends on, typically
         takes {too_slow[0].latency['p50']}.
     - say: >-
-        {operation.name} times out after {operation.timeout}, but every operation in {names(slower)} is allowed to run
-        longer.
+        {operation.name} times out after {operation.timeout}, but every operation that it can call in {names(slower)} is
+        allowed to run longer.
   why: >-
     Work on abandoned requests takes capacity away from callers that are still waiting. Under overload, most work is of
     this kind, so the service is busy but no caller gets a response.
@@ -87,8 +88,8 @@
     - if: size(too_slow) > 0
       say: Return a job ID immediately, and have the caller fetch the result when it is ready.
     - say: >-
-        Set the timeouts in {names(slower)} below the {operation.timeout} timeout of {operation.name}. Alternatively,
-        propagate the deadline with the request, and stop work once it has passed.
+        Limit the work that {names(slower)} {pick(slower, 'does', 'do')} for {operation.name} to less than
+        {operation.timeout}. Alternatively, propagate the deadline with the request, and stop work once it has passed.
   points: [operation.timeout]
   sources: [{cite: sre16, at: "ch. 22"}, {cite: awsjit}]
   milestone: timeouts-and-retries
@@ -103,6 +104,14 @@
           show: {service: front, calls: [stock], timeout: 200ms}
           read-item: {service: stock, timeout: 250ms}
           read-list: {service: stock, timeout: 30s}
+      # A consumer and a scheduled job cannot be the callee.
+      - services: {front: {}, stock: {}}
+        stores: {queue: {product: sqs, role: broker}}
+        operations:
+          show: {service: front, calls: [stock], timeout: 1s}
+          read-item: {service: stock, timeout: 5s}
+          restock: {service: stock, consumes: {Delivered: {from: queue}}}
+          expire: {service: stock, every: 1h, timeout: 100ms}
     allowed:
       - services: {front: {}, stock: {}}
         operations:
