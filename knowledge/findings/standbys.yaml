@@ -123,7 +123,7 @@
     replay waits, or the query is canceled.
   instead: >-
     Split {operation.name} into short transactions by key range, or run it on a restored backup if it needs one
-    consistent snapshot. Changing only the standby's settings gets the read canceled instead.
+    consistent snapshot. A limit on the standby's replay delay can get the read canceled instead.
   except: This is harmless if few rows are updated or deleted during the read, and nothing else relies on that standby.
   points: [operation.duration]
   sources: [{cite: pg-hot-standby}]

@@ -422,8 +422,8 @@ snippets:
   - implements: ["idempotency_key: item-and-period"]
     language: sql
     code: |-
-      -- On the table that the job writes. Entries of other kinds leave period_id NULL.
-      CREATE UNIQUE INDEX entries_once ON entries (item_id, period_id);
+      -- Run once, outside a transaction, on the table that the job writes. Entries of other kinds leave period_id NULL.
+      CREATE UNIQUE INDEX CONCURRENTLY entries_once ON entries (item_id, period_id);
       -- No row inserted: an earlier run wrote the entry, so skip the item.
       INSERT INTO entries (item_id, period_id, value) VALUES (:item, :period, :value) ON CONFLICT DO NOTHING;
   - implements: [idempotency_key]
