@@ -19,7 +19,9 @@ let:
   # Fifteen doublings turn a delay of a few seconds into a day, after which many providers forget a key.
   may_outlast_keys: >-
     known(operation.retries.attempts) && operation.retries.attempts >= 15 && known(operation.idempotency_key) &&
-    operation.messages_wait && operation.external_calls.exists(c, known(c.idempotency_keys) && c.idempotency_keys)
+    operation.messages_wait && operation.external_calls.exists(c, known(c.idempotency_keys) && c.idempotency_keys &&
+    !(known(operation.retries.max_elapsed) &&
+    operation.retries.max_elapsed <= (known(c.idempotency_window) ? c.idempotency_window : duration('24h'))))
   # Less than once a minute.
   rarely_runs: known(operation.rate) && operation.rate < 0.02
   keeps_progress: known(operation.progress) && operation.progress == 'durable'
@@ -356,6 +358,16 @@ examples:
       operations:
         debit: {consumes: {Due: {from: jobs}}, calls: [bank], idempotency_key: payment id, retries: {attempts: 25, backoff: exponential}}
     chooses: {debit: durable-retry-until-key-expiry}
+  - system:
+      stores: {jobs: {product: custom, role: broker}}
+      services: {bank: {external: true, idempotency_keys: true}}
+      operations:
+        debit:
+          consumes: {Due: {from: jobs}}
+          calls: [bank]
+          idempotency_key: payment id
+          retries: {attempts: 25, backoff: exponential, max_elapsed: 12h}
+    chooses: {debit: durable-retry}
   - system:
       stores: {events: {product: custom, role: broker}, db: {product: postgresql}}
       data: {shipment: {store: db}}
