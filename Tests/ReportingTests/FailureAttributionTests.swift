@@ -42,6 +42,25 @@ struct FailureAttributionTests {
     #expect(text.contains("| region `r` | `copy`: down | – |"))
   }
 
+  @Test(arguments: [
+    ("polls: {data: page}, writes: [page]", "`job` (after a manual failover)"),
+    ("polls: {data: page, cursor: timestamp}, steps: [{do: index, writes: [page]}]", "–"),
+  ])
+  func `a poller needs its source, and writes to it unless it has a cursor`(
+    work: String, loss: String
+  ) throws {
+    let text = try summary(
+      """
+      topology: {regions: {r: {zones: [a, b]}}}
+      stores:
+        db: {product: postgresql, replicas: [r/a, r/b], failover: {mode: manual}}
+        lake: {product: s3, role: derived}
+      data: {page: {stores: [db, lake]}}
+      operations: {job: {\(work)}}
+      """)
+    #expect(text.contains("| zone `r/a` | `job`: down | \(loss) |"))
+  }
+
   @Test(arguments: [(3, "events of `save`"), (1, "`save` (if the outage is permanent)")])
   func `a broker can lose the events of an outbox without stopping their publisher`(
     copies: Int, loss: String

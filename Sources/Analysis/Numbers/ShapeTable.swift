@@ -148,6 +148,7 @@ struct ShapeTable: Sendable {
     let rest = operation.outsideSteps
     let copied = operation.writes.filter { !operation.copyTargets(of: $0).isEmpty }
     if operation.steps.isEmpty || !rest.reads.isEmpty || !rest.calls.isEmpty || !rest.writes.isEmpty
+      || !copied.isEmpty
     {
       route.stages = [
         Route.Stage(
@@ -240,9 +241,9 @@ struct ShapeTable: Sendable {
 
 extension OperationNode {
   /// Returns the derived stores that the operation copies an item to. An operation copies an item
-  /// from its source of truth if it both polls and writes the item.
+  /// from its source of truth if it polls the item with a cursor and writes it.
   fileprivate func copyTargets(of item: DataNode) -> [StoreNode] {
-    guard value.polls?.value.data.value.text == item.name,
+    guard let polls = value.polls?.value, polls.cursor != nil, polls.data.value.text == item.name,
       writes.contains(where: { $0 === item }), item.stores.contains(where: \.isSourceOfTruth)
     else { return [] }
     return stores(of: item).filter { $0.role == .derived || $0.role == .searchIndex }
