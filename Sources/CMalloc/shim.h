@@ -10,6 +10,7 @@
 #endif
 
 #define HEAP_STEP (32 << 20)
+#define PREFAULT_LIMIT (8 << 20)
 
 // Makes every heap grow in large steps. By default, glibc grows the heap of a thread one page at a
 // time, with a system call for each.
@@ -37,7 +38,9 @@ static inline void prefault_static_data(void) {
 #if defined(__GLIBC__) && defined(MADV_POPULATE_WRITE)
   extern char __data_start[], _end[];
   uintptr_t start = (uintptr_t)__data_start & ~((uintptr_t)getpagesize() - 1);
-  madvise((void *)start, (uintptr_t)_end - start, MADV_POPULATE_WRITE);
+  uintptr_t length = (uintptr_t)_end - start;
+  // In a fully static executable, the range also includes 45 MiB of ICU data that is never written.
+  if (length <= PREFAULT_LIMIT) madvise((void *)start, length, MADV_POPULATE_WRITE);
 #endif
 }
 
