@@ -11,7 +11,7 @@ struct Memo {
     var cost = 0
   }
 
-  private static let capacity = 128
+  private static let capacity = 251
   private let entries: UnsafeMutablePointer<Entry>
 
   /// Creates an empty cache. The caller must call `deallocate` to free it.

@@ -13,7 +13,7 @@ public struct ValueMap: Sendable {
 
   /// - Throws: `duplicateKey`, or `invalidArgument` for an unsupported key type.
   public init(_ entries: [(key: Value, value: Value)]) throws(EvaluationError) {
-    var places = KeyIndex()
+    var places = KeyIndex(capacity: entries.count)
     for entry in entries {
       guard let key = MapKey(storing: entry.key) else {
         throw EvaluationError(
@@ -29,7 +29,7 @@ public struct ValueMap: Sendable {
 
   /// Creates a map with string keys. If a key repeats, the first wins.
   public init(texts entries: [(key: String, value: Value)]) {
-    var places = KeyIndex()
+    var places = KeyIndex(capacity: entries.count)
     var kept: [(key: Value, value: Value)] = []
     kept.reserveCapacity(entries.count)
     for (key, value) in entries where places.add(.string(ScalarString(key))) {
@@ -61,32 +61,36 @@ public struct ValueMap: Sendable {
 extension ValueMap: Equatable {
   /// Whether both have the same keys with the same values, in any order.
   public static func == (left: ValueMap, right: ValueMap) -> Bool {
-    left.count == right.count && left.entries.allSatisfy { right[$0.key] == $0.value }
+    // Compare by position first, because most maps that are compared have the same key order.
+    left.count == right.count
+      && zip(left.entries, right.entries).allSatisfy { one, other in
+        one.value == (one.key == other.key ? other.value : right[one.key])
+      }
   }
 }
 
 /// Maps each key to its entry index. Small maps use a linear search and larger ones a hash table.
 private struct KeyIndex: Sendable {
-  private static let linearSearchLimit = 8
+  private static let linearSearchLimit = 48
 
   private var linearKeys: [MapKey] = []
-  /// The hash table, which is empty while the map is small.
-  private var byKey: [MapKey: Int] = [:]
+  /// The hash table, or `nil` if the map is small.
+  private var byKey: [MapKey: Int]?
 
-  subscript(key: MapKey) -> Int? { byKey.isEmpty ? linearKeys.firstIndex(of: key) : byKey[key] }
+  init(capacity: Int) {
+    if capacity > Self.linearSearchLimit {
+      byKey = Dictionary(minimumCapacity: capacity)
+    } else {
+      linearKeys.reserveCapacity(capacity)
+    }
+  }
+
+  subscript(key: MapKey) -> Int? { byKey == nil ? linearKeys.firstIndex(of: key) : byKey![key] }
 
   /// Assigns the next index to a key. Returns `false` if the key already exists.
   mutating func add(_ key: MapKey) -> Bool {
     guard self[key] == nil else { return false }
-    if !byKey.isEmpty {
-      byKey[key] = byKey.count
-    } else {
-      linearKeys.append(key)
-      if linearKeys.count > Self.linearSearchLimit {
-        byKey = Dictionary(uniqueKeysWithValues: zip(linearKeys, linearKeys.indices))
-        linearKeys = []
-      }
-    }
+    if let count = byKey?.count { byKey![key] = count } else { linearKeys.append(key) }
     return true
   }
 }

@@ -18,8 +18,17 @@ public struct FactTable<Entry: Sendable>: Sendable {
   }
 }
 
-extension FactTable: Equatable where Entry: Equatable {}
-extension FactTable: Hashable where Entry: Hashable {}
+extension FactTable: Equatable where Entry: Equatable {
+  @inlinable public static func == (left: Self, right: Self) -> Bool {
+    left.entries == right.entries
+  }
+}
+
+extension FactTable: Hashable where Entry: Hashable {
+  @inlinable public func hash(into hasher: inout Hasher) {
+    for case let entry? in entries { hasher.combine(entry) }
+  }
+}
 
 /// The values of a store's product facts.
 public typealias ProvidedFacts = FactTable<String>

@@ -81,7 +81,18 @@ public final class Product: Sendable {
 
   /// Normalizes a name by dropping case, spaces and punctuation.
   static func key(_ name: String) -> String {
-    name.lowercased().filter { $0.isLetter || $0.isNumber }
+    guard name.utf8.allSatisfy({ $0 < 0x80 }) else {
+      return name.lowercased().filter { $0.isLetter || $0.isNumber }
+    }
+    // Most names are ASCII, which needs no Unicode tables.
+    let kept = name.utf8.compactMap { byte -> UInt8? in
+      switch byte {
+      case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"): byte
+      case UInt8(ascii: "A")...UInt8(ascii: "Z"): byte | 0x20
+      default: nil
+      }
+    }
+    return String(decoding: kept, as: UTF8.self)
   }
 
   /// The oldest version still in common use. Older behavior applies only if the spec names such a

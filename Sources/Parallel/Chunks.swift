@@ -30,6 +30,13 @@ package enum Chunks {
     return results.map { $0! }
   }
 
+  /// Returns the items that satisfy a predicate, in order. The predicate runs in parallel.
+  package static func filter<Item: Sendable>(
+    _ items: [Item], _ isIncluded: @Sendable (Item) -> Bool
+  ) -> [Item] {
+    map(items) { $0.filter(isIncluded) }.flatMap { $0 }
+  }
+
   /// Splits `items` into chunks. Fewer than `smallest` items give one chunk, which may be empty.
   ///
   /// Work inside a chunk is not parallelized again, so split multiple lists before mapping them.

@@ -6,19 +6,18 @@ package final class Once<Value: Sendable>: @unchecked Sendable {
   /// The computed value. It is written once, under the lock and before `isKnown` is set, so that
   /// reads need no lock.
   @usableFromInline @exclusivity(unchecked) var known: Value?
-  private let isKnown = Atomic(false)
+  @usableFromInline let isKnown = Atomic(false)
 
   /// - Parameter compute: The function that computes the value. It runs at most once and must not
   ///   access this value.
   package init(_ compute: @escaping @Sendable () -> Value) { self.compute = Mutex(compute) }
 
   @inlinable package var value: Value {
-    resolve()
+    if !isKnown.load(ordering: .acquiring) { resolve() }
     return known!
   }
 
   @usableFromInline func resolve() {
-    guard !isKnown.load(ordering: .acquiring) else { return }
     compute.withLock { compute in
       guard let work = compute.take() else { return }
       known = work()

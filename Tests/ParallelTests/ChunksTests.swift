@@ -11,6 +11,12 @@ struct ChunksTests {
         items))
   }
 
+  @Test(arguments: [0, 63, 2051])
+  func `filter keeps the order`(_ count: Int) {
+    #expect(
+      Chunks.filter(Array(0..<count)) { $0 % 3 == 0 } == Array(stride(from: 0, to: count, by: 3)))
+  }
+
   @Test func `few items form one chunk and many form 32`() {
     #expect(Chunks.map(Array(0..<63)) { $0.count } == [63])
     #expect(Chunks.map(Array(0..<64)) { $0.count } == Array(repeating: 2, count: 32))

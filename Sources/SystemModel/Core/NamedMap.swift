@@ -17,7 +17,7 @@ public struct Named<Value: Sendable>: Sendable {
     self.span = span
   }
 
-  public subscript<Member>(dynamicMember path: KeyPath<Value, Member>) -> Member {
+  @inlinable public subscript<Member>(dynamicMember path: KeyPath<Value, Member>) -> Member {
     value[keyPath: path]
   }
 }
@@ -47,7 +47,8 @@ public struct NamedMap<Value: Sendable>: Sendable, RandomAccessCollection {
       entries.count <= 8
       ? nil
       : Dictionary(
-        zip(entries.lazy.map(\.name), entries.indices), uniquingKeysWith: { first, _ in first })
+        zip(entries.indices.lazy.map { entries[$0].name }, entries.indices),
+        uniquingKeysWith: { first, _ in first })
   }
 
   /// Whether the spec contains the map, even if it is empty.

@@ -17,7 +17,7 @@ public struct Stated<Value: Sendable>: Sendable {
     self.keySpan = key ?? span
   }
 
-  public subscript<Member>(dynamicMember path: KeyPath<Value, Member>) -> Member {
+  @inlinable public subscript<Member>(dynamicMember path: KeyPath<Value, Member>) -> Member {
     value[keyPath: path]
   }
 

@@ -7,6 +7,13 @@ struct InformalNumber {
   init?(_ written: String) {
     // Limit the length, because no valid quantity is longer and the input could be megabytes long.
     guard written.utf8.count <= 100 else { return nil }
+    // Most quantities are digits followed by a unit, which needs no normalization.
+    let digits = written.utf8.prefix { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
+    let unit = written.utf8[digits.endIndex...]
+    if !digits.isEmpty, unit.allSatisfy({ "%/BGKMTbdhimnsu".utf8.contains($0) }) {
+      (number, rest) = (String(Substring(digits)), String(Substring(unit)))
+      return
+    }
     var text = written.map { "\u{A0}\u{202F}\u{2009}".contains($0) ? " " : $0 }[...]
     text = text.drop { "~<=≤≈ ".contains($0) }
     if text.first == "." { text = ["0"] + text }

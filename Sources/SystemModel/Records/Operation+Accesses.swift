@@ -2,13 +2,16 @@
 /// order and has no duplicates.
 extension Operation {
   public var allReads: [Stated<DataName>] {
-    unique(reads.items + steps.flatMap(\.reads.items) + (polls.map { [$0.value.data] } ?? []))
+    unique(
+      reads.items + steps.flatMap { $0.value.reads.items } + (polls.map { [$0.value.data] } ?? []))
   }
 
-  public var allWrites: [Stated<DataName>] { unique(writes.items + steps.flatMap(\.writes.items)) }
+  public var allWrites: [Stated<DataName>] {
+    unique(writes.items + steps.flatMap { $0.value.writes.items })
+  }
 
   public var allCalls: [Stated<ServiceName>] {
-    unique((calls?.services ?? []) + steps.flatMap { $0.calls?.services ?? [] })
+    unique((calls?.value.services ?? []) + steps.flatMap { $0.value.calls?.value.services ?? [] })
   }
 }
 
