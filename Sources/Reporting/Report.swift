@@ -2,6 +2,7 @@ import Analysis
 import Evidence
 import Knowledge
 import Markup
+import Parallel
 import Verification
 
 /// An analysis together with everything that is needed to render it.
@@ -23,6 +24,8 @@ package struct Report: Sendable {
   /// Whether there is a spec to edit. The value is `false` if the system was read from deployment
   /// files.
   package let hasSpec: Bool
+  /// The files of the spec, which are parsed when the first patch is generated.
+  let documents: Once<[SpecChange.Document]>
 
   package init(
     _ analysis: Analysis, evidence: EvidenceReport = EvidenceReport(),
@@ -34,6 +37,9 @@ package struct Report: Sendable {
     self.diagramStyle = diagramStyle
     self.analysis = analysis
     self.evidence = evidence
+    documents = Once { [file = analysis.facts.file] in
+      file.files.compactMap { SpecChange.Document($0) }
+    }
     decisionGroups = DecisionGroup.groups(analysis.decisions)
     findingGroups = FindingGroup.groups(analysis.findings)
   }

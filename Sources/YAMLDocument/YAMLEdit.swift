@@ -39,7 +39,13 @@ package struct YAMLEdit {
   /// Creates an editor for a file, which must contain a map.
   package init(_ file: SourceFile) throws(EditFailure) {
     let (root, problems) = YAMLComposer.compose(file)
-    guard let root, problems.isEmpty, root.pairs != nil else { throw .notAMap }
+    guard let root, problems.isEmpty else { throw .notAMap }
+    try self.init(file, root: root)
+  }
+
+  /// Creates an editor for a file that has already been parsed without errors.
+  package init(_ file: SourceFile, root: YAMLNode) throws(EditFailure) {
+    guard root.pairs != nil else { throw .notAMap }
     self.file = file
     self.root = root
   }

@@ -56,7 +56,8 @@ struct TypedFixTests {
         let file = analysis.facts.file
         let finding = try #require(analysis.findings.first { $0.rule === rule })
         let changes = SpecChange.advised(for: finding, in: analysis)
-        guard !changes.isEmpty, let fix = SpecChange.fix(changes, in: file) else { continue }
+        let documents = [try #require(SpecChange.Document(file))]
+        guard !changes.isEmpty, let fix = SpecChange.fix(changes, in: documents) else { continue }
         let text = String(decoding: fix.applied(to: file).bytes, as: UTF8.self)
         let remaining = try Sample.report(text).analysis.findings.map(\.fingerprint)
         #expect(!remaining.contains(finding.fingerprint), "\(text)")

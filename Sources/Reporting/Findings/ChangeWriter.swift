@@ -62,7 +62,7 @@ struct ChangeWriter {
     change.edits = finding.violation?.fix?.lines ?? edits.map(\.line)
     if editsSpec, !change.edits.isEmpty {
       let isComputed = change.verifiedStates != nil || !settings.isEmpty
-      change.fix = isComputed ? finding.fix : SpecChange.fix(edits, in: analysis.facts.file)
+      change.fix = isComputed ? finding.fix : SpecChange.fix(edits, in: report.documents.value)
       change.patch = change.fix.flatMap(SpecPatch.text)
     }
     return change

@@ -81,24 +81,40 @@ struct SpecChange {
     return value.map { "\(keys): \($0)" } ?? "remove \(keys)"
   }
 
-  /// The changes as text edits; `nil` if one of them cannot be made in place.
-  static func fix(_ changes: [SpecChange], in spec: SourceFile) -> Fix? {
-    var files = spec.files
-    for change in changes {
-      let depths = files.count == 1 ? [0] : files.map { change.existingNodes(in: $0).count }
-      guard let index = depths.firstIndex(of: depths.max() ?? 0),
-        let changed = change.applied(to: files[index])
-      else { return nil }
-      files[index] = changed
+  /// A file and its parsed content.
+  struct Document: Sendable {
+    let file: SourceFile
+    let root: YAMLNode
+
+    /// Returns `nil` if the file is not valid YAML.
+    init?(_ file: SourceFile) {
+      let (root, problems) = YAMLComposer.compose(file)
+      guard let root, problems.isEmpty else { return nil }
+      (self.file, self.root) = (file, root)
     }
-    let edits = zip(spec.files, files).filter { $0 !== $1 }.map { TextEdit(from: $0, to: $1) }
+  }
+
+  /// The changes as text edits; `nil` if one of them cannot be made in place.
+  ///
+  /// - Parameter spec: The files of the spec.
+  static func fix(_ changes: [SpecChange], in spec: [Document]) -> Fix? {
+    var documents = spec
+    for change in changes {
+      let depths = documents.map { change.existingNodes(in: $0).count }
+      guard let index = depths.firstIndex(of: depths.max() ?? 0),
+        let changed = change.applied(to: documents[index])
+      else { return nil }
+      documents[index] = changed
+    }
+    let edits = zip(spec, documents).filter { $0.file !== $1.file }
+      .map { TextEdit(from: $0.file, to: $1.file) }
     return Fix(summary: "", edits: edits)
   }
 
   /// Returns the YAML nodes along the path to the key, stopping at the first node that the file
   /// lacks.
-  private func existingNodes(in file: SourceFile) -> [YAMLNode] {
-    var nodes = [YAMLComposer.compose(file).0].compactMap(\.self)
+  private func existingNodes(in document: Document) -> [YAMLNode] {
+    var nodes = [document.root]
     for key in path.dropLast() {
       guard let next = nodes.last?[key] else { break }
       nodes.append(next)
@@ -106,27 +122,31 @@ struct SpecChange {
     return nodes
   }
 
-  private func applied(to file: SourceFile) -> SourceFile? {
+  private func applied(to document: Document) -> Document? {
     let placeholder = "dsdesign-placeholder"
-    let nodes = existingNodes(in: file)
+    let (file, nodes) = (document.file, existingNodes(in: document))
     if let steps = nodes.last?.items {
       // A step in flow style can be edited as a document of its own.
       guard nodes.count == path.count - 1,
         let step = steps.first(where: { $0["do"]?.scalarText == path[nodes.count - 1] }),
         file.text(of: step.span).hasPrefix("{"),
-        let changed = SpecChange(path: [key], value: value)
-          .applied(to: SourceFile(name: file.name, text: file.text(of: step.span)))
+        let own = Document(SourceFile(name: file.name, text: file.text(of: step.span))),
+        let changed = SpecChange(path: [key], value: value).applied(to: own)?.file
       else { return nil }
       let location = SourceLocation(file: file, span: step.span)
       let edit = TextEdit(replacing: location, with: String(decoding: changed.bytes, as: UTF8.self))
-      return Fix(summary: "", edits: [edit]).applied(to: file)
+      return Document(Fix(summary: "", edits: [edit]).applied(to: file))
     }
     // Setting a key under a short form, such as `failover: automatic`, would discard that value.
-    guard nodes.allSatisfy({ $0.pairs != nil }), var edit = try? YAMLEdit(file)
+    guard nodes.allSatisfy({ $0.pairs != nil }), var edit = try? YAMLEdit(file, root: document.root)
     else { return nil }
     do { try edit.set(path, to: value.map { _ in .text(placeholder) }) } catch { return nil }
-    let text = String(decoding: edit.file.bytes, as: UTF8.self)
-    let changed = SourceFile(name: file.name, text: text.replacing(placeholder, with: value ?? ""))
-    return YAMLComposer.compose(changed).1.isEmpty ? changed : nil
+    var bytes = edit.file.bytes
+    if let value,
+      let start = bytes.indices.first(where: { bytes[$0...].starts(with: placeholder.utf8) })
+    {
+      bytes.replaceSubrange(start..<start + placeholder.utf8.count, with: value.utf8)
+    }
+    return Document(SourceFile(name: file.name, bytes: bytes))
   }
 }
