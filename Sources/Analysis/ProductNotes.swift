@@ -1,5 +1,6 @@
 import Expressions
 import Knowledge
+import Parallel
 import SystemModel
 import SystemGraph
 
@@ -54,26 +55,27 @@ public struct ProductNotes: Sendable {
       (product.naming($0.say.render(bindings, format: ValueText.plain), asIn: version), $0.sources)
     }
     setupPitfalls = zip(held, pitfalls).filter { $0.0.when != nil }.map(\.1.text)
+    let isStated = Self.statedSettings(of: product, at: node)
     defaults = zip(product.settings, node.settings).compactMap { setting, own in
       let name = own.name[...]
       let matters =
         mentioned.contains(name) || !setting.values.isEmpty && inConditions.contains(name)
-      return matters && !Self.isStated(setting, at: node)
+      return matters && !isStated(setting)
         ? (product.naming(own.name, asIn: version), own.value) : nil
     }
   }
 
-  /// Whether the setting is specified on the store or on an operation that uses the store.
-  private static func isStated(_ setting: ProductSetting, at node: StoreNode) -> Bool {
+  /// Returns a test for whether a setting is specified on the store or on an operation that uses it.
+  private static func statedSettings(of product: Product, at node: StoreNode)
+    -> (ProductSetting) -> Bool
+  {
     let users = node.readers + node.writers + node.messaging
-    if let product = node.product, setting.names == product.levelSetting?.names,
-      users.contains(where: { $0.level(at: product) != nil })
-    {
-      return true
-    }
-    let stated = [node.value.settings?.value] + users.map { $0.value.settings?.value }
-    return stated.flatMap { $0?.entries ?? [] }.contains {
-      setting.isNamed($0.name) || setting.isNamed($0.shortName)
+    let level = users.contains { $0.level(at: product) != nil } ? product.levelSetting?.names : nil
+    let stated = ([node.value.settings?.value] + users.map { $0.value.settings?.value })
+      .flatMap { $0?.entries ?? [] }
+    return { setting in
+      setting.names == level
+        || stated.contains { setting.isNamed($0.name) || setting.isNamed($0.shortName) }
     }
   }
 }
@@ -81,6 +83,8 @@ public struct ProductNotes: Sendable {
 extension Analysis {
   /// Notes for each store whose product is in the catalog. The result is not cached.
   public func productNotes() -> [ProductNotes] {
-    graph.stores.compactMap { ProductNotes($0, globals: facts.globals) }
+    let globals = facts.globals
+    return Chunks.map(graph.stores) { $0.compactMap { ProductNotes($0, globals: globals) } }
+      .flatMap(\.self)
   }
 }

@@ -18,14 +18,13 @@ extension Worksheet {
   }
 
   func addConnections(of store: StoreNode) {
-    let clients = clients(of: store, .peak)
+    let clients = clientServices(of: store)
     let pooler = pooler(of: store)
     let limit = connectionLimit(of: store)
     let isAsked =
       pooler != nil || limit?.value.inputs.isEmpty == false
       || clients.contains {
-        $0.service.value.pools[store.name] != nil
-          || $0.service.value.instanceRange?.isAutoscaled == true
+        $0.value.pools[store.name] != nil || $0.value.instanceRange?.isAutoscaled == true
       }
     guard isAsked else {
       if limit != nil, !clients.isEmpty, store.product?.family == .relational {
@@ -142,8 +141,7 @@ extension Worksheet {
 
   private func clients(of store: StoreNode, _ scenario: Budget.Scenario) -> [Client] {
     let pooled = model.pooledServices[store.name] ?? []
-    let users = (store.readers + store.writers).compactMap(\.service).filter { !$0.isExternal }
-    return unique(pooled + users).map { service in
+    return clientServices(of: store).map { service in
       let name = code(service.name)
       let range = service.value.instanceRange
       let instances =
@@ -162,6 +160,11 @@ extension Worksheet {
       return Client(
         service: service, instances: instances, processes: model.processes(of: service), pool: pool)
     }
+  }
+
+  private func clientServices(of store: StoreNode) -> [ServiceNode] {
+    let users = (store.readers + store.writers).compactMap(\.service).filter { !$0.isExternal }
+    return unique((model.pooledServices[store.name] ?? []) + users)
   }
 
   /// Returns the changes that would remove `excess` connections from the client that opens the

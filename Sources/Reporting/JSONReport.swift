@@ -55,6 +55,7 @@ package struct JSONReport: Sendable {
     add("system", system)
     add("counts", counts)
     addAll("assumptions", analysis.assumptions) { assumption($0) }
+    Background { [analysis] in _ = analysis.steps }
     let advice = ConsistencyAdvice.all(in: analysis)
     addAll("operations", Array(analysis.operations.indices)) {
       operation($0, analysis.operations[$0], advice[$0])

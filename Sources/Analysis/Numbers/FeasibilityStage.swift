@@ -65,7 +65,9 @@ struct FeasibilityStage {
       let clients: [String]
       let isRead: Bool
     }
-    let all = zip(operations, graph.operations).map { demands(of: $1, $0.needs) }
+    let all = Chunks.map(graph.operations) { part in
+      part.indices.map { demands(of: part[$0], operations[$0].needs) }
+    }.flatMap(\.self)
     var options: [Key: [DesignOption]] = [:]
     for demands in all {
       let key = Key(clients: demands.clients, isRead: demands.isRead)
@@ -74,9 +76,9 @@ struct FeasibilityStage {
       }
     }
     let designs = options
-    return Chunks.map(Array(all.enumerated())) { part in
-      part.compactMap { index, demands -> FeasibilityConflict? in
-        let node = graph.operations[index]
+    return Chunks.map(all) { part in
+      part.indices.compactMap { index -> FeasibilityConflict? in
+        let (node, demands) = (graph.operations[index], part[index])
         let key = Key(clients: demands.clients, isRead: demands.isRead)
         guard
           let found = model.clash(demands, ceiling: ceiling(node), options: designs[key])

@@ -1,6 +1,7 @@
 import Budgets
 import FactDefinitions
 import Knowledge
+import Parallel
 import Quantities
 import SystemGraph
 import SystemModel
@@ -60,27 +61,34 @@ struct ShapeTable: Sendable {
         locks[ObjectIdentifier(protected.writers[0]), default: []].append(store)
       }
     }
+    let uses = Chunks.map(graph.operations) { $0.map(Self.specialUses) }.flatMap(\.self)
     var used: [Use: Int] = [:]
-    for operation in graph.operations {
-      for store in unique(operation.stores + operation.publishes.compactMap(\.store)) {
-        let (id, own, isHomed) = (
-          ObjectIdentifier(store), operation.effectiveStore(store),
-          operation.usesOnlyHomedItems(store)
-        )
-        guard
-          own !== store || isHomed || operation.value.readsFrom != nil
-            || operation.value.guard != nil
-        else { continue }
-        let use = Use(
-          store: ObjectIdentifier(own), access: operation.access(to: store), isHomed: isHomed)
+    for (operation, uses) in zip(graph.operations, uses) {
+      for (store, use) in uses {
+        let id = ObjectIdentifier(store)
         let index =
           used[use]
           ?? intern(
             .store(
-              StoreShape(own, access: use.access, electionSeconds: seconds[id], isHomed: isHomed)))
+              StoreShape(
+                operation.effectiveStore(store), access: use.access, electionSeconds: seconds[id],
+                isHomed: use.isHomed)))
         used[use] = index
         overridden[ObjectIdentifier(operation), default: [:]][id] = index
       }
+    }
+  }
+
+  /// The stores that the operation accesses in a non-default way.
+  private static func specialUses(by operation: OperationNode) -> [(store: StoreNode, use: Use)] {
+    let selectsReplicas = operation.value.readsFrom != nil || operation.value.guard != nil
+    return unique(operation.stores + operation.publishes.compactMap(\.store)).compactMap { store in
+      let (own, isHomed) = (operation.effectiveStore(store), operation.usesOnlyHomedItems(store))
+      guard own !== store || isHomed || selectsReplicas else { return nil }
+      return (
+        store,
+        Use(store: ObjectIdentifier(own), access: operation.access(to: store), isHomed: isHomed)
+      )
     }
   }
 

@@ -20,6 +20,21 @@ final class FindingOrder {
     var weight: Int
   }
 
+  private struct Harm: Hashable {
+    let category: String
+    let path: String
+  }
+
+  private struct Repeats<Key: Hashable> {
+    private var counts: [Key: Int] = [:]
+
+    /// Counts an occurrence and returns the number of earlier ones, up to two.
+    mutating func count(_ key: Key) -> Int {
+      defer { counts[key, default: 0] += 1 }
+      return min(counts[key] ?? 0, 2)
+    }
+  }
+
   /// Sorts findings by descending weight, then by position in the spec. Findings that report a gap
   /// in the analysis come last.
   ///
@@ -37,18 +52,15 @@ final class FindingOrder {
       entries[position].weight += weights.conceded
     }
     entries.sort(by: Self.precedes)
-    /// The number of findings seen so far for each key.
-    var counts: [String: Int] = [:]
+    var (rules, harms, sameHarms) = (Repeats<String>(), Repeats<String>(), Repeats<Harm>())
+    let less = (rule: penalty("rule"), harm: penalty("harm"), sameHarm: penalty("same_harm"))
     for position in entries.indices {
-      let finding = entries[position].finding
-      let category = finding.rule.category
-      for (like, key) in [
-        ("rule", finding.rule.id), ("harm", category),
-        ("same_harm", "\(category) \(finding.subject.record.path)"),
-      ] {
-        entries[position].weight -= min(counts["\(like) \(key)"] ?? 0, 2) * penalty(like)
-        counts["\(like) \(key)", default: 0] += 1
-      }
+      let (rule, record) = (
+        entries[position].finding.rule, entries[position].finding.subject.record
+      )
+      entries[position].weight -=
+        rules.count(rule.id) * less.rule + harms.count(rule.category) * less.harm
+        + sameHarms.count(Harm(category: rule.category, path: record.path)) * less.sameHarm
     }
     entries.sort(by: Self.precedes)
     return entries.map(\.finding)

@@ -1,5 +1,6 @@
 import Consistency
 import Knowledge
+import Parallel
 import SystemModel
 import SystemGraph
 import FactDefinitions
@@ -8,7 +9,7 @@ import FactDefinitions
 extension ProductStage {
   /// The operations that get different guarantees from a store than the store's own settings imply.
   func operationsWithSettings() -> [OperationNode] {
-    let candidates = graph.operations.filter { operation in
+    let candidates = Chunks.filter(graph.operations) { operation in
       operation.value.settings?.value.entries.isEmpty == false
         || operation.writesUnconditionally
           && operation.writtenStores.contains(where: configuresConditionalWrites)
@@ -18,7 +19,7 @@ extension ProductStage {
     for operation in candidates {
       for data in operation.writes { data.hasWriterWithOwnSettings = true }
     }
-    return graph.operations.filter { operation in
+    return Chunks.filter(graph.operations) { operation in
       operation.value.settings != nil || operation.requestedIsolation != nil
         || (operation.reads + operation.writes).contains(where: \.hasWriterWithOwnSettings)
     }

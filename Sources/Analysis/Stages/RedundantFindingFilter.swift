@@ -1,9 +1,10 @@
 import Expressions
 import Knowledge
+import Parallel
 
 /// Removes a general finding if a more specific finding covers the same subject or one of its
 /// dependencies. A minor finding never replaces a finding of medium or higher severity.
-struct RedundantFindingFilter {
+struct RedundantFindingFilter: Sendable {
   private let components: [String: Record]
 
   init(_ facts: FactBase) {
@@ -22,7 +23,7 @@ struct RedundantFindingFilter {
       reported[finding.rule.category, default: [:]].merge(
         [ObjectIdentifier(finding.subject.record): finding.rule.severity], uniquingKeysWith: max)
     }
-    return found.filter { _, finding in
+    return Chunks.filter(found) { [reported] _, finding in
       let specific = finding.rule.unlessFound
       guard !specific.isEmpty else { return true }
       let record = finding.subject.record

@@ -36,18 +36,15 @@ public struct SettingCheck {
       description.stores.entries.map { entry in
         (entry.name, knowledge.reference(of: entry.value)?.product)
       }, uniquingKeysWith: { first, _ in first })
-    let storesOf = Dictionary(
-      description.data.entries.map { ($0.name, $0.value.allStores.map { "\($0.value)" }) },
-      uniquingKeysWith: { first, _ in first })
     var problems: [SettingProblem] = []
     for entry in description.stores.entries {
       guard let product = products[entry.name] ?? nil else { continue }
       problems += Self.problems(entry.value.settings?.value, [product])
     }
-    for entry in description.operations.entries {
+    for entry in description.operations.entries where entry.value.settings != nil {
       let touched = entry.value.reads.values + entry.value.writes.values
-      let stores = touched.flatMap { storesOf["\($0)"] ?? [] }
-      let known = stores.compactMap { products[$0] ?? nil }
+      let stores = touched.flatMap { description.data["\($0)"]?.value.allStores ?? [] }
+      let known = stores.compactMap { products["\($0.value)"] ?? nil }
       // The setting may belong to a store whose product is not in the catalog.
       guard known.count == stores.count else { continue }
       problems += Self.problems(entry.value.settings?.value, known)
