@@ -128,6 +128,12 @@ public struct Analyzer: Sendable {
     return facts
   }
 
+  /// Builds the facts without the estimates, budgets and requirements, which take most of the time.
+  package func guarantees(of description: SystemDescription, in file: SourceFile) -> FactBase {
+    FactBuilder(description.namingProducts(by: knowledge), file: file, knowledge: knowledge)
+      .buildWithoutEstimates()
+  }
+
   /// Analyzes a spec that was read from `file`.
   public func analyze(
     _ description: SystemDescription, in file: SourceFile, options: AnalysisOptions = .init()
@@ -142,7 +148,8 @@ public struct Analyzer: Sendable {
     search: @escaping ModelSearch
   ) -> Analysis {
     let description = description.namingProducts(by: knowledge)
-    let ruleIndex = Background { RegressionRules.Index(knowledge.findings) }
+    // Building the facts is mostly serial, so another core compiles the conditions meanwhile.
+    let compiling = Background { prepareConditions() }
     let (facts, numbers) = FactBuilder(description, file: file, knowledge: knowledge).build()
     let graph = facts.graph
     let (operations, dataNeeds) = fillNeeds(facts)
@@ -157,13 +164,13 @@ public struct Analyzer: Sendable {
       facts: facts, rules: knowledge.findings,
       acceptedRisks: acceptedRisks(description, options), presumptions: knowledge.presumptions,
       practices: description.practices?.value.stated ?? [:], harm: knowledge.harm)
+    compiling.take()
     let (matches, findingQuestions) = find(stage, facts)
     let (found, describing) = filter.withoutRedundant(matches, rules: knowledge.findings)
     let ruleFindings = found.map(\.finding)
     let violations = Background { search(facts, Array(ruleFindings.prefix(describing))) }
     let order = FindingOrder(weights: knowledge.weights)
     if let screen = options.screen {
-      _ = ruleIndex.take()
       let (reported, suppressed, commentWarnings) = filter.applied(
         to: stage.merging(violations.take(), into: found).compactMap { rule, finding in
           screen(finding).map { (rule: rule, finding: $0) }
@@ -183,7 +190,7 @@ public struct Analyzer: Sendable {
     }
     var remedies = RemedyStage(
       knowledge: knowledge, facts: facts, operations: operations,
-      regressionRules: RegressionRules(ruleIndex.take(), findings: ruleFindings))
+      regressionRules: RegressionRules(knowledge.findings, facts: facts, findings: ruleFindings))
     // This call only warms the remedy cache. Remedies are assigned below, because the search limit
     // is applied in the final order of the findings, which depends on the violations.
     _ = remedies.withRemedies(
@@ -209,6 +216,12 @@ public struct Analyzer: Sendable {
           .steps(findings: findings, decisions: decisions)
       },
       numbers: numbers, clashes: clashes)
+  }
+
+  /// Compiles the start of each finding rule for the kinds of subject that every spec has.
+  private func prepareConditions() {
+    let kinds: [SubjectKind] = [.system, .operation, .data, .store]
+    for rule in knowledge.findings where kinds.contains(rule.subject) { rule.when.prepare() }
   }
 
   func fillNeeds(_ facts: FactBase) -> ([OperationAnalysis], [Needs]) {

@@ -1,5 +1,4 @@
 import Diagnostics
-import Parallel
 
 /// A parsed, checked and compiled expression that can be evaluated repeatedly.
 ///
@@ -53,15 +52,19 @@ public struct Program: Sendable {
       slotCount = Frame.defaultSlotCount
     }
 
+    /// The conjuncts of a trusted expression. The array is empty for any other expression.
+    var conjuncts: [DeferredNode] {
+      switch root {
+      case let logic as LogicNode:
+        (0..<logic.operands.count).compactMap { logic.operands[$0] as? DeferredNode }
+      case let part as DeferredNode: [part]
+      default: []
+      }
+    }
+
     var fields: [(record: String, field: String)] {
-      let parts =
-        switch root {
-        case let logic as LogicNode:
-          (0..<logic.operands.count).compactMap { logic.operands[$0] as? DeferredNode }
-        case let part as DeferredNode: [part]
-        default: [DeferredNode]()
-        }
-      return parts.reduce(into: ownFields) { fields, part in
+      guard ownFields.isEmpty else { return ownFields }
+      return conjuncts.reduce(into: []) { fields, part in
         for field in part.body.fields where !fields.contains(where: { $0 == field }) {
           fields.append(field)
         }
@@ -104,6 +107,9 @@ public struct Program: Sendable {
 
   /// The declared fields that the expression reads, without duplicates, in source order.
   public var referencedFields: [(record: String, field: String)] { body.fields }
+
+  /// Compiles the first conjunct of a trusted expression now, because every evaluation needs it.
+  package func prepare() { _ = body.conjuncts.first?.body }
 
   /// Compiles an expression.
   ///
@@ -196,47 +202,6 @@ public struct Program: Sendable {
   /// Converts an evaluation error to a diagnostic.
   public func diagnostic(for error: EvaluationError) -> Diagnostic {
     Diagnostic(.error, error.message, at: location(of: error))
-  }
-}
-
-/// Conditions that are evaluated for many subjects.
-///
-/// Iteration needs no reference counting, so it scales across cores (see `SharedList`).
-public struct ConditionList: Sendable {
-  private let bodies: SharedList<Program.Body>
-
-  public init(_ conditions: [Program]) { bodies = SharedList(conditions.map(\.body)) }
-
-  /// Evaluates every condition with the same bindings, and calls `visit` in order with the index of
-  /// each one that is true or unknown. A condition that results in an error counts as false.
-  public func forEachHolding(
-    _ bindings: [Value], supposing supposition: Supposition? = nil,
-    _ visit: (Int, Outcome) -> Void
-  ) {
-    Frame.with(bindings, slotCount: Frame.defaultSlotCount, nil, supposition) { frame in
-      // Memoization is worthwhile only if there are enough conditions to share subexpressions.
-      if bodies.count >= 16 { frame.memo = Memo() }
-      defer { frame.memo?.deallocate() }
-      bodies.forEach { index, body in
-        body.check(bindings)
-        frame.budget = Program.fullBudget
-        let truth = body.within(&frame) { $1.truth(&$0) }
-        guard truth != .no, frame.budget >= 0 else { return true }
-        if truth == .yes {
-          visit(index, .holds)
-        } else if case .unknown(let facts) = frame.neither {
-          visit(index, .unknown(facts))
-        }
-        return true
-      }
-    }
-  }
-
-  /// The result of a condition that is true or unknown.
-  public enum Outcome {
-    case holds
-    /// The facts that would determine the result.
-    case unknown(UnknownFacts)
   }
 }
 

@@ -126,6 +126,7 @@ package struct VerificationReport: Sendable {
   /// The total work is limited, so the later violations of a large spec get no fix.
   package func causes(of violations: [Check]) -> [Cause] {
     var attempts = Self.bytesForFixes / max(facts.file.bytes.count, 1)
+    let spec = EditedSpec(facts.file)
     var explained: Set<Check.ID> = []
     var causes: [Cause] = []
     for check in violations where explained.insert(check.id).inserted {
@@ -133,7 +134,8 @@ package struct VerificationReport: Sendable {
       if attempts > 0 {
         let budget = min(attempts, Self.attemptsPerFix)
         var search = FixSearch(
-          knowledge: knowledge, original: checker, facts: facts, checks: checks, budget: budget)
+          knowledge: knowledge, original: checker, spec: spec, facts: facts, checks: checks,
+          budget: budget)
         fix = search.fix(check)
         attempts -= max(budget - search.budget, 1)
       }

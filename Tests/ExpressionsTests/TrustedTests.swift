@@ -60,6 +60,17 @@ struct TrustedTests {
     #expect(location.file.text(of: location.span) == "limit % 0")
   }
 
+  @Test(arguments: [
+    (["operation.rate > 1.0", "operation.name == 'x'", "operation.commutative"], ["name"]),
+    (["operation.rate > 1.0", "operation.name == 'place'"], ["rate", "name"]),
+    (["operation.name == 'x' && operation.rate > 1.0"], ["name", "rate"]),
+  ])
+  func `only the first false conjunct decides a condition`(parts: [String], fields: [String]) {
+    let program = Program.trusted(parts, in: ExpressionFixture.environment, yielding: .bool)
+    let deciding = ConditionList([program]).decidingFields(Self.bindings)
+    #expect(deciding.map { $0.map(\.field) } == [fields])
+  }
+
   @Test func `a trusted template renders like an eagerly compiled one`() throws {
     let text = "{{'{operation.name}'}} at {limit}: {operation.writes.map(d, d.name).join(', ')}"
     let whole = try #require(TextTemplate.compile(text, in: ExpressionFixture.environment).0)

@@ -1,7 +1,28 @@
+import Analysis
+import Diagnostics
+import Foundation
+import SystemModel
 import Testing
 import Verification
 
 struct FixTests {
+  @Test(arguments: [
+    "collaborative-editor", "iot-telemetry", "order-platform", "payments-ledger",
+    "settlement-network", "social-feed",
+  ])
+  func `the model does not depend on estimates`(starter: String) throws {
+    let path = URL(fileURLWithPath: #filePath)
+      .appending(path: "../../../templates/systems/\(starter).yaml").standardized
+    let text = try String(contentsOf: path, encoding: .utf8)
+    let file = SourceFile(name: "system.yaml", text: text)
+    let description = try #require(SystemDescription.read(file).0)
+    let facts = Analyzer(knowledge: knowledge).guarantees(of: description, in: file)
+    let checks = Verifier(knowledge: knowledge).verify(description, facts: facts).checks
+    func shown(_ check: Check) -> String { "\(check.id) \(Expected(check)) \(check.states)" }
+    #expect(!checks.isEmpty)
+    #expect(checks.map(shown) == (try verify(text).checks.map(shown)))
+  }
+
   /// The first cause of a spec, and the spec with its fix applied.
   private func fixed(_ text: String) throws -> (cause: VerificationReport.Cause, text: String) {
     let report = try verify(text)

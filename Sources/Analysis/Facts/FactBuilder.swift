@@ -55,6 +55,33 @@ struct FactBuilder: @unchecked Sendable {
 
   /// - Parameter overrides: The settings that replace those in the spec, keyed by store name.
   func build(overrides: [String: [String: String]] = [:]) -> (FactBase, SystemNumbers) {
+    let (system, products) = fillComponents(overrides: overrides)
+    let numbers = NumbersBuilder(graph: graph, assumed: assumed).build()
+    fillOperations(products, numbers)
+    finish(system)
+    base.budgets = BudgetSheet(graph, knowledge: knowledge)
+    BudgetFacts(base: base).fill()
+    return (base, numbers)
+  }
+
+  /// Builds the facts that do not depend on estimates or budgets. The others stay unknown.
+  func buildWithoutEstimates() -> FactBase {
+    let (system, products) = fillComponents(overrides: [:])
+    fillOperations(products, nil)
+    finish(system)
+    return base
+  }
+
+  private func finish(_ system: Expressions.Record) {
+    fillSystem(system)
+    CatalogFacts(base: base, graph: graph).fill()
+    collectSubjects(system)
+  }
+
+  /// Links the graph and fills in the facts about everything except the operations and the system.
+  private func fillComponents(overrides: [String: [String: String]])
+    -> (system: Expressions.Record, products: ProductStage)
+  {
     Linker(graph: graph).link()
     let system = fill(
       Expressions.Record(type: FactTypes.system.type, path: ""), FactTypes.system, nil, graph)
@@ -83,13 +110,8 @@ struct FactBuilder: @unchecked Sendable {
     fillStores()
     let products = ProductStage(knowledge: knowledge, base: base, graph: graph)
     products.run(overrides: overrides)
-    let numbers = fillRest(products)
-    fillSystem(system)
-    CatalogFacts(base: base, graph: graph).fill()
-    base.budgets = BudgetSheet(graph, knowledge: knowledge)
-    BudgetFacts(base: base).fill()
-    collectSubjects(system)
-    return (base, numbers)
+    fillRest()
+    return (system, products)
   }
 
   // MARK: Specified facts
@@ -99,9 +121,8 @@ struct FactBuilder: @unchecked Sendable {
     for node in graph.stores { fillSpecified(node.record, FactTypes.store, RecordView(node.value)) }
   }
 
-  /// Fills the remaining facts once store guarantees are known. Operations and data items can
-  /// number in the thousands, so they are processed in parallel.
-  private func fillRest(_ products: ProductStage) -> SystemNumbers {
+  /// Fills the facts about components and data items once store guarantees are known.
+  private func fillRest() {
     for node in graph.services {
       fillSpecified(node.record, FactTypes.service, RecordView(node.value))
       compute(node.record, FactTypes.service, Located(node: node, graph: graph))
@@ -129,7 +150,9 @@ struct FactBuilder: @unchecked Sendable {
       builder.fillSpecified(node.record, FactTypes.data, RecordView(node.value))
       builder.compute(node.record, FactTypes.data, Located(node: node, graph: builder.graph))
     }
-    let numbers = NumbersBuilder(graph: graph, assumed: assumed).build()
+  }
+
+  private func fillOperations(_ products: ProductStage, _ numbers: SystemNumbers?) {
     let sharedSurvival = description.requirements?.value.survive
     inChunks(Array(graph.operations.indices)) { builder, index in
       let node = builder.graph.operations[index]
@@ -140,12 +163,12 @@ struct FactBuilder: @unchecked Sendable {
       builder.setRequirements(node)
       builder.compute(
         node.record, FactTypes.operation, Located(node: node, graph: builder.graph))
+      guard let numbers else { return }
       let survive = node.value.requirements?.value.survive ?? sharedSurvival
       builder.compute(
         node.record, OperationNumberFacts.computations,
         .init(numbers: numbers.operations[index], mustSurvive: survive?.value))
     }
-    return numbers
   }
 
   /// Runs `work` on each node in parallel.

@@ -67,10 +67,8 @@ struct ProductSearch {
           // When a lock is replaced, only the lock moves to new nodes, so findings about the
           // current store do not apply.
           {
-            search.regressionRules.triggered(
-              of: subjectsToCheck(subjects), in: search.facts, supposing: $0
-            ).isSubset(
-              of: before)
+            search.regressionRules.triggered(of: subjectsToCheck(subjects), supposing: $0)
+              .isSubset(of: before)
           })
       else { continue }
       let rank = (candidate.rank(changing: settings.count), candidate.catalogIndex)

@@ -20,11 +20,6 @@ struct RemedyTargets {
     detections = index(graph.detections)
   }
 
-  /// The kinds of subject whose findings a store's settings can fix.
-  static let kinds: Set<SubjectKind> = [
-    .store, .operation, .data, .coordination, .failureDetection,
-  ]
-
   /// The maximum number of stores to try for one finding.
   private static let storeLimit = 12
 

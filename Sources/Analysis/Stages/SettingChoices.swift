@@ -6,8 +6,8 @@ struct SettingChoice {
   let values: [(setting: ProductSetting, value: String)]
   /// The new values by setting name.
   let changes: [String: String]
-  /// The guarantees that the product provides with these values.
-  let guarantees: ProvidedFacts
+  /// An ID that is equal for the choices under which the product provides the same guarantees.
+  let guarantees: Int
 
   /// The number of values that are not the product's default. Restoring a default is the simplest
   /// fix.
@@ -28,6 +28,7 @@ final class SettingChoices {
   /// For each candidate, the indices of its setting and of the conditions that read the setting.
   private let readers: [(setting: Int, conditions: Set<Int>)]
   private let configuration: ProductConfiguration?
+  private var guaranteeIDs: [ProvidedFacts: Int] = [:]
 
   /// The candidate changes to a single setting.
   private(set) lazy var singles = candidates.indices.compactMap { choice(of: [$0]) }
@@ -86,9 +87,9 @@ final class SettingChoices {
   private func choice(of indices: [Int]) -> SettingChoice? {
     let values = indices.map { candidates[$0] }
     let changes = Dictionary(values.map { ($0.setting.names[0], $0.value) }) { first, _ in first }
-    guard let guarantees = configuration?.settle(changing: changes).outcome.facts else {
-      return nil
-    }
+    guard let facts = configuration?.settle(changing: changes).outcome.facts else { return nil }
+    let guarantees = guaranteeIDs[facts] ?? guaranteeIDs.count
+    if guarantees == guaranteeIDs.count { guaranteeIDs[facts] = guarantees }
     return SettingChoice(values: values, changes: changes, guarantees: guarantees)
   }
 }

@@ -152,7 +152,7 @@ struct SettingSearch {
     let dependsOnSettings =
       !reads.isDisjoint(with: Self.rawSettings)
       || target.operations.contains { $0.effectiveStores[target.store.name] != nil }
-    var rejected: Set<ProvidedFacts> = []
+    var rejected: Set<Int> = []
     for choice in choices where found.count < 12 && budget > 0 {
       guard !rejected.contains(choice.guarantees) else { continue }
       let changed = variants.changedFacts(of: target.store, changing: choice.changes)
@@ -188,10 +188,10 @@ struct SettingSearch {
         continue
       }
       let after = regressionRules.triggered(
-        of: subjects, in: facts,
+        of: subjects,
         supposing: variants.variant(of: target.store, changing: choice.changes, for: users)
           .supposition,
-        before: before, changed: changed)
+        changed: changed)
       let more = after.subtracting(before)
       if more.isEmpty {
         // A store that cannot tolerate a node failure counts as one more finding, even if no rule

@@ -1,4 +1,7 @@
 import Diagnostics
+import Parallel
+import SystemModel
+import YAMLDocument
 
 /// A spec after a series of edits, together with its differences from the original.
 struct EditedSpec {
@@ -12,6 +15,14 @@ struct EditedSpec {
 
   var file: SourceFile {
     parts.count == 1 ? parts[0].text.file : SourceFile(joining: parts.map(\.text.file))
+  }
+
+  /// Decodes the spec. Returns `nil` if it has errors.
+  func description() -> SystemDescription? {
+    guard parts.count == 1 else { return SystemDescription.read(file).0 }
+    let (root, problems) = parts[0].text.parsed.value
+    guard let root, !problems.contains(where: { $0.severity == .error }) else { return nil }
+    return SystemDescription.decode(root, in: file).0
   }
 
   /// The replacements relative to the original text, in ascending order and without overlaps.
@@ -29,7 +40,7 @@ struct EditedSpec {
   func applying(_ edits: [SpecEdit]) -> EditedSpec? {
     var result = self
     for edit in edits {
-      let editors = result.parts.map { SpecEditor($0.text.file) }
+      let editors = result.parts.map { SpecEditor($0.text.file, root: $0.text.parsed.value.root) }
       guard let part = editors.firstIndex(where: { $0?.declaresSubject(of: edit) == true }),
         let changes = editors[part]?.replacements(for: edit)
       else { return nil }
@@ -43,9 +54,16 @@ struct EditedSpec {
 
 /// One file after a series of replacements.
 private struct EditedText {
-  var file: SourceFile
+  private(set) var file: SourceFile
+  /// The YAML content of `file`, which is parsed on first use.
+  private(set) var parsed: Once<(root: YAMLNode?, diagnostics: [Diagnostic])>
   /// The replacements relative to the file's original text.
-  var replacements: [TextReplacement] = []
+  private(set) var replacements: [TextReplacement] = []
+
+  init(file: SourceFile) {
+    self.file = file
+    parsed = Once { YAMLComposer.compose(file) }
+  }
 
   /// Applies a change to the current text, merging it with the earlier replacements that it touches.
   mutating func apply(_ change: TextReplacement) {
@@ -75,5 +93,6 @@ private struct EditedText {
     replacements = before + [merged] + after
     bytes.replaceSubrange(start..<end, with: change.text.utf8)
     file = SourceFile(name: file.name, bytes: bytes)
+    parsed = Once { [file] in YAMLComposer.compose(file) }
   }
 }

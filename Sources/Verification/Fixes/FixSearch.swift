@@ -1,6 +1,7 @@
 import Analysis
 import Diagnostics
 import Knowledge
+import Parallel
 import SystemModel
 
 /// Searches for edits under which a violated check passes and no other check gets worse.
@@ -14,6 +15,8 @@ struct FixSearch {
 
   let knowledge: KnowledgeBase
   let original: Checker
+  /// The unedited spec and its facts.
+  let spec: EditedSpec
   let facts: FactBase
   let checks: [Check]
   /// How many more edited specs may be checked.
@@ -22,7 +25,10 @@ struct FixSearch {
   private struct Attempt {
     let steps: [Candidate]
     let spec: EditedSpec
-    let facts: FactBase
+    /// The facts that the model is built from.
+    let guarantees: FactBase
+    /// All facts, which are computed only if the search continues from this attempt.
+    let facts: Once<FactBase>
     let checker: Checker
     /// The first check that prevents this attempt from being a fix, or `nil` if it is a fix.
     var obstacle: Check?
@@ -31,7 +37,8 @@ struct FixSearch {
 
   mutating func fix(_ check: Check) -> VerifiedFix? {
     let start = Attempt(
-      steps: [], spec: EditedSpec(facts.file), facts: facts, checker: original, obstacle: check)
+      steps: [], spec: spec, guarantees: facts, facts: Once { [facts] in facts }, checker: original,
+      obstacle: check)
     guard var found = extend(start, target: check.id) else { return nil }
     // A later step can make an earlier one unnecessary.
     for step in found.steps.dropLast() {
@@ -57,7 +64,7 @@ struct FixSearch {
     let edited = Set(current.steps.flatMap(\.edits).map(\.components))
     var promising: [Attempt] = []
     let candidates = Candidates(
-      design: current.checker.design, witness: witness, facts: current.facts)
+      design: current.checker.design, witness: witness, facts: current.facts.value)
     for candidate in candidates.all
     where !candidate.edits.isEmpty
       && !candidate.edits.contains(where: { $0.isAssignment && edited.contains($0.components) })
@@ -81,20 +88,21 @@ struct FixSearch {
     budget -= 1
     guard let spec = base.spec.applying(steps.flatMap(\.edits)) else { return nil }
     let file = spec.file
-    guard let description = SystemDescription.read(file).0 else { return nil }
-    // Reuse the facts if possible. Computing them takes five times as long as all checks, and most
-    // edits do not change them.
+    guard let description = spec.description() else { return nil }
+    // Most edits do not change the facts, and computing them takes longer than all checks.
     let isStale = steps.flatMap(\.edits).contains {
       DesignReader.changesFacts($0, of: base.checker.design)
     }
-    let facts =
-      isStale ? Analyzer(knowledge: knowledge).facts(of: description, in: file) : base.facts
+    let analyzer = Analyzer(knowledge: knowledge)
+    let guarantees = isStale ? analyzer.guarantees(of: description, in: file) : base.guarantees
+    let facts = isStale ? Once { analyzer.facts(of: description, in: file) } : base.facts
     let checker = Checker(
-      planner: Planner(DesignReader.read(description, facts: facts, knowledge: knowledge)),
+      planner: Planner(DesignReader.read(description, facts: guarantees, knowledge: knowledge)),
       cache: original.cache, weights: original.weights, rules: original.rules)
     let stores = zip(original.design.stores, checker.design.stores)
     guard !stores.contains(where: { !$0.isMisconfigured && $1.isMisconfigured }) else { return nil }
-    var attempt = Attempt(steps: base.steps + steps, spec: spec, facts: facts, checker: checker)
+    var attempt = Attempt(
+      steps: base.steps + steps, spec: spec, guarantees: guarantees, facts: facts, checker: checker)
     // Reject an edit that makes the check inapplicable, because that does not count as passing.
     guard let planned = checker.planner.check(target) else { return nil }
     let result = checker.run(planned)

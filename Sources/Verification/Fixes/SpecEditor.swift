@@ -10,10 +10,9 @@ struct SpecEditor {
   private let root: YAMLNode
   private let isJSON: Bool
 
-  init?(_ file: SourceFile) {
-    guard let root = YAMLComposer.compose(file).root, let first = root.pairs?.first else {
-      return nil
-    }
+  /// - Parameter root: The parsed content of `file`.
+  init?(_ file: SourceFile, root: YAMLNode?) {
+    guard let root, let first = root.pairs?.first else { return nil }
     bytes = file.bytes
     self.root = root
     isJSON =

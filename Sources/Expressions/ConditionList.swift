@@ -1,0 +1,59 @@
+import Parallel
+
+/// Conditions that are evaluated for many subjects.
+///
+/// Iteration needs no reference counting, so it scales across cores (see `SharedList`).
+public struct ConditionList: Sendable {
+  private let bodies: SharedList<Program.Body>
+
+  public init(_ conditions: [Program]) { bodies = SharedList(conditions.map(\.body)) }
+
+  /// Evaluates every condition with the same bindings, and calls `visit` in order with the index of
+  /// each one that is true or unknown. A condition that results in an error counts as false.
+  public func forEachHolding(
+    _ bindings: [Value], supposing supposition: Supposition? = nil,
+    _ visit: (Int, Outcome) -> Void
+  ) {
+    Frame.with(bindings, slotCount: Frame.defaultSlotCount, nil, supposition) { frame in
+      // Memoization is worthwhile only if there are enough conditions to share subexpressions.
+      if bodies.count >= 16 { frame.memo = Memo() }
+      defer { frame.memo?.deallocate() }
+      bodies.forEach { index, body in
+        body.check(bindings)
+        frame.budget = Program.fullBudget
+        let truth = body.within(&frame) { $1.truth(&$0) }
+        guard truth != .no, frame.budget >= 0 else { return true }
+        if truth == .yes {
+          visit(index, .holds)
+        } else if case .unknown(let facts) = frame.neither {
+          visit(index, .unknown(facts))
+        }
+        return true
+      }
+    }
+  }
+
+  /// Returns, for each condition, the fields that must change for its result to change.
+  ///
+  /// If a trusted condition has a false conjunct, these are the fields of that conjunct, and the
+  /// later conjuncts are not compiled. Otherwise, they are all fields that the condition reads.
+  package func decidingFields(_ bindings: [Value]) -> [[(record: String, field: String)]] {
+    Frame.with(bindings, slotCount: Frame.defaultSlotCount) { frame in
+      frame.memo = Memo()
+      defer { frame.memo?.deallocate() }
+      return (0..<bodies.count).map { index in
+        let body = bodies[index]
+        body.check(bindings)
+        frame.budget = Program.fullBudget
+        return (body.conjuncts.first { $0.truth(&frame) == .no }?.body ?? body).fields
+      }
+    }
+  }
+
+  /// The result of a condition that is true or unknown.
+  public enum Outcome {
+    case holds
+    /// The facts that would determine the result.
+    case unknown(UnknownFacts)
+  }
+}
