@@ -55,7 +55,7 @@ package struct JSONReport: Sendable {
     add("system", system)
     add("counts", counts)
     addAll("assumptions", analysis.assumptions) { assumption($0) }
-    Background { [analysis] in _ = analysis.steps }
+    let steps = Background { analysis.steps }
     let advice = ConsistencyAdvice.all(in: analysis)
     addAll("operations", Array(analysis.operations.indices)) {
       operation($0, analysis.operations[$0], advice[$0])
@@ -69,7 +69,7 @@ package struct JSONReport: Sendable {
     addAll("questions", analysis.questions) { question($0) }
     let clashes = analysis.clashes.map(NumbersJSON(analysis: analysis).clash)
     addAll("conflicts", clashes + analysis.ruleConflicts.map(conflict)) { $0 }
-    addAll("steps", analysis.steps) { step($0) }
+    addAll("steps", steps.take()) { step($0) }
     addAll(
       "next_steps",
       NextSteps(report: report, text: \.sentence, plain: { $0 }, name: { $0 }).steps
