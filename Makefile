@@ -10,7 +10,7 @@ RELEASE := .build/release/dsdesign
 # To use a debugger or to recompile single files, set DEBUG_FLAGS=. The index store cannot be disabled
 # entirely, because SwiftPM reads it to discover tests on Linux.
 DEBUG_FLAGS ?= -Xswiftc -gnone -Xswiftc -index-ignore-system-modules \
-  -Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswiftc 2
+  -Xswiftc -whole-module-optimization -Xswiftc -disable-batch-mode -Xswiftc -num-threads -Xswiftc 2
 # On Linux, link the Swift runtime statically so that the installed binary does not need a toolchain.
 # The frontend flag compiles type metadata lookups, which the runtime would otherwise resolve by name at startup.
 RELEASE_FLAGS ?= -Xswiftc -gnone -Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors \
