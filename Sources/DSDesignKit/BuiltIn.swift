@@ -41,7 +41,7 @@ package enum BuiltIn {
   }
 
   /// The template for the default report.
-  static let shortTemplate = ReportTemplate(template("report/short.mustache"))
+  static var shortTemplate: ReportTemplate { ReportTemplate(template("report/short.mustache")) }
 
   package static func template(_ path: String) -> String {
     EmbeddedFiles.text(of: "templates/\(path)") ?? ""
