@@ -7,7 +7,7 @@ extension Compiler {
   mutating func call(_ call: Syntax.Call, _ span: SourceSpan) -> Part {
     if let target = call.target {
       if let macro = comprehension(call, of: target, span) { return macro }
-      if let (name, isRooted) = target.qualifiedName,
+      if environment.hasQualifiedFunctions, let (name, isRooted) = target.qualifiedName,
         !locals.contains(where: { $0.name == name.prefix { $0 != "." } })
       {
         let full = "\(name).\(call.name)"

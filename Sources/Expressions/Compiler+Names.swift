@@ -37,6 +37,7 @@ extension Compiler {
     if !isRooted, !expansions.contains(where: { $0.record != nil }),
       let expression = environment.names[name]
     {
+      usesNames = true
       return expand(name, expression, span)
     }
     for candidate in isRooted ? [name] : environment.candidates(for: name) {

@@ -30,6 +30,8 @@ struct Compiler {
   /// The maximum number of locals in scope at the same time.
   var localCount = 0
   var fields: [(record: String, field: String)] = []
+  /// Whether a `let` name has been expanded.
+  var usesNames = false
 
   init(_ environment: Environment) { self.environment = environment }
 

@@ -64,17 +64,24 @@ final class DeferredNode: Node, @unchecked Sendable {
 /// test.
 final class CompiledConditions: Sendable {
   private let bodies = Mutex<[String: Program.Body]>([:])
+  /// The cache of the same environment without `let` names. It holds the subexpressions that use
+  /// none of the names, so that all rules share them.
+  let withoutNames: CompiledConditions?
   /// The cache of compiled `let` names for the environment.
   let names = ExpansionCache()
 
+  init(withoutNames: CompiledConditions?) { self.withoutNames = withoutNames }
+
   /// - Parameter text: The expression, which must be known to compile.
   func body(of text: String, in environment: Environment) -> Program.Body {
-    if let known = bodies.withLock({ $0[text] }) { return known }
+    if let known = withoutNames?.body(of: text) ?? body(of: text) { return known }
     let (program, problems) = Program.compile(text, in: environment)
-    guard let program else {
+    guard let body = program?.body else {
       fatalError("'\(text)' is trusted but does not compile: \(problems.first?.message ?? "")")
     }
-    bodies.withLock { $0[text] = program.body }
-    return program.body
+    (body.usesNames ? self : withoutNames ?? self).bodies.withLock { $0[text] = body }
+    return body
   }
+
+  private func body(of text: String) -> Program.Body? { bodies.withLock { $0[text] } }
 }

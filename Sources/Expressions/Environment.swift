@@ -1,16 +1,18 @@
 /// The record types, variables and functions that an expression can use.
 ///
-/// An environment is cheap to copy, because its tables are built once.
+/// An environment holds a single reference, because every rule keeps several copies.
 public struct Environment: Sendable {
   /// The declarations that are shared by environments that differ in their variables.
   private final class Declarations: Sendable {
     let records: [String: RecordType]
     let functions: [String: [Overload]]
+    let hasDottedFunctions: Bool
 
     init(_ records: [RecordType], _ functions: [FunctionDeclaration]) {
       self.records = Dictionary(
         records.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
       self.functions = Dictionary(grouping: functions.map { Overload($0) }, by: \.declaration.name)
+      hasDottedFunctions = functions.contains { $0.name.utf8.contains(UInt8(ascii: ".")) }
     }
   }
 
@@ -28,21 +30,47 @@ public struct Environment: Sendable {
     }
   }
 
-  private let declarations: Declarations
-  private var table: Variables
-  private var definitions: [String: [DefinedField]]
+  private struct Contents {
+    let declarations: Declarations
+    var table: Variables
+    var definitions: [String: [DefinedField]]
+    var names: [String: String] = [:]
+    var expandedFields = ExpansionCache()
+    let isChecked: Bool
+    let container: String
+  }
+
+  /// Each storage has its own cache, because compiled code is valid only in the environment in
+  /// which it was compiled.
+  private final class Storage: Sendable {
+    let contents: Contents
+    let conditions: CompiledConditions
+
+    init(_ contents: Contents, _ conditions: CompiledConditions) {
+      (self.contents, self.conditions) = (contents, conditions)
+    }
+  }
+
+  private let storage: Storage
+
+  private init(_ contents: Contents, withoutNames: CompiledConditions? = nil) {
+    storage = Storage(contents, CompiledConditions(withoutNames: withoutNames))
+  }
+
+  private var declarations: Declarations { storage.contents.declarations }
+  private var table: Variables { storage.contents.table }
   /// The expression of each `let` name.
-  private(set) var names: [String: String] = [:]
+  var names: [String: String] { storage.contents.names }
   /// The cache of trusted conditions compiled in this environment.
-  private(set) var conditions = CompiledConditions()
+  var conditions: CompiledConditions { storage.conditions }
   /// The cache of defined fields. It remains valid when `let` names are added, because defined
   /// fields cannot use those names.
-  private(set) var expandedFields = ExpansionCache()
+  var expandedFields: ExpansionCache { storage.contents.expandedFields }
   /// Whether types are checked at compile time. If not, errors occur at run time, and only when
   /// evaluation reaches them.
-  public let isChecked: Bool
+  public var isChecked: Bool { storage.contents.isChecked }
   /// The namespace for name resolution. In `a.b`, `x` resolves to `a.b.x`, `a.x` or `x`.
-  public let container: String
+  public var container: String { storage.contents.container }
 
   /// Creates an environment with the standard functions plus `functions`.
   ///
@@ -56,11 +84,11 @@ public struct Environment: Sendable {
     container: String = "", isChecked: Bool = true, zoneOffset: ZoneOffset? = nil
   ) {
     let standard = zoneOffset.map { FunctionDeclaration.standard(zoneOffset: $0) }
-    declarations = Declarations(records, (standard ?? FunctionDeclaration.standard) + functions)
-    self.definitions = Dictionary(grouping: definitions, by: \.record)
-    table = Variables(variables)
-    self.isChecked = isChecked
-    self.container = container
+    self.init(
+      Contents(
+        declarations: Declarations(records, (standard ?? FunctionDeclaration.standard) + functions),
+        table: Variables(variables), definitions: Dictionary(grouping: definitions, by: \.record),
+        isChecked: isChecked, container: container))
   }
 
   /// An environment without type checking, for values with no declared shape, such as arbitrary
@@ -77,7 +105,7 @@ public struct Environment: Sendable {
   /// Returns a copy with `variables` appended.
   public func adding(variables: [(name: String, type: ValueType)]) -> Environment {
     changed {
-      $0.table = Variables($0.variables + variables)
+      $0.table = Variables($0.table.variables + variables)
       $0.expandedFields = ExpansionCache()
     }
   }
@@ -94,16 +122,20 @@ public struct Environment: Sendable {
   /// Returns a copy with additional named expressions. Macro variables shadow them.
   public func adding(names: [String: String]) -> Environment {
     guard !names.isEmpty else { return self }
-    return changed { $0.names.merge(names) { $1 } }
+    var contents = storage.contents
+    contents.names.merge(names) { $1 }
+    // A name that hides a variable or a type changes the meaning of cached conditions.
+    let hidesNothing = names.keys.allSatisfy {
+      slot(of: $0) == nil && ValueType.denotations[$0] == nil
+    }
+    return Environment(
+      contents, withoutNames: self.names.isEmpty && hidesNothing ? conditions : nil)
   }
 
-  /// Returns a modified copy with an empty cache, because compiled code is valid only in the
-  /// environment in which it was compiled.
-  private func changed(_ change: (inout Environment) -> Void) -> Environment {
-    var other = self
-    change(&other)
-    other.conditions = CompiledConditions()
-    return other
+  private func changed(_ change: (inout Contents) -> Void) -> Environment {
+    var contents = storage.contents
+    change(&contents)
+    return Environment(contents)
   }
 
   /// The variables, in the order in which their values are passed.
@@ -111,7 +143,9 @@ public struct Environment: Sendable {
 
   public func record(_ name: String) -> RecordType? { declarations.records[name] }
 
-  func definitions(of record: String) -> [DefinedField] { definitions[record] ?? [] }
+  func definitions(of record: String) -> [DefinedField] {
+    storage.contents.definitions[record] ?? []
+  }
 
   /// The overloads of a function; empty if there is no such function.
   func functions(named name: String) -> [Overload] { declarations.functions[name] ?? [] }
@@ -120,6 +154,9 @@ public struct Environment: Sendable {
 
   /// Whether a dotted name can be something other than a field selection.
   var hasQualifiedNames: Bool { table.hasDottedNames || !container.isEmpty }
+
+  /// Whether `a.f()` can call a function named `a.f`.
+  var hasQualifiedFunctions: Bool { declarations.hasDottedFunctions }
 
   var functionNames: [String] { declarations.functions.keys.sorted() }
 

@@ -9,12 +9,16 @@ public struct Program: Sendable {
     let resultType: ValueType
     private let ownFields: [(record: String, field: String)]
     let root: Node
+    /// The conjuncts of a trusted expression. The array is empty for any other expression.
+    let conjuncts: [DeferredNode]
     let variableCount: Int
     let localCount: Int
     /// The number of local slots for a new frame, allowing for parts that are compiled later.
     private let slotCount: Int
     let sourceMap: SourceMap
     let names: [String: String]
+    /// Whether the compiled form depends on `names`.
+    let usesNames: Bool
 
     init(
       _ source: String, _ part: Compiler.Part, _ compiler: Compiler, _ sourceMap: SourceMap
@@ -22,7 +26,9 @@ public struct Program: Sendable {
       self.source = source
       self.sourceMap = sourceMap
       names = compiler.environment.names
+      usesNames = compiler.usesNames
       root = part.node
+      conjuncts = []
       resultType = part.type.concrete
       ownFields = compiler.fields
       variableCount = compiler.environment.variables.count
@@ -36,12 +42,14 @@ public struct Program: Sendable {
       source = conjuncts.joined(separator: Program.conjunction)
       sourceMap = SourceMap(source, at: nil)
       names = environment.names
+      usesNames = !names.isEmpty
       var start = 0
       let parts = conjuncts.map { text in
         defer { start += text.utf8.count + Program.conjunction.utf8.count }
         return DeferredNode(
           text, in: environment, SourceSpan(start: start, end: start + text.utf8.count))
       }
+      self.conjuncts = parts
       root =
         parts.count == 1
         ? parts[0] : LogicNode(.and, parts, SourceSpan(start: 0, end: source.utf8.count))
@@ -52,18 +60,8 @@ public struct Program: Sendable {
       slotCount = Frame.defaultSlotCount
     }
 
-    /// The conjuncts of a trusted expression. The array is empty for any other expression.
-    var conjuncts: [DeferredNode] {
-      switch root {
-      case let logic as LogicNode:
-        (0..<logic.operands.count).compactMap { logic.operands[$0] as? DeferredNode }
-      case let part as DeferredNode: [part]
-      default: []
-      }
-    }
-
     var fields: [(record: String, field: String)] {
-      guard ownFields.isEmpty else { return ownFields }
+      guard !conjuncts.isEmpty else { return ownFields }
       return conjuncts.reduce(into: []) { fields, part in
         for field in part.body.fields where !fields.contains(where: { $0 == field }) {
           fields.append(field)

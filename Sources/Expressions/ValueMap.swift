@@ -8,8 +8,20 @@
 /// Equal numbers are the same key regardless of type: `{1: 'a'}[1.0]` gives `'a'`. Entries keep
 /// their insertion order, but equality ignores it.
 public struct ValueMap: Sendable {
-  public let entries: [(key: Value, value: Value)]
-  private let keyIndex: KeyIndex
+  /// The contents are behind one reference, because the largest payload sets the size of `Value`.
+  private final class Storage: Sendable {
+    let entries: [(key: Value, value: Value)]
+    let keyIndex: KeyIndex
+
+    init(_ entries: [(key: Value, value: Value)], _ keyIndex: KeyIndex) {
+      (self.entries, self.keyIndex) = (entries, keyIndex)
+    }
+  }
+
+  private let storage: Storage
+
+  public var entries: [(key: Value, value: Value)] { storage.entries }
+  private var keyIndex: KeyIndex { storage.keyIndex }
 
   /// - Throws: `duplicateKey`, or `invalidArgument` for an unsupported key type.
   public init(_ entries: [(key: Value, value: Value)]) throws(EvaluationError) {
@@ -23,8 +35,7 @@ public struct ValueMap: Sendable {
         throw EvaluationError(.duplicateKey, "duplicate key \(entry.key.debugDescription)")
       }
     }
-    self.entries = entries
-    self.keyIndex = places
+    storage = Storage(entries, places)
   }
 
   /// Creates a map with string keys. If a key repeats, the first wins.
@@ -35,8 +46,7 @@ public struct ValueMap: Sendable {
     for (key, value) in entries where places.add(.string(ScalarString(key))) {
       kept.append((.string(key), value))
     }
-    self.entries = kept
-    self.keyIndex = places
+    storage = Storage(kept, places)
   }
 
   public var count: Int { entries.count }

@@ -142,15 +142,15 @@ extension EntryReader {
   /// Extends the environment with the `let` bindings. Each binding can use the earlier ones.
   func bindingNames(_ node: YAMLNode?, in environment: Environment) -> Environment {
     guard let node else { return environment }
-    var named = environment
+    var names: [String: String] = [:]
     for (name, key, value) in self.named(node, "'let'") {
       if environment.variables.contains(where: { $0.name == name }) {
         fail("'\(name)' is already defined", at: key)
       }
-      guard let expression = expression(value, in: named) else { continue }
-      named = named.adding(names: [name: expression])
+      let scope = isTrusted ? nil : environment.adding(names: names)
+      if let expression = expression(value, in: scope) { names[name] = expression }
     }
-    return named
+    return environment.adding(names: names)
   }
 
   /// Reads facts that are defined by an expression, keyed by record and then by name.

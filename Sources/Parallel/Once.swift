@@ -2,11 +2,11 @@ import Synchronization
 
 /// A value that is computed once, on first access. Concurrent callers wait for the result.
 package final class Once<Value: Sendable>: @unchecked Sendable {
-  private let compute: Mutex<(@Sendable () -> Value)?>
+  @usableFromInline let isKnown = Atomic(false)
   /// The computed value. It is written once, under the lock and before `isKnown` is set, so that
   /// reads need no lock.
   @usableFromInline @exclusivity(unchecked) var known: Value?
-  @usableFromInline let isKnown = Atomic(false)
+  private let compute: Mutex<(@Sendable () -> Value)?>
 
   /// - Parameter compute: The function that computes the value. It runs at most once and must not
   ///   access this value.

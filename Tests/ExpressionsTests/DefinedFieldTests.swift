@@ -45,6 +45,20 @@ struct DefinedFieldTests {
     }
   }
 
+  @Test func `a trusted condition uses the names of its own environment`() {
+    let base = Self.environment(Self.bounded)
+    func holds(_ text: String, with names: [String: String]) -> Bool {
+      Program.trusted([text], in: base.adding(names: names), yielding: .bool)
+        .evaluate([.record(ExpressionFixture.place), .int(3)]).isTrue
+    }
+    #expect(holds("bound > 5", with: ["bound": "limit * 2"]))
+    #expect(!holds("bound > 5", with: ["bound": "limit"]))
+    // The same text refers first to the variable, then to a name that hides it.
+    #expect(!holds("limit > 5", with: ["bound": "1"]))
+    #expect(holds("limit > 5", with: ["limit": "9"]))
+    #expect(!holds("limit > 5", with: [:]))
+  }
+
   @Test func `every use of a definition reports the fields that it reads`() throws {
     let environment = Self.environment(Self.bounded)
     for _ in 0..<2 {
