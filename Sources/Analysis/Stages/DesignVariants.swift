@@ -14,15 +14,12 @@ struct DesignVariant {
   let supposition: Supposition
 }
 
-/// Builds variants of a design. The changed stores are cached, because the same change is tried for
-/// many findings.
+/// Builds variants of a design.
 final class DesignVariants {
   private let facts: FactBase
   private let stage: ProductStage
   /// The requirements of each operation, by name.
   let needs: [String: Needs]
-  private var byChange: [Change: ChangedStore] = [:]
-  private var changedFacts: [Change: Set<String>] = [:]
   private var byGuarantees: [Guarantees: ChangedStore] = [:]
   private var configurations: [Deployment: ProductConfiguration] = [:]
   private var choices: [String: SettingChoices] = [:]
@@ -33,17 +30,12 @@ final class DesignVariants {
     let product: String?
   }
 
-  private struct Change: Hashable {
-    let deployment: Deployment
-    let settings: [String: String]
-  }
-
   private struct Guarantees: Hashable {
     let deployment: Deployment
     let provided: ProvidedFacts
   }
 
-  private struct ChangedStore {
+  struct ChangedStore {
     let node: StoreNode
     /// Copies of the records of the store's first `dataLimit` data items.
     let data: [Expressions.Record]
@@ -71,11 +63,23 @@ final class DesignVariants {
     of store: StoreNode, changing settings: [String: String], product: Product? = nil,
     for operations: [OperationNode] = []
   ) -> DesignVariant {
-    let changed = changed(store, settings, product)
+    variant(with: changed(store, settings, product), for: operations)
+  }
+
+  /// - Parameter operations: The operations whose guarantees are recomputed.
+  func variant(of store: StoreNode, choosing choice: SettingChoice, for operations: [OperationNode])
+    -> DesignVariant
+  {
+    variant(with: effect(of: choice, on: store).store, for: operations)
+  }
+
+  private func variant(with changed: ChangedStore, for operations: [OperationNode]) -> DesignVariant
+  {
+    let name = changed.node.name
     let copies = operations.map { operation in
       let copy = OperationNode(operation, using: changed.node)
       stage.applyRequestSettings(copy, only: changed.node)
-      if operation.effectiveStores[store.name] != nil || copy.effectiveStores[store.name] != nil {
+      if operation.effectiveStores[name] != nil || copy.effectiveStores[name] != nil {
         stage.fillOwnStores(copy, only: changed.node)
         fill(copy.record, Self.operationFacts, copy)
       }
@@ -120,8 +124,6 @@ final class DesignVariants {
     _ store: StoreNode, _ settings: [String: String], _ product: Product?
   ) -> ChangedStore {
     let deployment = Deployment(store: store.name, product: product?.id)
-    let change = Change(deployment: deployment, settings: settings)
-    if let known = byChange[change] { return known }
     let copy = StoreNode(copying: store)
     if let product { copy.product = product }
     stage.configure(
@@ -130,7 +132,6 @@ final class DesignVariants {
       of: copy, Guarantees(deployment: deployment, provided: copy.provided))
     CatalogFacts(base: facts, graph: graph)
       .fillRemarks(copy, supposing: Supposition(replacingOriginalsOf: changed.records))
-    byChange[change] = changed
     return changed
   }
 
@@ -154,18 +155,20 @@ final class DesignVariants {
     return changed
   }
 
-  /// Returns the names of the facts about the store and its data that the given settings change,
-  /// such as `store.flush`.
-  func changedFacts(of store: StoreNode, changing settings: [String: String]) -> Set<String> {
-    let change = Change(deployment: Deployment(store: store.name, product: nil), settings: settings)
-    if let known = changedFacts[change] { return known }
+  /// Returns the changed store, and the names of the facts about the store and its data that
+  /// change, such as `store.flush`.
+  func effect(of choice: SettingChoice, on store: StoreNode) -> (
+    store: ChangedStore, facts: Set<String>
+  ) {
+    if let known = choice.effect { return known }
+    let changed = changed(store, choice.changes, nil)
     let originals = [store.record] + store.data.prefix(Self.dataLimit).map(\.record)
-    let names = Set(
-      zip(originals, changed(store, settings, nil).records).flatMap { original, copy in
-        original.fields(differingFrom: copy).map { "\(original.type.name).\($0.name)" }
-      })
-    changedFacts[change] = names
-    return names
+    let names = zip(originals, changed.records).flatMap { original, copy in
+      original.fields(differingFrom: copy).map { "\(original.type.name).\($0.name)" }
+    }
+    let effect = (changed, Set(names))
+    choice.effect = effect
+    return effect
   }
 
   private func fill<Part>(

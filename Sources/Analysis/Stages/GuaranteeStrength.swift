@@ -13,32 +13,34 @@ struct GuaranteeStrength {
   private let hasTransactions: Bool
   /// The risk of the flush policy: 0 for `each-write`, 1 for `interval` and 2 for `none`.
   private let flushRank: Int
-  private let zoneLossStops: Bool
-  private let regionLossStops: Bool
+  private var zoneLossStops = false
+  private var regionLossStops = false
   private let reads: ModelSet
   private let writes: ModelSet
   private let isolation: ModelSet
 
   init(_ store: StoreNode) {
-    loss = ProvidedFact.gravity(ofLoss: store.provided[.losesAcknowledged])
-    isUnconfirmed = store.provided[.unconfirmed] == "true"
-    keepsFor = store.provided[.keepsFor].flatMap { SettingType.duration($0) }
+    self.init(store.provided, copies: store.copies ?? 0)
+    zoneLossStops = store.record["zone_loss_stops"] == .bool(true)
+    regionLossStops = store.record["region_loss_stops"] == .bool(true)
+  }
+
+  /// The strength of a store that tolerates zone and region outages.
+  init(_ provided: ProvidedFacts, copies: Int) {
+    loss = ProvidedFact.gravity(ofLoss: provided[.losesAcknowledged])
+    isUnconfirmed = provided[.unconfirmed] == "true"
+    keepsFor = provided[.keepsFor].flatMap { SettingType.duration($0) }
     deletions =
       [ProvidedFact.deletesHandled, .dropsWhenFull, .acknowledgesOnDelivery].count {
-        store.provided[$0] == "true"
+        provided[$0] == "true"
       }
       + (keepsFor == nil ? 0 : 1)
-    copies = store.copies ?? 0
-    hasTransactions = store.provided[.transactions] == "true"
-    flushRank = Self.riskRank(ofFlush: store.provided[.flush])
-    func holds(_ fact: String) -> Bool {
-      store.record.type.index(of: fact).map { store.record.values[$0] } == .bool(true)
-    }
-    zoneLossStops = holds("zone_loss_stops")
-    regionLossStops = holds("region_loss_stops")
-    reads = store.models(.reads) ?? .none
-    writes = store.models(.writes) ?? .none
-    isolation = store.models(.isolation) ?? .none
+    self.copies = copies
+    hasTransactions = provided[.transactions] == "true"
+    flushRank = Self.riskRank(ofFlush: provided[.flush])
+    reads = provided.models(.reads) ?? .none
+    writes = provided.models(.writes) ?? .none
+    isolation = provided.models(.isolation) ?? .none
   }
 
   /// Ranks a flush policy by when writes reach stable storage, from 0 (before the acknowledgment)

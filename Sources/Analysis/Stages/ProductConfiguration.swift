@@ -32,7 +32,6 @@ final class ProductConfiguration {
   private var profileResults: [[ProfileResult]]
   /// Cached outcomes, keyed by the position of each profile's result in `profileResults`.
   private var outcomes: [[Int]: Outcome] = [:]
-  private var resolved: [[String: String]: ResolvedSettings] = [:]
 
   typealias Setting = (name: String, value: String)
 
@@ -112,13 +111,6 @@ final class ProductConfiguration {
   /// - Parameter changes: The settings to try in place of the specified settings, keyed by
   ///   documented name.
   func settle(changing changes: [String: String] = [:]) -> ResolvedSettings {
-    if let known = resolved[changes] { return known }
-    let settings = resolve(changes)
-    resolved[changes] = settings
-    return settings
-  }
-
-  private func resolve(_ changes: [String: String]) -> ResolvedSettings {
     let newest = changed(usual, changes)
     var best = (settings: newest, outcome: outcome(newest))
     var before: Version?

@@ -2,12 +2,31 @@ import Knowledge
 import SystemGraph
 
 /// New values for a few of a store's settings, and their effect.
-struct SettingChoice {
+final class SettingChoice {
   let values: [(setting: ProductSetting, value: String)]
   /// The new values by setting name.
   let changes: [String: String]
-  /// An ID that is equal for the choices under which the product provides the same guarantees.
-  let guarantees: Int
+  let guarantees: Guarantees
+  /// The store with the new values, and the facts that they change. `DesignVariants` builds it on
+  /// first use, and keeps it because the same choice is tried for many findings.
+  var effect: (store: DesignVariants.ChangedStore, facts: Set<String>)?
+
+  /// What the product provides. Choices with the same result share one instance.
+  final class Guarantees {
+    let id: Int
+    /// An upper bound on the strength of the changed store, or `nil` if the spec declares
+    /// guarantees that override the product's.
+    let bestCase: GuaranteeStrength?
+
+    init(id: Int, bestCase: GuaranteeStrength?) { (self.id, self.bestCase) = (id, bestCase) }
+  }
+
+  init(
+    values: [(setting: ProductSetting, value: String)], changes: [String: String],
+    guarantees: Guarantees
+  ) {
+    (self.values, self.changes, self.guarantees) = (values, changes, guarantees)
+  }
 
   /// The number of values that are not the product's default. Restoring a default is the simplest
   /// fix.
@@ -28,7 +47,8 @@ final class SettingChoices {
   /// For each candidate, the indices of its setting and of the conditions that read the setting.
   private let readers: [(setting: Int, conditions: Set<Int>)]
   private let configuration: ProductConfiguration?
-  private var guaranteeIDs: [ProvidedFacts: Int] = [:]
+  private let store: StoreNode
+  private var guarantees: [ProvidedFacts: SettingChoice.Guarantees] = [:]
 
   /// The candidate changes to a single setting.
   private(set) lazy var singles = candidates.indices.compactMap { choice(of: [$0]) }
@@ -48,6 +68,7 @@ final class SettingChoices {
   ).compactMap { choice(of: $0) }
 
   init(_ store: StoreNode, configuration: ProductConfiguration?) {
+    self.store = store
     self.configuration = configuration
     guard let product = store.product else {
       (candidates, readers) = ([], [])
@@ -88,8 +109,14 @@ final class SettingChoices {
     let values = indices.map { candidates[$0] }
     let changes = Dictionary(values.map { ($0.setting.names[0], $0.value) }) { first, _ in first }
     guard let facts = configuration?.settle(changing: changes).outcome.facts else { return nil }
-    let guarantees = guaranteeIDs[facts] ?? guaranteeIDs.count
-    if guarantees == guaranteeIDs.count { guaranteeIDs[facts] = guarantees }
-    return SettingChoice(values: values, changes: changes, guarantees: guarantees)
+    if let known = guarantees[facts] {
+      return SettingChoice(values: values, changes: changes, guarantees: known)
+    }
+    let new = SettingChoice.Guarantees(
+      id: guarantees.count,
+      bestCase: store.value.guarantees == nil
+        ? GuaranteeStrength(facts, copies: store.copies ?? 0) : nil)
+    guarantees[facts] = new
+    return SettingChoice(values: values, changes: changes, guarantees: new)
   }
 }

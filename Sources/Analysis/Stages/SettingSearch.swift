@@ -153,26 +153,30 @@ struct SettingSearch {
       !reads.isDisjoint(with: Self.rawSettings)
       || target.operations.contains { $0.effectiveStores[target.store.name] != nil }
     var rejected: Set<Int> = []
+    func isWeaker(_ strength: GuaranteeStrength) -> Bool {
+      isAboutLoss
+        ? !strength.losesLess(than: present)
+        : strength.isWeaker(than: present, transactions: needsTransactions)
+    }
     for choice in choices where found.count < 12 && budget > 0 {
-      guard !rejected.contains(choice.guarantees) else { continue }
-      let changed = variants.changedFacts(of: target.store, changing: choice.changes)
+      let guarantees = choice.guarantees
+      // Check the best case first, because it rejects most choices without building a variant.
+      guard !rejected.contains(guarantees.id), guarantees.bestCase.map(isWeaker) != true else {
+        continue
+      }
+      let changed = variants.effect(of: choice, on: target.store).facts
       guard isSensible(choice, changed) else { continue }
       guard readsDerived || !reads.isDisjoint(with: changed) else {
-        if !dependsOnSettings { rejected.insert(choice.guarantees) }
+        if !dependsOnSettings { rejected.insert(guarantees.id) }
         continue
       }
       budget -= cost
-      let variant = variants.variant(
-        of: target.store, changing: choice.changes, for: target.operations)
+      let variant = variants.variant(of: target.store, choosing: choice, for: target.operations)
       let strength = GuaranteeStrength(variant.store)
-      let isWeaker =
-        (isAboutLoss
-          ? !strength.losesLess(than: present)
-          : strength.isWeaker(than: present, transactions: needsTransactions))
-        || accepts && stops(users, variant.store)
-      let outcome = isWeaker ? .bool(true) : evaluateRule(supposing: variant.supposition)
+      let isWorse = isWeaker(strength) || accepts && stops(users, variant.store)
+      let outcome = isWorse ? .bool(true) : evaluateRule(supposing: variant.supposition)
       guard outcome.isFalse || orUnknown && outcome.isUnknown else {
-        if isWeaker || !dependsOnSettings { rejected.insert(choice.guarantees) }
+        if isWorse || !dependsOnSettings { rejected.insert(guarantees.id) }
         continue
       }
       if !isAboutLoss && strength.stopsSooner(than: present)
@@ -180,7 +184,7 @@ struct SettingSearch {
       {
         // No product keeps a majority when one of two nodes fails.
         if outcome.isFalse, target.store.nodes.voters.count < 3 { isWithheld = true }
-        if isWithheld || !orUnknown { rejected.insert(choice.guarantees) }
+        if isWithheld || !orUnknown { rejected.insert(guarantees.id) }
         continue
       }
       if !isGreenfield, choice.values.contains(where: \.setting.isFixed) {
@@ -189,8 +193,7 @@ struct SettingSearch {
       }
       let after = regressionRules.triggered(
         of: subjects,
-        supposing: variants.variant(of: target.store, changing: choice.changes, for: users)
-          .supposition,
+        supposing: variants.variant(of: target.store, choosing: choice, for: users).supposition,
         changed: changed)
       let more = after.subtracting(before)
       if more.isEmpty {
