@@ -54,14 +54,13 @@ public struct Analysis: Sendable {
   /// Ignore comments that are malformed or suppress nothing.
   package let commentWarnings: [Diagnostic]
   /// Requirements that contradict each other.
-  public let conflicts: [Conflict]
+  public var conflicts: [Conflict] { lazyConflicts.value }
   /// Questions about unspecified facts that could change the results, most important first.
-  public let questions: [Question]
+  public var questions: [Question] { lazyQuestions.value }
   /// The defaults that the results depend on.
-  public let assumptions: [Assumption]
+  public var assumptions: [Assumption] { lazyAssumptions.value }
   /// The implementation steps, in order.
-  public var steps: [PlannedStep] { plan.value }
-  let plan: Once<[PlannedStep]>
+  public var steps: [PlannedStep] { lazySteps.value }
   /// Estimates of latency, fault tolerance, availability and staleness.
   public let numbers: SystemNumbers
   /// Sets of requirements that no design can meet on this topology, per operation.
@@ -69,6 +68,12 @@ public struct Analysis: Sendable {
   /// The capacity budgets.
   package var budgets: BudgetSheet { facts.budgets }
   var graph: Graph { facts.graph }
+
+  // These results are computed on first use, because most output formats omit them.
+  var lazyConflicts = Once { [Conflict]() }
+  var lazyQuestions = Once { [Question]() }
+  var lazyAssumptions = Once { [Assumption]() }
+  var lazySteps = Once { [PlannedStep]() }
 }
 
 /// The guarantees that one operation requires and the guarantees that are provided to it.
@@ -161,9 +166,7 @@ public struct Analyzer: Sendable {
     for clash in clashes { clash.fill(operations[clash.operation].subject.record) }
     let filter = FindingFilter(options.rules, facts: facts, knowledge: knowledge)
     let stage = FindingStage(
-      facts: facts, rules: knowledge.findings,
-      acceptedRisks: acceptedRisks(description, options), presumptions: knowledge.presumptions,
-      practices: description.practices?.value.stated ?? [:], harm: knowledge.harm)
+      facts: facts, knowledge: knowledge, acceptedRisks: acceptedRisks(description, options))
     compiling.take()
     let (matches, findingQuestions) = find(stage, facts)
     let (found, describing) = filter.withoutRedundant(matches, rules: knowledge.findings)
@@ -179,15 +182,9 @@ public struct Analyzer: Sendable {
         description: description, facts: facts, knowledge: knowledge, options: options,
         operations: operations, dataNeeds: dataNeeds, decisions: [],
         findings: order.sorted(reported), suppressed: suppressed, commentWarnings: commentWarnings,
-        conflicts: [], questions: [], assumptions: [], plan: Once { [PlannedStep]() },
         numbers: numbers, clashes: clashes)
     }
-    // The model checker, the questions and the search for settings all run concurrently.
-    let questions = Background {
-      BudgetQuestions(facts: facts, knowledge: knowledge).questions
-        + QuestionStage(facts: facts, knowledge: knowledge, decisions: decisions)
-        .questions(findingQuestions + decisionQuestions)
-    }
+    // The model checker runs concurrently with the search for settings.
     var remedies = RemedyStage(
       knowledge: knowledge, facts: facts, operations: operations,
       regressionRules: RegressionRules(knowledge.findings, facts: facts, findings: ruleFindings))
@@ -198,24 +195,30 @@ public struct Analyzer: Sendable {
     let (reported, suppressed, commentWarnings) = filter.applied(
       to: stage.merging(violations.take(), into: found))
     let findings = remedies.withRemedies(order.sorted(reported), options: options)
-    let priorities = description.priorities.values.map(\.rawValue)
-    let assumptions =
-      versionAssumptions(graph, findings) + graph.stores.flatMap(Assumption.ofSettings)
-      + Assumption.ofRoutes(graph) + assumptions(facts, operations, findings, decisions)
     return Analysis(
       description: description, facts: facts, knowledge: knowledge, options: options,
       operations: operations, dataNeeds: dataNeeds, decisions: decisions, findings: findings,
-      suppressed: suppressed, commentWarnings: commentWarnings,
-      conflicts: ConflictStage(
-        facts: facts, priorities: priorities,
-        stanceTopic: knowledge.topic(deciding: .partition)?.id
-      ).conflicts(findings),
-      questions: questions.take().unsettled(by: findings), assumptions: assumptions,
-      plan: Once {
+      suppressed: suppressed, commentWarnings: commentWarnings, numbers: numbers, clashes: clashes,
+      lazyConflicts: Once {
+        ConflictStage(
+          facts: facts, priorities: description.priorities.values.map(\.rawValue),
+          stanceTopic: knowledge.topic(deciding: .partition)?.id
+        ).conflicts(findings)
+      },
+      lazyQuestions: Once {
+        let stage = QuestionStage(facts: facts, knowledge: knowledge, decisions: decisions)
+        return
+          (BudgetQuestions(facts: facts, knowledge: knowledge).questions
+          + stage.questions(findingQuestions + decisionQuestions)).unsettled(by: findings)
+      },
+      lazyAssumptions: Once {
+        versionAssumptions(graph, findings) + graph.stores.flatMap(Assumption.ofSettings)
+          + Assumption.ofRoutes(graph) + assumptions(facts, operations, findings, decisions)
+      },
+      lazySteps: Once {
         PlanStage(facts: facts, knowledge: knowledge)
           .steps(findings: findings, decisions: decisions)
-      },
-      numbers: numbers, clashes: clashes)
+      })
   }
 
   /// Compiles the start of each finding rule for the kinds of subject that every spec has.
@@ -331,7 +334,8 @@ public struct Analyzer: Sendable {
     _ facts: FactBase, asking asked: [[Int]],
     _ work: @Sendable (ArraySlice<Int>, [ArraySlice<Subject>]) -> [([[Found]], OpenQuestions)]
   ) -> (found: [(subject: Subject, found: [Found])], questions: [OpenQuestions]) {
-    let pieces = zip(SubjectKind.allCases, asked).flatMap { kind, asked in
+    let present = zip(SubjectKind.allCases, asked).filter { !facts.all($0.0).isEmpty }
+    let pieces = present.flatMap { kind, asked in
       let subjects = facts.all(kind)
       let cut = Chunks.split(subjects)
       return cut.count > 1
@@ -365,7 +369,7 @@ public struct Analyzer: Sendable {
   private func find(_ stage: FindingStage, _ facts: FactBase) -> (
     FindingFilter.Found, [OpenQuestions]
   ) {
-    let rules = SubjectKind.allCases.map(stage.rules)
+    let rules = stage.rulesByKind
     let (all, questions) = evaluateAllSubjects(facts, asking: rules) { rules, turns in
       let selection = stage.selection(rules)
       return turns.map { subjects in

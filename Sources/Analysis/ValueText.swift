@@ -20,7 +20,7 @@ public enum ValueText {
       } ?? record.path
     case .unknown: "not stated"
     case .error: "an error"
-    default: "\(value)"
+    default: value.debugDescription
     }
   }
 

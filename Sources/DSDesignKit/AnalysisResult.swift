@@ -50,10 +50,6 @@ public struct AnalysisResult: Sendable {
       let comparison = options.baselineName.map { BaselineJSON(fileName: $0, triage) }
       return JSONReport(report, comparison: comparison).pieces()
     case .markdown where options.detail == .short:
-      // Load the detailed estimates and the handbook articles in the background, because only the
-      // later sections of the report need them.
-      let loading = Background { _ = (analysis.numbers.details, analysis.knowledge.articles) }
-      defer { loading.take() }
       return [try MarkdownReport(report).renderShort(BuiltIn.shortTemplate)]
     case .markdown: return [try MarkdownReport(report).render(BuiltIn.analysisTemplate)]
     case .html:

@@ -15,11 +15,15 @@ package enum JSONWriter {
   }
 
   /// Serializes several values without whitespace. Each can be freed before the next is produced.
-  package static func text(joining values: some Sequence<JSONValue>, separator: String) -> String {
+  package static func text(
+    joining indices: Range<Int>, separator: String, value: (Int) -> JSONValue
+  )
+    -> String
+  {
     var output = Output(isPretty: false)
-    for (index, value) in values.enumerated() {
-      if index > 0 { output.append(separator) }
-      output.write(value)
+    for index in indices {
+      if index > indices.lowerBound { output.append(separator) }
+      output.write(value(index))
     }
     return output.text
   }

@@ -8,8 +8,8 @@ package struct ReportTemplate: Sendable {
   /// Creates a template. The text is parsed on first use.
   package init(_ text: String) { parsed = Once { Result { try MustacheTemplate(string: text) } } }
 
-  /// Starts parsing the text on another core.
-  package func prefetch() { Background { _ = parsed.value } }
+  /// Parses the text now rather than on first use.
+  package func prepare() { _ = parsed.value }
 
   /// Renders the template with the values in `view`.
   ///

@@ -8,8 +8,9 @@ import Parallel
 import Verification
 
 /// Renders a report in version 1 of the JSON format (`dsdesign schema --report`).
-package struct JSONReport: Sendable {
+package final class JSONReport: Sendable {
   private let analysis: Analysis
+  private let numbers: NumbersJSON
   private let comparison: BaselineJSON?
   private let evidence: EvidenceReport
   private let verification: VerificationReport?
@@ -17,6 +18,7 @@ package struct JSONReport: Sendable {
   /// - Parameter comparison: The comparison with a baseline report, if any.
   package init(_ report: Report, comparison: BaselineJSON? = nil) {
     analysis = report.analysis
+    numbers = NumbersJSON(analysis: analysis)
     evidence = report.evidence
     verification = report.verification
     self.comparison = comparison
@@ -47,39 +49,41 @@ package struct JSONReport: Sendable {
     ) {
       sections.append((key, JSONSection(items, convert)))
     }
-    let numbers = Background { NumbersJSON(analysis: analysis).system }
+    let estimates = Background { self.numbers.system }
+    let open = Background { _ = (self.analysis.assumptions, self.analysis.questions) }
     // Grouping copies the findings, so it runs first, and the sections reuse its memory.
     let report = Report(analysis)
     let toldWith = FindingSummary(report: report, prose: Prose(analysis)).groupedWith
     if let scan { add("scan", scan) }
     add("system", system)
     add("counts", counts)
-    addAll("assumptions", analysis.assumptions) { assumption($0) }
-    let steps = Background { analysis.steps }
+    let steps = Background { self.analysis.steps }
     let advice = ConsistencyAdvice.all(in: analysis)
+    open.take()
+    addAll("assumptions", analysis.assumptions) { self.assumption($0) }
     addAll("operations", Array(analysis.operations.indices)) {
-      operation($0, analysis.operations[$0], advice[$0])
+      self.operation($0, self.analysis.operations[$0], advice[$0])
     }
     addAll("stores", analysis.facts.all(.store)) { Self.store($0) }
     sections.append(("labels", SpecLabels.json(analysis)))
-    addAll("products", analysis.productNotes()) { product($0) }
-    addAll("decisions", analysis.decisions) { decision($0) }
+    addAll("products", analysis.productNotes()) { self.product($0) }
+    addAll("decisions", analysis.decisions) { self.decision($0) }
     if let comparison { add("baseline", comparison.value(analysis.findings)) }
-    addAll("findings", analysis.findings) { finding($0, toldWith: toldWith[$0.fingerprint]) }
-    addAll("questions", analysis.questions) { question($0) }
-    let clashes = analysis.clashes.map(NumbersJSON(analysis: analysis).clash)
+    addAll("findings", analysis.findings) { self.finding($0, toldWith: toldWith[$0.fingerprint]) }
+    addAll("questions", analysis.questions) { self.question($0) }
+    let clashes = analysis.clashes.map(numbers.clash)
     addAll("conflicts", clashes + analysis.ruleConflicts.map(conflict)) { $0 }
-    addAll("steps", steps.take()) { step($0) }
+    addAll("steps", steps.take()) { self.step($0) }
     addAll(
       "next_steps",
       NextSteps(report: report, text: \.sentence, plain: { $0 }, name: { $0 }).steps
     ) { .string($0) }
-    sections.append(("numbers", numbers.take()))
+    sections.append(("numbers", estimates.take()))
     let budgets = BudgetsJSON(analysis: analysis)
     addAll("budgets", analysis.budgets.budgets) { budgets.budget($0) }
     addAll("budgets_not_checked", budgets.unchecked) { $0 }
     add("first_bottleneck", budgets.firstBottleneck)
-    addAll("evidence", evidence.comparisons) { evidenceJSON.comparison($0) }
+    addAll("evidence", evidence.comparisons) { self.evidenceJSON.comparison($0) }
     add("evidence_left_out", texts(evidence.leftOut))
     if let verification { add("verification", VerificationJSON.totals(verification)) }
     return .object(sections)
@@ -167,7 +171,6 @@ package struct JSONReport: Sendable {
     var latency: JSONObject = [:]
     latency["floor_ms"] = operation.floor.map { .double($0 / .milliseconds(1)) } ?? .null
     if let budget = operation.budget { latency["budget_ms"] = .double(budget / .milliseconds(1)) }
-    let numbers = NumbersJSON(analysis: analysis)
     numbers.addLatency(
       index, operation.budget.map { $0 / .milliseconds(1) }, to: &latency)
     var object: JSONObject = [:]

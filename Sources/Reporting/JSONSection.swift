@@ -8,7 +8,7 @@ enum JSONSection: Sendable {
   case list(count: Int, item: @Sendable (Int) -> JSONValue)
   case object([(key: String, section: JSONSection)])
 
-  private static let itemsPerBatch = 256
+  private static let itemsPerBatch = 1024
 
   init<Item: Sendable>(_ items: [Item], _ convert: @escaping @Sendable (Item) -> JSONValue) {
     self = .list(count: items.count) { convert(items[$0]) }
@@ -39,7 +39,9 @@ enum JSONSection: Sendable {
           Chunks.map(indices, count: 32, smallest: 16) {
             [
               ($0.first == 0 ? "[" : ",") + newline,
-              JSONWriter.text(joining: $0.lazy.map(item), separator: "," + newline),
+              JSONWriter.text(
+                joining: $0[$0.startIndex]..<$0[$0.startIndex] + $0.count, separator: "," + newline,
+                value: item),
             ]
           }.flatMap(\.self)
         }

@@ -1,6 +1,7 @@
 import Analysis
 import Knowledge
 import Mustache
+import Parallel
 import SystemModel
 import Markup
 
@@ -49,9 +50,14 @@ package struct MarkdownReport {
   ///
   /// - Throws: If the template does not parse.
   package func renderShort(_ template: ReportTemplate) throws -> String {
-    let short = ShortReport(report)
-    template.prefetch()
-    return try template.render(short.view)
+    // Only the later sections need these values, so another core computes them meanwhile.
+    let later = Background { [analysis] in
+      _ = (analysis.assumptions, analysis.numbers.details, analysis.questions)
+      _ = analysis.knowledge.articles
+      template.prepare()
+    }
+    defer { later.take() }
+    return try template.render(ShortReport(report).view)
   }
 
   /// The template's values. The order of the calls determines the order of the footnotes.

@@ -98,9 +98,9 @@ package class ComponentNode: Node, @unchecked Sendable {
 
 package final class DataNode: Node, @unchecked Sendable {
   /// All data items of the spec, which the nodes share instead of copying them.
-  private let entries: [Named<DataItem>]
-  private let entry: Int
-  package var value: DataItem { _read { yield entries[entry].value } }
+  @usableFromInline let entries: [Named<DataItem>]
+  @usableFromInline let entry: Int
+  @inlinable package var value: DataItem { _read { yield entries[entry].value } }
   package var stores: [StoreNode] = []
   package var readers: [OperationNode] = []
   package var writers: [OperationNode] = []
@@ -278,9 +278,9 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
 
 package final class OperationNode: Node, @unchecked Sendable {
   /// All operations of the spec. The nodes share them, because each takes about 2 KB.
-  private let entries: [Named<Operation>]
-  private let entry: Int
-  package var value: Operation { _read { yield entries[entry].value } }
+  @usableFromInline let entries: [Named<Operation>]
+  @usableFromInline let entry: Int
+  @inlinable package var value: Operation { _read { yield entries[entry].value } }
   package var service: ServiceNode?
   package var reads: [DataNode] = []
   package var writes: [DataNode] = []

@@ -93,7 +93,8 @@ struct StatedFacts {
     return record
   }
 
-  func value(_ value: FieldValue, path: String, key: String) -> Value {
+  /// - Parameter key: The field's key below `path`, which only a nested record needs.
+  func value(_ value: FieldValue, path: String, key: @autoclosure () -> String) -> Value {
     switch value {
     case .bool(let flag): .bool(flag)
     case .integer(let number): .int(number)
@@ -104,24 +105,23 @@ struct StatedFacts {
     case .list(let items):
       .list(
         items.enumerated().map { index, item in
-          self.value(item.value, path: path, key: "\(key)[\(index)]")
+          self.value(item.value, path: path, key: "\(key())[\(index)]")
         })
     case .map(let entries):
       .textMap(
         entries.map { entry in
           (
             entry.name,
-            self.value(entry.value.value, path: path, key: "\(key).\(entry.name)")
+            self.value(entry.value.value, path: path, key: "\(key()).\(entry.name)")
           )
         })
-    case .record(let view): .record(record(view, path: Self.join(path, key)))
+    case .record(let view): .record(record(view, path: Self.join(path, key())))
     }
   }
 
   static func join(_ path: String, _ key: String) -> String {
     path.isEmpty ? key : "\(path).\(key)"
   }
-
 }
 
 /// Maps the fields of a spec record to fact indices and default values. It is built once, because

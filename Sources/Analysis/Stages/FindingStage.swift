@@ -8,33 +8,42 @@ struct FindingStage {
   let rules: [FindingRule]
   let acceptedRisks: AcceptedRisks
   let presumptions: [Presumption]
+  /// The fields for which each presumption supplies a value, in order.
+  private let presumable: [(field: OpenQuestions.Key, presumption: Int)]
   /// The safeguards that the spec declares present or absent for the whole system.
   let practices: [String: Bool]
   /// Returns the text that describes a rule's impact on users.
   let harm: @Sendable (FindingRule) -> TextTemplate?
   var questions = OpenQuestions()
 
+  init(facts: FactBase, knowledge: KnowledgeBase, acceptedRisks: AcceptedRisks) {
+    self.facts = facts
+    self.acceptedRisks = acceptedRisks
+    (rules, presumptions, harm) = (knowledge.findings, knowledge.presumptions, knowledge.harm)
+    presumable = presumptions.enumerated().flatMap { index, presumption in
+      presumption.fields.map { (OpenQuestions.Key($0), index) }
+    }
+    practices = facts.graph.description.practices?.value.stated ?? [:]
+  }
+
   /// The indices and conditions of the rules for one kind of subject.
   struct Selection {
     let ruleIndices: ArraySlice<Int>
     let conditions: ConditionList
-    /// The fields for which each presumption supplies a value, in order. The list is precomputed
-    /// because searching the presumptions directly copies each of them, which costs 2% of the time
-    /// of a large analysis.
-    let presumable: [(field: OpenQuestions.Key, presumption: Int)]
   }
 
-  /// The indices of the rules for one kind of subject.
-  func rules(about kind: SubjectKind) -> [Int] {
-    rules.indices.filter { rules[$0].subject == kind && !rules[$0].isSearched }
+  /// The indices of the rules for each kind of subject, in the order of `SubjectKind.allCases`.
+  var rulesByKind: [[Int]] {
+    var indices: [SubjectKind: [Int]] = [:]
+    for (index, rule) in rules.enumerated() where !rule.isSearched {
+      indices[rule.subject, default: []].append(index)
+    }
+    return SubjectKind.allCases.map { indices[$0] ?? [] }
   }
 
   func selection(_ ruleIndices: ArraySlice<Int>) -> Selection {
     Selection(
-      ruleIndices: ruleIndices, conditions: ConditionList(ruleIndices.map { rules[$0].when }),
-      presumable: presumptions.indices.flatMap { index in
-        presumptions[index].fields.map { (OpenQuestions.Key($0), index) }
-      })
+      ruleIndices: ruleIndices, conditions: ConditionList(ruleIndices.map { rules[$0].when }))
   }
 
   mutating func run(_ selection: Selection, on subject: Subject) -> [(rule: Int, finding: Finding)]
@@ -49,7 +58,7 @@ struct FindingStage {
         // If the rule triggers only when several safeguards are missing, ask a question instead of
         // reporting a finding.
         let fields = unknown.facts.map { OpenQuestions.Key($0) }
-        let presumption = selection.presumable.first { field, index in
+        let presumption = presumable.first { field, index in
           fields.contains(field)
             && rules[rule].when.evaluate(bindings, supposing: presumptions[index].supposition)
               .isTrue
@@ -114,7 +123,9 @@ extension FactBase {
   /// The location at which a subject's fact, such as `store.failover.fencing`, is specified.
   func statedSpan(of path: String, _ subject: Subject) -> SourceSpan? {
     var record = subject.record
-    let fields = path.split(separator: ".").dropFirst().map(String.init)
+    let fields = path.utf8.split(separator: UInt8(ascii: ".")).dropFirst().map {
+      String(Substring($0))
+    }
     for (depth, name) in fields.enumerated() {
       guard let field = record.type.index(of: name) else { return nil }
       if depth == fields.count - 1 {

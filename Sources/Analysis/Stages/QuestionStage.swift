@@ -16,22 +16,20 @@ struct QuestionStage {
   func questions(_ open: [OpenQuestions]) -> [Question] {
     let all = open.reduce(into: OpenQuestions()) { $0.add($1) }
     let taken = BaselineDecisions(decisions)
-    let ranked = Chunks.map(all.open, smallest: 8) { open in
+    let questions = Chunks.map(all.open, smallest: 8) { open in
       open.compactMap { question($0, taken) }
     }.flatMap(\.self)
-    return ranked.enumerated().sorted { left, right in
-      let a = rank(left.element)
-      let b = rank(right.element)
-      return a != b ? a > b : left.offset < right.offset
-    }.map(\.element)
+    let ranks = questions.map(rank)
+    return questions.indices.sorted { (ranks[$1], $0) < (ranks[$0], $1) }.map { questions[$0] }
   }
 
   /// Ranks a question by the weight of the findings that it could reveal, with generic questions
   /// last, and then by the number of rules and topics that depend on it.
   private func rank(_ question: Question) -> Int {
+    let isGeneric = knowledge.isAskedOfAll(question)
     let weight =
       question.couldReveal.map { rule in
-        knowledge.isAskedOfAll(question)
+        isGeneric
           ? 1
           : knowledge.category(of: rule)?.isUsual == true
             ? 2 : max(3, knowledge.weights.weight(of: rule))
