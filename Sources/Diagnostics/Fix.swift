@@ -13,9 +13,14 @@ public struct TextEdit: Sendable {
   package init(from file: SourceFile, to changed: SourceFile) {
     let (old, new) = (file.bytes, changed.bytes)
     func isContinuation(_ index: Int) -> Bool { index < old.count && old[index] & 0xC0 == 0x80 }
-    var start = zip(old, new).prefix { $0 == $1 }.count
+    var start = 0
+    while start < old.count, start < new.count, old[start] == new[start] { start += 1 }
     while start > 0, isContinuation(start) { start -= 1 }
-    var suffix = zip(old[start...].reversed(), new[start...].reversed()).prefix { $0 == $1 }.count
+    var suffix = 0
+    let longest = min(old.count, new.count) - start
+    while suffix < longest, old[old.count - 1 - suffix] == new[new.count - 1 - suffix] {
+      suffix += 1
+    }
     while suffix > 0, isContinuation(old.count - suffix) { suffix -= 1 }
     location = SourceLocation(file: file, span: SourceSpan(start: start, end: old.count - suffix))
     replacement = String(decoding: new[start..<new.count - suffix], as: UTF8.self)

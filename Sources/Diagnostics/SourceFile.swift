@@ -83,10 +83,13 @@ public final class SourceFile: Sendable {
   private func findLineStarts() -> [UInt32] {
     var starts: [UInt32] = [0]
     bytes.withUnsafeBufferPointer { bytes in
-      for (offset, byte) in bytes.enumerated() where byte == 0x0A || byte == 0x0D {
-        let isRestOfPair = byte == 0x0A && offset > 0 && bytes[offset - 1] == 0x0D
-        if isRestOfPair { starts.removeLast() }
-        starts.append(UInt32(clamping: offset + 1))
+      var offset = 0
+      while offset < bytes.count {
+        let byte = bytes[offset]
+        offset += 1
+        guard byte == 0x0A || byte == 0x0D else { continue }
+        if byte == 0x0D, offset < bytes.count, bytes[offset] == 0x0A { offset += 1 }
+        starts.append(UInt32(clamping: offset))
       }
     }
     return starts

@@ -122,8 +122,8 @@ struct ApproachSummary {
 
   /// Sorts by severity. The sort is stable: groups of equal rank keep their order in the spec.
   func ranked(_ groups: [DecisionGroup]) -> [DecisionGroup] {
-    groups.enumerated().map { (offset: $0.offset, group: $0.element, rank: rank($0.element)) }
-      .sorted { $0.rank != $1.rank ? $0.rank > $1.rank : $0.offset < $1.offset }.map(\.group)
+    let ranks = groups.map(rank)
+    return groups.indices.sorted { (ranks[$1], $0) < (ranks[$0], $1) }.map { groups[$0] }
   }
 
   private func rank(_ group: DecisionGroup) -> Int {

@@ -9,9 +9,12 @@ package enum HandbookTokenizer {
         + "model problem guarantee distributed system explained practice vs"))
 
   package static func split(_ text: String) -> [String] {
-    text.lowercased().replacing("φ", with: "phi").replacing("+", with: " plus ")
-      .replacing("'s", with: "")
-      .split { !$0.isLetter && !$0.isNumber }.map { stem(String($0)) }
+    var text = text.lowercased()
+    for (old, new) in [("φ", "phi"), ("+", " plus "), ("'s", "")]
+    where old.utf8.allSatisfy(text.utf8.contains) {
+      text.replace(old, with: new)
+    }
+    return text.split { !$0.isLetter && !$0.isNumber }.map { stem(String($0)) }
   }
 
   /// Returns the lookup key for a text. For example, `Two-Phase Commits` and `twophase commit` have

@@ -53,9 +53,10 @@ package struct YAMLEdit {
   /// Sets the value at a key path, creating intermediate maps as needed. `nil` removes the value.
   package mutating func set(_ path: [String], to value: YAMLValue?) throws(EditFailure) {
     precondition(!path.isEmpty, "the path must not be empty")
-    var wanted = PlainContent(root)
+    let current = PlainContent(root)
+    var wanted = current
     wanted.set(path[...], to: value)
-    guard PlainContent(root) != wanted else { return }
+    guard current != wanted else { return }
     guard let change = Locator(bytes: file.bytes).change(root, path[...], value) else {
       throw .entangled(path: path)
     }
@@ -70,12 +71,16 @@ package struct YAMLEdit {
     root = now
   }
 
+  /// The node at a key path, if there is one.
+  package func node(at path: [String]) -> YAMLNode? {
+    path.reduce(Optional(root)) { node, key in node?.pairs?.first { $0.isNamed(key) }?.value }
+  }
+
   /// The text of the scalar at a key path, if there is one.
   package func scalar(at path: [String]) -> String? {
-    let node = path.reduce(Optional(root)) { node, key in
-      node?.pairs?.first { $0.isNamed(key) }?.value
+    guard let node = node(at: path), !node.isNull, case .scalar(let text, _) = node.content else {
+      return nil
     }
-    guard let node, !node.isNull, case .scalar(let text, _) = node.content else { return nil }
     return text
   }
 

@@ -4,8 +4,8 @@
 extension YAMLNode {
   /// Whether the node is null: an empty value, or a plain `~`, `null`, `Null` or `NULL`.
   public var isNull: Bool {
-    guard let text = plainText(tagged: "!!null") else { return false }
-    return ["", "~", "null", "Null", "NULL"].contains(text)
+    guard let text = plainText(tagged: "!!null"), text.utf8.count <= 4 else { return false }
+    return text.isEmpty || text == "~" || text == "null" || text == "Null" || text == "NULL"
   }
 
   /// The value of a plain `true` or `false` (also `True`, `TRUE`, …).

@@ -32,10 +32,10 @@ struct LinearProgram {
     let size = rows.count
     let columns = objective.count
     var matrix = rows.indices.map { row -> [Double] in
-      basis.map { column in
-        if column < columns { return rows[row].coefficients[column] }
-        return Tableau.unit(of: column, row: row, self)
-      } + [rows[row].bound]
+      let own = Tableau.column(ofRow: row, self)
+      return basis.map { $0 < columns ? rows[row].coefficients[$0] : $0 == own ? 1 : 0 } + [
+        rows[row].bound
+      ]
     }
     for pivot in 0..<size {
       guard
@@ -97,16 +97,11 @@ private struct Tableau {
   }
 
   /// Returns the initial basic column of a row, which is the row's slack or artificial variable.
-  private static func column(ofRow row: Int, _ program: LinearProgram) -> Int {
+  static func column(ofRow row: Int, _ program: LinearProgram) -> Int {
     let relation = program.rows[row].relation
     let before = program.rows[..<row].filter { $0.relation == relation }.count
     let slacks = program.rows.filter { $0.relation == .atMost }.count
     return program.objective.count + (relation == .atMost ? before : slacks + before)
-  }
-
-  /// The original coefficient of a slack or artificial column in a row.
-  static func unit(of column: Int, row: Int, _ program: LinearProgram) -> Double {
-    Self.column(ofRow: row, program) == column ? 1 : 0
   }
 
   var isFeasible: Bool {

@@ -142,10 +142,8 @@ struct SpecChange {
     else { return nil }
     do { try edit.set(path, to: value.map { _ in .text(placeholder) }) } catch { return nil }
     var bytes = edit.file.bytes
-    if let value,
-      let start = bytes.indices.first(where: { bytes[$0...].starts(with: placeholder.utf8) })
-    {
-      bytes.replaceSubrange(start..<start + placeholder.utf8.count, with: value.utf8)
+    if let value, let span = edit.node(at: path)?.span {
+      bytes.replaceSubrange(Int(span.start)..<Int(span.end), with: value.utf8)
     }
     return Document(SourceFile(name: file.name, bytes: bytes))
   }

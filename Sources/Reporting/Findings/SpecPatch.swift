@@ -9,7 +9,7 @@ enum SpecPatch {
     for edit in fix.edits where !files.contains(where: { $0 === edit.location.file }) {
       files.append(edit.location.file)
     }
-    let shown = files.flatMap { hunks(from: $0, to: fix.applied(to: $0)) }
+    let shown = files.flatMap { hunks(of: fix, in: $0) }
     return shown.isEmpty ? nil : shown.joined(separator: "\n")
   }
 
@@ -31,14 +31,25 @@ enum SpecPatch {
 
   /// Returns each run of changed lines, preceded by its position in the file. An insertion is shown
   /// after one unchanged line of context.
-  private static func hunks(from file: SourceFile, to changed: SourceFile) -> [String] {
-    let (old, new) = (lines(file), lines(changed))
+  private static func hunks(of fix: Fix, in file: SourceFile) -> [String] {
+    let spans = fix.edits.filter { $0.location.file === file }.map(\.location.span)
+    guard let start = spans.map(\.start).min(), let end = spans.map(\.end).max() else { return [] }
+    // Compare only the edited lines and their neighbors.
+    let first = max(file.position(of: Int(start)).line - 1, 1)
+    let from = file.byteRange(ofLine: first).lowerBound
+    let after =
+      file.bytes.count - file.byteRange(ofLine: file.position(of: Int(end)).line + 1).upperBound
+    func lines(_ file: SourceFile) -> [ArraySlice<UInt8>] {
+      file.bytes[from...].dropLast(after)
+        .split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+    }
+    let (old, new) = (lines(file), lines(fix.applied(to: file)))
     var (removed, inserted): (Set<Int>, Set<Int>) = ([], [])
-    // Skip the lines that both files share at each end. Comparing whole files is much slower.
     let head = zip(old, new).prefix { $0 == $1 }.count
     let tail = zip(old[head...].reversed(), new[head...].reversed()).prefix { $0 == $1 }.count
-    let (before, after) = (old[head...].dropLast(tail), new[head...].dropLast(tail))
-    for change in Array(after).difference(from: Array(before)) {
+    for change in Array(new[head...].dropLast(tail)).difference(
+      from: Array(old[head...].dropLast(tail)))
+    {
       switch change {
       case .remove(let offset, _, _): removed.insert(head + offset)
       case .insert(let offset, _, _): inserted.insert(head + offset)
@@ -49,7 +60,7 @@ enum SpecPatch {
     while left < old.count || right < new.count {
       if removed.contains(left) || inserted.contains(right) {
         let hasContext = !removed.contains(left) && left > 0
-        result.append(shown("@@ \(file.name):\(hasContext ? left : left + 1)".utf8) + " @@")
+        result.append(shown("@@ \(file.name):\(first + left - (hasContext ? 1 : 0))".utf8) + " @@")
         if hasContext { result.append(" " + shown(old[left - 1])) }
       }
       while removed.contains(left) {
@@ -63,10 +74,6 @@ enum SpecPatch {
       (left, right) = (left + 1, right + 1)
     }
     return result
-  }
-
-  private static func lines(_ file: SourceFile) -> [ArraySlice<UInt8>] {
-    file.bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
   }
 
   /// A line with its spaces, but without control and invisible characters.
