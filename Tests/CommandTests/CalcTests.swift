@@ -30,7 +30,8 @@ private func near(_ value: Double, _ expected: Double, _ relative: Double = 1e-9
 
 @Suite struct CalcTests {
   static let examples: [[String]] = [
-    ["quorum", "a*b + c*d*e"], ["staleness", "--fit", "lnkd-ssd"], ["lease"], ["detector"],
+    ["quorum", "a*b + c*d*e"], ["staleness", "--fit", "lnkd-ssd", "--trials", "1000"], ["lease"],
+    ["detector"],
     ["detector", "--method", "phi"], ["detector", "--method", "swim"],
     ["availability", "a & b", "--each", "99.9%"], ["retries"], ["clock"],
     ["clock", "--rate", "1/s"], ["staleness", "--cache-ttl", "60s", "--write-rate", "1/m"],
@@ -249,8 +250,8 @@ private func near(_ value: Double, _ expected: Double, _ relative: Double = 1e-9
 
   @Test func `an explicit distribution matches the named fit`() throws {
     let ssd = "91.22% pareto:0.235ms,10 + 8.78% exponential:1.66/ms"
-    let own = try CalcOutput.results(["staleness", "--write-delay", ssd])
-    let named = try CalcOutput.results(["staleness", "--fit", "lnkd-ssd"])
+    let own = try CalcOutput.results(["staleness", "--write-delay", ssd, "--trials", "1000"])
+    let named = try CalcOutput.results(["staleness", "--fit", "lnkd-ssd", "--trials", "1000"])
     for key in ["visibility_ms", "fresh_at_once_probability"] {
       #expect(near(try #require(own[key] as? Double), try #require(named[key] as? Double), 1e-6))
     }
@@ -263,12 +264,16 @@ private func near(_ value: Double, _ expected: Double, _ relative: Double = 1e-9
       "90% pareto:1ms,3 + 10% 5ms",
     ] as [String])
   func `every delay notation is accepted`(_ delay: String) throws {
-    let results = try CalcOutput.results(["staleness", "--w", delay, "--a", "1ms"])
+    let results = try CalcOutput.results([
+      "staleness", "--w", delay, "--a", "1ms", "--trials", "1000",
+    ])
     #expect(results["strict_quorum"] as? Bool == false)
   }
 
   @Test func `--compare covers all combinations, and strict quorums are always fresh`() throws {
-    let results = try CalcOutput.results(["staleness", "--fit", "lnkd-ssd", "--compare"])
+    let results = try CalcOutput.results([
+      "staleness", "--fit", "lnkd-ssd", "--compare", "--trials", "1000",
+    ])
     let choices = try #require(results["choices"] as? [[String: Any]])
     #expect(choices.count == 9)
     for choice in choices where choice["strict_quorum"] as? Bool == true {

@@ -80,14 +80,14 @@ import Testing
 
   @Test func `consumers get no new messages while their broker rejects writes`() throws {
     #expect(try Self.short("iot-telemetry").contains("`raise-alarm`: no new messages"))
-    let text = try Sample.markdown(Sample.starter("iot-telemetry"))
+    let text = try Rendered.markdown("iot-telemetry")
     #expect(text.contains(" and `raise-alarm` | **no new messages** | down for 9 s |"))
     #expect(text.contains("`readings-log` and `readings` acknowledge writes before flushing them"))
   }
 
   @Test(arguments: Sample.starters)
   func `findings at a glance are sorted by severity`(starter: String) throws {
-    let text = try Sample.markdown(Sample.starter(starter))
+    let text = try Rendered.markdown(starter)
     let order = ["critical", "high", "medium", "low", "note"]
     let rows = text.split(separator: "\n").compactMap { line in
       order.firstIndex { line.hasPrefix("| \($0) ") }
@@ -126,7 +126,7 @@ import Testing
   )
     throws
   {
-    let text = try Sample.markdown(Sample.starter(starter))
+    let text = try Rendered.markdown(starter)
     #expect(text.contains(right) && !text.contains(wrong))
   }
 }

@@ -30,8 +30,7 @@ import Testing
   func `a page is well formed and has landmarks and named charts`(
     _ starter: String
   ) throws {
-    let report = try Sample.starter(starter)
-    for page in try [Self.page(report), Self.review(report)] { try expectWhole(page) }
+    for page in try [Rendered.page(starter), Rendered.reviewPage(starter)] { try expectWhole(page) }
   }
 
   private func expectWhole(_ page: String) throws {
@@ -52,7 +51,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `a page loads no resources and its policy blocks them`(_ starter: String) throws {
-    let page = try Self.page(Sample.starter(starter))
+    let page = try Rendered.page(starter)
     #expect(!page.contains(#/ (src|srcset|poster|action|on[a-z]+|style)=/#))
     #expect(
       page.components(of: "<link") == 1 && page.contains("<link rel=\"icon\" href=\"data:,\">"))
@@ -68,8 +67,8 @@ import Testing
   @Test(arguments: Sample.starters)
   func `a page has the headings and the rows of the Markdown document`(_ starter: String) throws {
     let report = try Sample.starter(starter)
-    let page = try Self.page(report)
-    let document = BlockReader.read(try Sample.markdown(report))
+    let page = try Rendered.page(starter)
+    let document = BlockReader.read(try Rendered.markdown(starter))
     let headings = document.blocks.compactMap { block in
       if case .heading(_, let text) = block { HTMLText.escape(text.plain) } else { nil }
     }
@@ -92,11 +91,8 @@ import Testing
   }
 
   @Test func `a review page has the headings, the map and the Mermaid source`() throws {
-    let report = try Sample.starter("order-platform")
-    let page = try Self.review(report)
-    let markdown = try MarkdownReview(Review(report, isFull: true)).render(
-      template: Sample.file("templates/report/review.mustache"))
-    let document = BlockReader.read(markdown)
+    let page = try Rendered.reviewPage("order-platform")
+    let document = BlockReader.read(try Rendered.fullReview("order-platform"))
     let headings = document.blocks.compactMap { block in
       if case .heading(_, let text) = block { HTMLText.escape(text.plain) } else { nil }
     }
@@ -152,7 +148,7 @@ import Testing
   }
 
   @Test func `findings are tagged with their severity and affected operations`() throws {
-    let page = try Self.page(Sample.starter("order-platform"))
+    let page = try Rendered.page("order-platform")
     let options = page.matches(of: #/<option value="([0-9]+)">([^<]*)</#).map(\.output)
     #expect(options.count == 10)
     let names = Dictionary(
@@ -176,7 +172,7 @@ import Testing
   }
 
   @Test func `each cell of the failure table has a class that matches its text`() throws {
-    let page = try Self.page(Sample.starter("order-platform"))
+    let page = try Rendered.page("order-platform")
     for (style, words) in [
       ("good", "up|recovers"), ("aged", "stale reads"), ("lost", "<strong>data loss</strong>"),
       ("partly", "<strong>down</strong> in"),
@@ -236,6 +232,7 @@ func expectWellFormed(
   let markup = markup.replacing(#/(?s)<(script|style)>.*?<\/\1>/#, with: "")
   let tags = markup.matches(
     of: #/<(\/?)([a-zA-Z][a-zA-Z0-9]*)((?: [a-zA-Z][a-zA-Z0-9:-]*(?:="[^"<>]*")?)*)>/#)
+  let attribute = #/ ([a-zA-Z][a-zA-Z0-9:-]*)(?:="[^"]*")?/#
   for tag in tags {
     let (_, slash, name, attributes) = tag.output
     if slash == "/" {
@@ -246,7 +243,7 @@ func expectWellFormed(
     } else if !void.contains(name) {
       open.append(name)
     }
-    let keys = attributes.matches(of: #/ ([a-zA-Z][a-zA-Z0-9:-]*)(?:="[^"]*")?/#).map(\.output.1)
+    let keys = attributes.matches(of: attribute).map(\.output.1)
     #expect(Set(keys).count == keys.count, "\(tag.output.0)", sourceLocation: sourceLocation)
   }
   #expect(open.isEmpty, "\(open) open at the end", sourceLocation: sourceLocation)

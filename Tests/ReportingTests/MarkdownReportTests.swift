@@ -7,7 +7,7 @@ import Testing
   func `the report has five sections, well-formed tables and all its footnotes`(
     _ starter: String
   ) throws {
-    let text = try Sample.markdown(Sample.starter(starter))
+    let text = try Rendered.markdown(starter)
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
     #expect(
       lines.filter { $0.hasPrefix("## ") } == [
@@ -23,14 +23,14 @@ import Testing
   }
 
   @Test func `names are code spans, even at the start of a sentence`() throws {
-    let text = try Sample.markdown(Sample.starter("order-platform"))
+    let text = try Rendered.markdown("order-platform")
     #expect(text.contains("`place-order` must respond"))
     #expect(!text.contains("Place-order"))
     #expect(!text.contains("Orders-db"))
   }
 
   @Test func `stated premises are quoted as written`() throws {
-    let text = try Sample.markdown(Sample.starter("order-platform"))
+    let text = try Rendered.markdown("order-platform")
     #expect(text.contains("`data_loss: none`, line"))
     #expect(!text.contains("data_loss: 0 s"))
   }

@@ -83,7 +83,7 @@ import Testing
   }
 
   @Test func `a lease outage estimate includes its assumptions`() throws {
-    let text = try Sample.markdown(Sample.starter("order-platform"))
+    let text = try Rendered.markdown("order-platform")
     #expect(text.contains("plus an assumed 2 s for the next holder to start"))
   }
 

@@ -54,7 +54,7 @@ import Testing
   }
 
   @Test func `each revisit condition appears once`() throws {
-    let text = try Sample.markdown(Sample.starter("order-platform"))
+    let text = try Rendered.markdown("order-platform")
     #expect(Self.count("partitions make `place-order` unavailable for longer", in: text) == 1)
     #expect(
       Self.count("you add an invariant on `cart` that merging cannot preserve", in: text) == 1)
@@ -62,7 +62,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `unknown values do not run into the preceding word`(_ starter: String) throws {
-    let text = try Sample.markdown(Sample.starter(starter))
+    let text = try Rendered.markdown(starter)
     #expect(text.firstMatch(of: /[a-z]not stated/) == nil)
     #expect(!text.contains("\\`"))
   }

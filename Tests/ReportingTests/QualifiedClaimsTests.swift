@@ -11,7 +11,7 @@ import Testing
   }
 
   private static func steps(_ starter: String) throws -> [String] {
-    Review(try Sample.starter(starter)).plan.phases.flatMap(\.steps).map(\.text)
+    try Rendered.review(starter).plan.phases.flatMap(\.steps).map(\.text)
   }
 
   @Test func `a saga is serializable only per step`() throws {
@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test func `a reason covers every subject of its decision`() throws {
-    let proposals = Review(try Sample.starter("collaborative-editor")).decisions.proposals
+    let proposals = try Rendered.review("collaborative-editor").decisions.proposals
     let proposal = try #require(proposals.first { $0.proposed == "bounded staleness" })
     #expect(proposal.because.contains("`open-document` has a staleness bound of 5 s."))
     #expect(proposal.because.contains("`check-access` has a staleness bound of 10 s."))

@@ -1,4 +1,5 @@
 import Analysis
+import DesignReview
 import Diagnostics
 import Foundation
 import JSONDocument
@@ -52,17 +53,13 @@ enum Sample {
       ReportTemplate(String(decoding: template.bytes, as: UTF8.self)))
   }
 
-  private static let starterReports = starters.map { name in
-    SharedFixture {
-      let file = try file("templates/systems/\(name).yaml")
-      return try report(String(decoding: file.bytes, as: UTF8.self), name: "\(name).yaml")
-    }
+  private static let starterReports = PerStarter { name in
+    let file = try file("templates/systems/\(name).yaml")
+    return try report(String(decoding: file.bytes, as: UTF8.self), name: "\(name).yaml")
   }
 
   /// A starter's report, which all tests share.
-  static func starter(_ name: String) throws -> Report {
-    try starterReports[#require(starters.firstIndex(of: name))].get()
-  }
+  static func starter(_ name: String) throws -> Report { try starterReports(name) }
 
   static func markdown(_ report: Report) throws -> String {
     let template = try file("templates/report/analysis.mustache")
@@ -74,6 +71,28 @@ enum Sample {
     "order-platform", "payments-ledger", "social-feed", "collaborative-editor", "iot-telemetry",
     "settlement-network",
   ]
+}
+
+/// One value for each starter, which is built on first use and shared by all tests.
+struct PerStarter<Value: Sendable>: Sendable {
+  private let fixtures: [SharedFixture<Value>]
+
+  init(_ build: @escaping @Sendable (String) throws -> Value) {
+    fixtures = Sample.starters.map { name in SharedFixture { try build(name) } }
+  }
+
+  func callAsFunction(_ starter: String) throws -> Value {
+    try fixtures[#require(Sample.starters.firstIndex(of: starter))].get()
+  }
+}
+
+/// The starters' documents.
+enum Rendered {
+  static let markdown = PerStarter { try Sample.markdown(Sample.starter($0)) }
+  static let page = PerStarter { try HTMLReportTests.page(Sample.starter($0)) }
+  static let review = PerStarter { Review(try Sample.starter($0)) }
+  static let fullReview = PerStarter { try ReviewTests.document(Sample.starter($0)) }
+  static let reviewPage = PerStarter { try HTMLReportTests.review(Sample.starter($0)) }
 }
 
 /// The number of cells in a table row. An escaped pipe does not end a cell.

@@ -182,7 +182,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `rows are sorted by priority and every rating is in range`(_ starter: String) throws {
-    let rows = Review(try Sample.starter(starter)).failureModes.rows
+    let rows = try Rendered.review(starter).failureModes.rows
     #expect(!rows.isEmpty)
     #expect(rows.map(\.priority) == rows.map(\.priority).sorted(by: >))
     for row in rows {

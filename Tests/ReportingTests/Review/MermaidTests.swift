@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test func `the topology shows zones, leaders and round-trip times`() throws {
-    let review = Review(try Sample.starter("order-platform"))
+    let review = try Rendered.review("order-platform")
     let lines = review.topology.mermaid.split(separator: "\n").map(String.init)
     #expect(lines.first == "flowchart LR")
     #expect(lines.contains("    subgraph r0z0[\"a\"]"))

@@ -44,7 +44,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `steps are numbered in order, and each finding is closed once`(_ starter: String) throws {
-    let review = Review(try Sample.starter(starter))
+    let review = try Rendered.review(starter)
     let steps = review.plan.phases.flatMap(\.steps)
     #expect((1...3).contains(review.plan.phases.count))
     #expect(steps.map(\.number) == Array(1...steps.count))
@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test func `two changes to how one operation is coordinated are designed together`() throws {
-    let steps = Self.steps(Review(try Sample.starter("settlement-network")))
+    let steps = Self.steps(try Rendered.review("settlement-network"))
     #expect(steps.contains { $0.contains("`pay-out-cash`") && $0.contains("as a single change") })
   }
 }

@@ -12,7 +12,7 @@ import Testing
     _ starter: String
   ) throws {
     let report = try Sample.starter(starter)
-    let review = Review(report)
+    let review = try Rendered.review(starter)
     let told = Set(
       review.failureModes.rows.flatMap {
         $0.mitigation.split(whereSeparator: { ", ".contains($0) }).map(String.init)
@@ -31,7 +31,7 @@ import Testing
   /// about a tenth of the total unavailability.
   @Test(arguments: Sample.starters)
   func `availability factors multiply to the reported total`(_ starter: String) throws {
-    for line in Review(try Sample.starter(starter)).context.missed {
+    for line in try Rendered.review(starter).context.missed {
       let parts = line.text.split(separator: " = ")
       let left = try #require(parts.first?.split(separator: "required component:").last)
       let factors = left.split(separator: "×").compactMap { Self.share($0) }
@@ -43,7 +43,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `a milestone lists each finding once`(_ starter: String) throws {
-    for fixes in Review(try Sample.starter(starter)).plan.milestones.compactMap(\.fixes) {
+    for fixes in try Rendered.review(starter).plan.milestones.compactMap(\.fixes) {
       let ids = fixes.matches(of: /F[0-9]+ \(/).map(\.output)
       #expect(!ids.isEmpty && Set(ids).count == ids.count, "\(fixes)")
     }
@@ -55,7 +55,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `no sentence has a missing value or a placeholder`(_ starter: String) throws {
-    let text = try ReviewTests.document(Sample.starter(starter))
+    let text = try Rendered.fullReview(starter)
     var isDiagram = false
     for line in text.split(separator: "\n") {
       if line.hasPrefix("```") { isDiagram.toggle() }
@@ -116,7 +116,7 @@ import Testing
   }
 
   @Test func `an operation's verdict includes the findings on its stores`() throws {
-    let rows = Review(try Sample.starter("order-platform")).guarantees.rows
+    let rows = try Rendered.review("order-platform").guarantees.rows
     let verdicts = Dictionary(uniqueKeysWithValues: rows.map { ($0.operation, $0.verdict) })
     let numbering = ReviewBuilder(try Sample.starter("order-platform")).numbering
     let rules = [
@@ -137,7 +137,7 @@ import Testing
   }
 
   @Test func `a store is not listed as a strength if its lock has a finding`() throws {
-    let text = try Sample.markdown(Sample.starter("order-platform"))
+    let text = try Rendered.markdown("order-platform")
     #expect(text.contains("`lock-store-forgets-grants`"))
     #expect(!text.contains("medium severity or more concerns `locks`"))
   }
@@ -145,7 +145,7 @@ import Testing
   /// A store with conditional writes is not moved to consensus just because a few operations need a
   /// total order.
   @Test func `a quorum store keeps its replication if conditional writes suffice`() throws {
-    let review = Review(try Sample.starter("social-feed"))
+    let review = try Rendered.review("social-feed")
     let replication = review.decisions.settled.first {
       $0.topic == "Replication" && $0.subjects == "`feed-db`"
     }
@@ -155,7 +155,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `the review lists every question that the summary counts`(_ starter: String) throws {
-    let review = Review(try Sample.starter(starter))
+    let review = try Rendered.review(starter)
     let match = try #require(review.summary.caveats?.firstMatch(of: /([0-9]+) open questions?/))
     #expect(review.questions.items.count >= (try #require(Int(match.1))))
   }
@@ -163,7 +163,7 @@ import Testing
   /// Half a page is about 45 lines of 90 characters.
   @Test(arguments: Sample.starters)
   func `the summary is half a page`(_ starter: String) throws {
-    let text = try ReviewTests.document(Sample.starter(starter))
+    let text = try Rendered.fullReview(starter)
     let summary = try #require(text.components(separatedBy: "## 2. Context").first)
     let lines = summary.split(separator: "\n").reduce(0) { $0 + 1 + $1.count / 90 }
     #expect(lines <= 45, "\(lines) lines")

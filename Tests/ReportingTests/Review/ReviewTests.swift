@@ -17,7 +17,7 @@ import Testing
   @Test(arguments: Sample.starters)
   func `all sections are present and in order`(_ starter: String) throws {
     let report = try Sample.starter(starter)
-    let (short, full) = try (Self.document(report, isFull: false), Self.document(report))
+    let (short, full) = try (Self.document(report, isFull: false), Rendered.fullReview(starter))
     func headings(_ text: String) -> [Substring] {
       text.split(separator: "\n").filter { $0.hasPrefix("## ") }
     }
@@ -35,7 +35,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `every row of a table has as many cells as its header`(_ starter: String) throws {
-    let lines = try Self.document(Sample.starter(starter)).split(separator: "\n")
+    let lines = try Rendered.fullReview(starter).split(separator: "\n")
     var width = 0
     for (line, next) in zip(lines, lines.dropFirst()) where line.hasPrefix("|") {
       if next.hasPrefix("|---") { width = cells(line) }
@@ -45,7 +45,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `footnote references and definitions match`(_ starter: String) throws {
-    let text = try Self.document(Sample.starter(starter))
+    let text = try Rendered.fullReview(starter)
     let marks = text.matches(of: /\[\^([a-z0-9-]+)\](:?)/)
     let used = Set(marks.filter { $0.output.2.isEmpty }.map { String($0.output.1) })
     let told = marks.filter { !$0.output.2.isEmpty }.map { String($0.output.1) }
@@ -55,7 +55,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `short IDs are unique and every reference resolves`(_ starter: String) throws {
-    let review = Review(try Sample.starter(starter))
+    let review = try Rendered.review(starter)
     let findings = review.findings.items.map(\.id)
     let decisions = review.decisions.records.map(\.id) + review.decisions.settled.map(\.id)
     #expect(Set(findings).count == findings.count)
@@ -69,7 +69,7 @@ import Testing
 
   @Test(arguments: Sample.starters)
   func `the summary fits on half a page`(_ starter: String) throws {
-    let text = try Self.document(Sample.starter(starter))
+    let text = try Rendered.fullReview(starter)
     let start = try #require(text.range(of: "## 1."))
     let end = try #require(text.range(of: "## 2."))
     let words = text[start.lowerBound..<end.lowerBound].split { $0 == " " || $0 == "\n" }
@@ -83,7 +83,7 @@ import Testing
       operations: {look: {}}
       """
     #expect(try Self.review(sound).summary.recommendation.hasPrefix("**Approve.**"))
-    let review = Review(try Sample.starter("order-platform"))
+    let review = try Rendered.review("order-platform")
     #expect(review.summary.recommendation.hasPrefix("**Do not approve as specified.** "))
     let counts = try Sample.starter("order-platform").counts.sentence
     #expect(review.summary.verdict.hasSuffix(counts))
@@ -123,7 +123,7 @@ import Testing
   }
 
   @Test func `a custom template can use the documented names`() throws {
-    let review = Review(try Sample.starter("order-platform"))
+    let review = try Rendered.review("order-platform")
     let template = """
       {{% CONTENT_TYPE:TEXT}}
       {{version}} {{name}}{{#findings.items}} {{id}}={{rule}}{{/findings.items}}
