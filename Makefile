@@ -21,6 +21,8 @@ API_BASELINE := a42f787c
 SWIFT_FILES := Sources Tests Plugins $(wildcard Examples/*/Sources Examples/*/Package.swift) Package.swift
 
 export SWIFT DEBUG_FLAGS
+# Package.swift lists the modules that this optimizes.
+debug test golden: export DSDESIGN_OPTIMIZE_HOT_MODULES = $(if $(DEBUG_FLAGS),1)
 
 .PHONY: bench-search demo debug build test test-all api dependencies lint format golden incidents bench lab seeds fuzz \
   growth sanitize speed man install uninstall dist

@@ -6,8 +6,16 @@ let argumentParser = Target.Dependency.product(
   name: "ArgumentParser", package: "swift-argument-parser")
 let mustache = Target.Dependency.product(name: "Mustache", package: "swift-mustache")
 
+// These small modules dominate the tests' run time when they are not optimized, so the Makefile
+// optimizes them in debug builds too. This is opt-in, because it makes them hard to debug and
+// because SwiftPM can reject a dependency that sets compiler flags.
+let hotModules: Set<String> =
+  Context.environment["DSDESIGN_OPTIMIZE_HOT_MODULES"] == "1"
+  ? ["Diagnostics", "Parallel", "YAMLDocument", "Quantities", "Expressions"] : []
+
 func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-  .target(name: name, dependencies: dependencies, swiftSettings: settings)
+  let optimization = hotModules.contains(name) ? [SwiftSetting.unsafeFlags(["-O"])] : []
+  return .target(name: name, dependencies: dependencies, swiftSettings: settings + optimization)
 }
 
 /// The tests of a module, in `Tests/<name>Tests`.
