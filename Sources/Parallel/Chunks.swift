@@ -4,6 +4,7 @@ import Dispatch
 ///
 /// The items are split into the same chunks on every machine and the results are returned in chunk
 /// order, so the output does not depend on the number of cores.
+@usableFromInline
 package enum Chunks {
   /// Runs `work` on consecutive chunks of `items` and returns the results in order.
   ///
@@ -12,6 +13,7 @@ package enum Chunks {
   ///   - smallest: Fewer items than this form one chunk, because a thread would cost more than it
   ///     saves.
   ///   - work: The function to run on each chunk. It must not share mutable state between chunks.
+  @inlinable
   package static func map<Item: Sendable, Result: Sendable>(
     _ items: [Item], count: Int = 32, smallest: Int = 64,
     _ work: @Sendable (ArraySlice<Item>) -> Result
@@ -31,6 +33,7 @@ package enum Chunks {
   }
 
   /// Returns the items that satisfy a predicate, in order. The predicate runs in parallel.
+  @inlinable
   package static func filter<Item: Sendable>(
     _ items: [Item], _ isIncluded: @Sendable (Item) -> Bool
   ) -> [Item] {
@@ -40,6 +43,7 @@ package enum Chunks {
   /// Splits `items` into chunks. Fewer than `smallest` items give one chunk, which may be empty.
   ///
   /// Work inside a chunk is not parallelized again, so split multiple lists before mapping them.
+  @inlinable
   package static func split<Item>(
     _ items: [Item], count: Int = 32, smallest: Int = 64
   ) -> [ArraySlice<Item>] {
