@@ -34,6 +34,7 @@ package final class Graph: @unchecked Sendable {
 }
 
 /// A named element of the spec and its facts.
+@usableFromInline
 package class Node: @unchecked Sendable {
   package let name: String
   package let span: SourceSpan
@@ -57,6 +58,7 @@ package class Node: @unchecked Sendable {
 }
 
 /// A node that others can depend on: a store or a service.
+@usableFromInline
 package class ComponentNode: Node, @unchecked Sendable {
   package var dependsOn: [ComponentNode] = []
   package var recoversWith: [ComponentNode] = []
@@ -96,11 +98,10 @@ package class ComponentNode: Node, @unchecked Sendable {
   }
 }
 
+@usableFromInline
 package final class DataNode: Node, @unchecked Sendable {
-  /// All data items of the spec, which the nodes share instead of copying them.
-  @usableFromInline let entries: [Named<DataItem>]
-  @usableFromInline let entry: Int
-  @inlinable package var value: DataItem { _read { yield entries[entry].value } }
+  @usableFromInline let entry: Named<DataItem>
+  @inlinable package var value: DataItem { _read { yield entry.value } }
   package var stores: [StoreNode] = []
   package var readers: [OperationNode] = []
   package var writers: [OperationNode] = []
@@ -118,14 +119,14 @@ package final class DataNode: Node, @unchecked Sendable {
   /// Whether any writer overrides the store's settings.
   package var hasWriterWithOwnSettings = false
 
-  package init(_ entries: [Named<DataItem>], at entry: Int, _ type: RecordType) {
-    (self.entries, self.entry) = (entries, entry)
-    super.init(entries[entry].name, at: entries[entry].nameSpan, type, section: "data")
+  package init(_ entry: Named<DataItem>, _ type: RecordType) {
+    self.entry = entry
+    super.init(entry.name, at: entry.nameSpan, type, section: "data")
   }
 
   /// A copy of `item` that uses `store` in place of the store with the same name.
   package init(_ item: DataNode, keptIn store: StoreNode) {
-    (entries, entry) = (item.entries, item.entry)
+    entry = item.entry
     stores = item.stores.map { $0.name == store.name ? store : $0 }
     readers = item.readers
     writers = item.writers
@@ -159,8 +160,10 @@ package final class ServiceNode: ComponentNode, @unchecked Sendable {
   package var isExternal: Bool { value.external?.value ?? false }
 }
 
+@usableFromInline
 package final class StoreNode: ComponentNode, @unchecked Sendable {
-  package let value: Store
+  @usableFromInline let entry: Named<Store>
+  @inlinable package var value: Store { _read { yield entry.value } }
   package var product: Product?
   /// The store's settings, including defaults, under their documented names.
   package var settings: [(name: String, value: String)] = []
@@ -181,8 +184,8 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
   package var coordinatedBy: [CoordinationNode] = []
 
   package init(_ store: Named<Store>, _ type: RecordType) {
-    value = store.value
-    allPlaces = value.replicas.values.map { $0.place.value }
+    entry = store
+    allPlaces = store.value.replicas.values.map { $0.place.value }
     super.init(store.name, at: store.nameSpan, type, section: "stores")
   }
 
@@ -203,7 +206,7 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
   }
 
   private init(linkedLike store: StoreNode, record: Expressions.Record) {
-    value = store.value
+    entry = store.entry
     allPlaces = store.allPlaces
     product = store.product
     defaultRole = store.defaultRole
@@ -276,11 +279,10 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
   }
 }
 
+@usableFromInline
 package final class OperationNode: Node, @unchecked Sendable {
-  /// All operations of the spec. The nodes share them, because each takes about 2 KB.
-  @usableFromInline let entries: [Named<Operation>]
-  @usableFromInline let entry: Int
-  @inlinable package var value: Operation { _read { yield entries[entry].value } }
+  @usableFromInline let entry: Named<Operation>
+  @inlinable package var value: Operation { _read { yield entry.value } }
   package var service: ServiceNode?
   package var reads: [DataNode] = []
   package var writes: [DataNode] = []
@@ -297,9 +299,9 @@ package final class OperationNode: Node, @unchecked Sendable {
   /// The stores with the operation's own settings applied, keyed by store name.
   package var effectiveStores: [String: StoreNode] = [:]
 
-  package init(_ entries: [Named<Operation>], at entry: Int, _ type: RecordType) {
-    (self.entries, self.entry) = (entries, entry)
-    super.init(entries[entry].name, at: entries[entry].nameSpan, type, section: "operations")
+  package init(_ entry: Named<Operation>, _ type: RecordType) {
+    self.entry = entry
+    super.init(entry.name, at: entry.nameSpan, type, section: "operations")
   }
 
   /// Creates a copy of the operation that uses `store` in place of the store with the same name.
@@ -314,7 +316,7 @@ package final class OperationNode: Node, @unchecked Sendable {
     func copied(_ link: (event: String, store: StoreNode?)) -> (event: String, store: StoreNode?) {
       link.store?.name == store.name ? (link.event, store) : link
     }
-    (entries, entry) = (operation.entries, operation.entry)
+    entry = operation.entry
     service = operation.service
     reads = copied(operation.reads)
     writes = copied(operation.writes)
@@ -353,9 +355,10 @@ package final class OperationNode: Node, @unchecked Sendable {
   /// and either the operation only reads the item or concurrent changes are merged, only the stores
   /// in the operation's own regions are included.
   package func stores(of item: DataNode) -> [StoreNode] {
+    guard item.stores.count > 1 else { return item.stores }
     let conflict = item.value.conflict?.value
     let isMerged = conflict == .merge || conflict == .application
-    guard item.stores.count > 1, isMerged || !writes.contains(where: { $0 === item }),
+    guard isMerged || !writes.contains(where: { $0 === item }),
       let here = service?.places.map(\.region)
     else { return item.stores }
     let near = item.stores.filter { store in
@@ -370,11 +373,15 @@ package final class OperationNode: Node, @unchecked Sendable {
       .nodes.leader?.region
   }
 
-  package var readStores: [StoreNode] { unique(reads.flatMap(stores)) }
-  package var writtenStores: [StoreNode] { unique(writes.flatMap(stores)) }
+  package var readStores: [StoreNode] { stores(of: reads) }
+  package var writtenStores: [StoreNode] { stores(of: writes) }
   package var stores: [StoreNode] {
     let read = readStores
     return read + writtenStores.filter { store in !read.contains { $0 === store } }
+  }
+
+  private func stores(of items: [DataNode]) -> [StoreNode] {
+    unique(items.count == 1 ? stores(of: items[0]) : items.flatMap { stores(of: $0) })
   }
 }
 

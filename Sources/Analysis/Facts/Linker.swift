@@ -9,11 +9,11 @@ struct Linker: Sendable {
 
   func link() {
     let description = graph.description
-    graph.data = nodes(description.data) { DataNode($0, at: $1, FactTypes.data.type) }
+    graph.data = nodes(description.data) { DataNode($0, FactTypes.data.type) }
     graph.stores = description.stores.map { StoreNode($0, FactTypes.store.type) }
     graph.services = description.services.map { ServiceNode($0, FactTypes.service.type) }
     graph.operations = nodes(description.operations) {
-      OperationNode($0, at: $1, FactTypes.operation.type)
+      OperationNode($0, FactTypes.operation.type)
     }
     graph.coordination = description.coordination.map {
       CoordinationNode($0, FactTypes.coordination.type)
@@ -35,10 +35,9 @@ struct Linker: Sendable {
 
   /// Creates a node for each entry of a section, in parallel because there can be thousands.
   private func nodes<Value, Part: Node>(
-    _ section: NamedMap<Value>, _ node: @Sendable ([Named<Value>], Int) -> Part
+    _ section: NamedMap<Value>, _ node: @Sendable (Named<Value>) -> Part
   ) -> [Part] {
-    let entries = section.entries
-    return Chunks.map(entries) { $0.indices.map { node(entries, $0) } }.flatMap(\.self)
+    Chunks.map(section.entries) { $0.map(node) }.flatMap(\.self)
   }
 
   private struct Names: Sendable {

@@ -7,13 +7,22 @@ import Diagnostics
 public struct Named<Value: Sendable>: Sendable {
   public let name: String
   public let nameSpan: SourceSpan
-  public let value: Value
+  @inlinable public var value: Value { _read { yield box.value } }
   public let span: SourceSpan
+
+  /// The value is behind a reference, because an operation takes about 2 KB and is often copied.
+  @usableFromInline let box: Box
+
+  @usableFromInline final class Box: Sendable {
+    @usableFromInline let value: Value
+
+    init(_ value: Value) { self.value = value }
+  }
 
   public init(_ name: String, at nameSpan: SourceSpan, _ value: Value, at span: SourceSpan) {
     self.name = name
     self.nameSpan = nameSpan
-    self.value = value
+    box = Box(value)
     self.span = span
   }
 
