@@ -8,7 +8,7 @@ import Synchronization
 final class EventPrefetcher: @unchecked Sendable {
   /// The number of events per batch, and the number of batches that can be buffered.
   private static let batchSize = 1024
-  private static let batches = 4
+  private static let batches = 16
 
   private var reader: EventReader
   private let events = UnsafeMutablePointer<Event>.allocate(capacity: batchSize * batches)

@@ -1,11 +1,12 @@
 import Diagnostics
 import Expressions
 import Knowledge
+import Parallel
 import SystemModel
 import SystemGraph
 
 /// Facts that come from checking stores and settings against the catalog. They are computed last.
-struct CatalogFacts {
+struct CatalogFacts: Sendable {
   let base: FactBase
   let graph: Graph
 
@@ -38,14 +39,11 @@ struct CatalogFacts {
 
   func fill() {
     for store in graph.stores {
-      let problems = SettingCheck.problems(of: store)
-      fill(store.record, problems, named: store.value.settings != nil)
+      fill(store.record, SettingCheck.problems(of: store))
       fillRemarks(store)
     }
-    for operation in graph.operations {
-      fill(
-        operation.record, SettingCheck.problems(of: operation),
-        named: operation.value.settings != nil)
+    _ = Chunks.map(graph.operations) { operations in
+      for operation in operations { fill(operation.record, SettingCheck.problems(of: operation)) }
     }
   }
 
@@ -69,7 +67,7 @@ struct CatalogFacts {
     store.record.values[store.record.type.index(of: "\(name)_instead")!] = texts(\.instead)
   }
 
-  private func fill(_ record: Expressions.Record, _ problems: [SettingProblem], named: Bool) {
+  private func fill(_ record: Expressions.Record, _ problems: [SettingProblem]) {
     func set(_ name: String, _ problems: [SettingProblem]) {
       let index = record.type.index(of: name)!
       record.values[index] = .texts(problems.map(\.text))

@@ -56,10 +56,12 @@ struct FactBuilder: @unchecked Sendable {
   /// - Parameter overrides: The settings that replace those in the spec, keyed by store name.
   func build(overrides: [String: [String: String]] = [:]) -> (FactBase, SystemNumbers) {
     let (system, products) = fillComponents(overrides: overrides)
+    // The budgets read no facts or estimates, so another core computes them meanwhile.
+    let budgets = Background { BudgetSheet(graph, knowledge: knowledge) }
     let numbers = NumbersBuilder(graph: graph, assumed: assumed).build()
     fillOperations(products, numbers)
     finish(system)
-    base.budgets = BudgetSheet(graph, knowledge: knowledge)
+    base.budgets = budgets.take()
     BudgetFacts(base: base).fill()
     return (base, numbers)
   }

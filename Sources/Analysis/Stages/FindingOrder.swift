@@ -12,10 +12,13 @@ final class FindingOrder {
   /// findings that can appear at the top of a report.
   private static let tracedFindings = 50
 
+  /// The sort key of a finding. It holds no references, which makes sorting several times faster.
   private struct Entry {
-    let finding: Finding
+    let index: Int
     /// The index of the finding's rule.
     let rank: Int
+    let start: UInt32
+    let isAccepted: Bool
     let isGap: Bool
     var weight: Int
   }
@@ -41,37 +44,36 @@ final class FindingOrder {
   /// The weight of a finding is reduced if it resembles an earlier finding, so that the top
   /// findings are varied.
   func sorted(_ found: [(rule: Int, finding: Finding)]) -> [Finding] {
-    var entries = found.map {
+    let findings = found.map(\.finding)
+    var entries = findings.enumerated().map { index, finding in
       Entry(
-        finding: $0.finding, rank: $0.rule, isGap: $0.finding.rule.isAnalysisGap,
-        weight: weight($0.finding))
+        index: index, rank: found[index].rule, start: finding.location.span.start,
+        isAccepted: finding.isAccepted, isGap: finding.rule.isAnalysisGap, weight: weight(finding))
     }
     entries.sort(by: Self.precedes)
     for position in entries.indices.prefix(Self.tracedFindings)
-    where entries[position].finding.derivation.premises.contains(where: \.isConcession) {
+    where findings[entries[position].index].derivation.premises.contains(where: \.isConcession) {
       entries[position].weight += weights.conceded
     }
     entries.sort(by: Self.precedes)
     var (rules, harms, sameHarms) = (Repeats<String>(), Repeats<String>(), Repeats<Harm>())
     let less = (rule: penalty("rule"), harm: penalty("harm"), sameHarm: penalty("same_harm"))
     for position in entries.indices {
-      let (rule, record) = (
-        entries[position].finding.rule, entries[position].finding.subject.record
-      )
+      let finding = findings[entries[position].index]
+      let (rule, record) = (finding.rule, finding.subject.record)
       entries[position].weight -=
         rules.count(rule.id) * less.rule + harms.count(rule.category) * less.harm
         + sameHarms.count(Harm(category: rule.category, path: record.path)) * less.sameHarm
     }
     entries.sort(by: Self.precedes)
-    return entries.map(\.finding)
+    return entries.map { findings[$0.index] }
   }
 
   private static func precedes(_ left: Entry, _ right: Entry) -> Bool {
-    if left.finding.isAccepted != right.finding.isAccepted { return !left.finding.isAccepted }
+    if left.isAccepted != right.isAccepted { return !left.isAccepted }
     if left.isGap != right.isGap { return !left.isGap }
     if left.weight != right.weight { return left.weight > right.weight }
-    let (start, other) = (left.finding.location.span.start, right.finding.location.span.start)
-    return start != other ? start < other : left.rank < right.rank
+    return (left.start, left.rank) < (right.start, right.rank)
   }
 
   private func penalty(_ what: String) -> Int { weights.less[what] ?? 0 }
