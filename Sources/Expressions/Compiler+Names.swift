@@ -40,11 +40,12 @@ extension Compiler {
       usesNames = true
       return expand(name, expression, span)
     }
-    for candidate in isRooted ? [name] : environment.candidates(for: name) {
-      if let slot = environment.slot(of: candidate) {
-        return Part(
-          node: VariableNode(slot: slot, span), type: environment.variables[slot].type)
-      }
+    let slot =
+      isRooted || environment.container.isEmpty
+      ? environment.slot(of: name)
+      : environment.candidates(for: name).lazy.compactMap(environment.slot).first
+    if let slot {
+      return Part(node: VariableNode(slot: slot, span), type: environment.variables[slot].type)
     }
     if let type = ValueType.denotations[name] {
       return Part(node: ConstantNode(.type(type), span), type: .type)

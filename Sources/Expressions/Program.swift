@@ -188,7 +188,7 @@ public struct Program: Sendable {
   ) -> (Value, [Premise]) {
     let trace = Trace()
     let value = body.run(bindings, trace, supposition)
-    var seen: Set<FactReference> = []
+    var seen = Set<FactReference>(minimumCapacity: min(trace.premises.count, 64))
     return (value, trace.premises.filter { seen.insert($0.fact).inserted })
   }
 

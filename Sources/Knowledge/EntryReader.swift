@@ -9,8 +9,7 @@ struct EntryFields: Sendable {
   fileprivate(set) var pairs: [YAMLPair]
 
   subscript(name: String) -> YAMLNode? {
-    for index in pairs.indices where pairs[index].isNamed(name) { return pairs[index].value }
-    return nil
+    pairs.value(named: name)
   }
 }
 

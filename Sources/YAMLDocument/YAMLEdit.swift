@@ -73,7 +73,7 @@ package struct YAMLEdit {
 
   /// The node at a key path, if there is one.
   package func node(at path: [String]) -> YAMLNode? {
-    path.reduce(Optional(root)) { node, key in node?.pairs?.first { $0.isNamed(key) }?.value }
+    path.reduce(Optional(root)) { node, key in node?[key] }
   }
 
   /// The text of the scalar at a key path, if there is one.

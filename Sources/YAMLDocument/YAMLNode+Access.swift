@@ -26,9 +26,7 @@ extension YAMLNode {
   /// The value for a key; `nil` if the node is not a map or has no such key.
   ///
   /// - Complexity: O(pairs).
-  public subscript(key: String) -> YAMLNode? {
-    pairs?.first { $0.isNamed(key) }?.value
-  }
+  public subscript(key: String) -> YAMLNode? { pairs?.value(named: key) }
 
   /// The pair for a key, which the file may capitalize. Pass the key in lowercase.
   package func pair(anyCase key: String) -> YAMLPair? {
@@ -37,4 +35,11 @@ extension YAMLNode {
 
   /// The value for a key, which the file may capitalize. Pass the key in lowercase.
   package subscript(anyCase key: String) -> YAMLNode? { pair(anyCase: key)?.value }
+}
+
+extension [YAMLPair] {
+  /// The value of the first pair with the given key.
+  package func value(named name: String) -> YAMLNode? {
+    first { $0.isNamed(name) }?.value
+  }
 }

@@ -49,7 +49,7 @@ import Testing
   )
     throws
   {
-    var model = try model(system(regions: 7, store: store, zones: zones, extra: extra))
+    let model = try model(system(regions: 7, store: store, zones: zones, extra: extra))
     model.groupingThreshold = .max
     let (apart, single) = (model.alike(), model.survival().single)
     let cutOff = model.survival().cutOff.map(\.outcome)

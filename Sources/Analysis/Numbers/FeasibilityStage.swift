@@ -113,8 +113,8 @@ struct FeasibilityStage {
   func demands(of node: OperationNode, _ needs: Needs) -> FeasibilityRequirements {
     let own = node.value.requirements?.value
     let shared = graph.description.requirements?.value
-    func stated<Value>(_ field: KeyPath<Requirements, Stated<Value>?>) -> Value? {
-      (own?[keyPath: field] ?? shared?[keyPath: field])?.value
+    func stated<Value>(_ field: (Requirements) -> Stated<Value>?) -> Value? {
+      (own.flatMap(field) ?? shared.flatMap(field))?.value
     }
     var demands = FeasibilityRequirements(
       clients: node.clientRegions,

@@ -4,7 +4,7 @@ import SystemGraph
 /// Computes exactly how one route is affected by each node, zone, region, link and shared-fate
 /// failure, and by total power loss. The nodes of a component that share a location are reported
 /// once.
-struct SurvivalModel {
+final class SurvivalModel {
   let route: Route
   let shapes: [ComponentShape]
   /// The component names, in route order.
