@@ -30,7 +30,7 @@ package enum BuiltIn {
 
   /// The knowledge that every analysis needs: everything except the products and the checklist.
   static let coreKnowledge = KnowledgeFiles(
-    knowledge().filter { $0.productName == nil && !$0.isChecklist }, schema: FactTypes.schema)
+    knowledge().filter { $0.productName == nil && !$0.isChecklist }, extendedSchema: schema)
 
   /// Starts loading `coreKnowledge` on another core, so that it loads while the spec is being read.
   package static func prefetchKnowledge() { Background { coreKnowledge.load() } }

@@ -23,8 +23,15 @@ public struct KnowledgeFiles: Sendable {
   public init(
     _ sources: [KnowledgeSource], schema: @escaping @autoclosure @Sendable () -> FactSchema
   ) {
+    self.init(sources, extendedSchema: schema().adding(definitionsOf: sources))
+  }
+
+  /// - Parameter extendedSchema: A schema that already has the facts that the files define.
+  package init(
+    _ sources: [KnowledgeSource], extendedSchema: @escaping @autoclosure @Sendable () -> FactSchema
+  ) {
     queue = Once {
-      let schema = schema().adding(definitionsOf: sources)
+      let schema = extendedSchema()
       return Queue(
         sources.map { source in
           Once { ParsedKnowledgeFile(ParsedKnowledgeFile.Document(source), schema) }
