@@ -290,11 +290,8 @@ package final class OperationNode: Node, @unchecked Sendable {
   package var steps: [StepNode] = []
   package var publishes: [(event: String, store: StoreNode?)] = []
   package var consumes: [(event: String, store: StoreNode?)] = []
-  /// The regions of the operation's clients. The value is cached because several facts need it.
-  package lazy var clientRegions: [String] = {
-    let stated = unique(value.from.values.map(\.region))
-    return stated.isEmpty ? unique(service?.places.map(\.region) ?? []) : stated
-  }()
+  /// The regions of the operation's clients, which default to the regions of its service.
+  package var clientRegions: [String] = []
   package var floor: Duration?
   /// The stores with the operation's own settings applied, keyed by store name.
   package var effectiveStores: [String: StoreNode] = [:]
@@ -318,6 +315,7 @@ package final class OperationNode: Node, @unchecked Sendable {
     }
     entry = operation.entry
     service = operation.service
+    clientRegions = operation.clientRegions
     reads = copied(operation.reads)
     writes = copied(operation.writes)
     calls = operation.calls

@@ -80,6 +80,8 @@ struct Linker: Sendable {
   private func resolve(_ node: OperationNode, _ names: Names) {
     let value = node.value
     node.service = value.service.flatMap { names.services[$0.value.text] }
+    let clients = value.from.isEmpty ? node.service?.places ?? [] : value.from.values
+    node.clientRegions = unique(clients.map(\.region))
     node.steps = value.steps.values.map { step in
       StepNode(
         step, reads: step.reads.values.compactMap { names.data[$0.text] },
