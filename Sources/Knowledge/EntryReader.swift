@@ -8,9 +8,7 @@ import YAMLDocument
 struct EntryFields: Sendable {
   fileprivate(set) var pairs: [YAMLPair]
 
-  subscript(name: String) -> YAMLNode? {
-    pairs.value(named: name)
-  }
+  subscript(name: String) -> YAMLNode? { pairs.value(named: name) }
 }
 
 /// Parses the entries of a knowledge file and collects diagnostics with their source locations.

@@ -1,6 +1,9 @@
 import Synchronization
 
 /// A value that is computed once, on first access. Concurrent callers wait for the result.
+///
+/// The compiler ignores `@inlinable` on the members of a `package` type that is not
+/// `@usableFromInline`.
 @usableFromInline
 package final class Once<Value: Sendable>: @unchecked Sendable {
   @usableFromInline let isKnown = Atomic(false)

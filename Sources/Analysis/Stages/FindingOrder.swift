@@ -12,7 +12,7 @@ final class FindingOrder {
   /// findings that can appear at the top of a report.
   private static let tracedFindings = 50
 
-  /// The sort key of a finding. It holds no references, which makes sorting several times faster.
+  /// The sort key of a finding. It holds no references, so that sorting needs no retain or release.
   private struct Entry {
     let index: Int
     /// The index of the finding's rule.
