@@ -1,5 +1,3 @@
-import Dispatch
-
 /// Processes many items in parallel.
 ///
 /// The items are split into the same chunks on every machine and the results are returned in chunk
@@ -27,8 +25,7 @@ package enum Chunks {
       results.deallocate()
     }
     // Each iteration writes its own element.
-    nonisolated(unsafe) let slots = results
-    DispatchQueue.concurrentPerform(iterations: chunks.count) { slots[$0] = work(chunks[$0]) }
+    ParallelLoop.run(count: chunks.count) { results[$0] = work(chunks[$0]) }
     return results.map { $0! }
   }
 

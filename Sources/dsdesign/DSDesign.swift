@@ -39,14 +39,13 @@ struct DSDesign: ParsableCommand {
   static func main() {
     prefault_static_data()
     malloc_grow_in_large_steps()
-    malloc_use_huge_pages()
-    // Enable huge pages on the worker threads too, because each thread has its own heap.
-    for _ in 0..<2 { Background { malloc_use_huge_pages() } }
-    Terminal.begin(arguments: Array(CommandLine.arguments.dropFirst()))
-    // Load the knowledge on other cores during the few milliseconds of argument parsing.
+    // A worker thread has its own heap. It loads the knowledge while the arguments are parsed.
+    Background { malloc_use_huge_pages() }
     if CommandLine.arguments.dropFirst().first == Analyze.configuration.commandName {
       BuiltIn.prefetchKnowledge()
     }
+    malloc_use_huge_pages()
+    Terminal.begin(arguments: Array(CommandLine.arguments.dropFirst()))
     do {
       if let failure = unknownCommand(in: Array(CommandLine.arguments.dropFirst())) {
         throw failure

@@ -17,6 +17,18 @@ struct ChunksTests {
       Chunks.filter(Array(0..<count)) { $0 % 3 == 0 } == Array(stride(from: 0, to: count, by: 3)))
   }
 
+  @Test func `loops can nest inside loops and background work`() {
+    @Sendable func sum(to limit: Int) -> Int {
+      Chunks.map(Array(0..<limit), smallest: 2) { $0.reduce(0, +) }.reduce(0, +)
+    }
+    let limits = Array(0..<200)
+    let tasks = limits.map { limit in Background { sum(to: limit) } }
+    let nested = Chunks.map(limits) { $0.map { limit in Background { sum(to: limit) }.take() } }
+    let expected = limits.map { $0 * ($0 - 1) / 2 }
+    #expect(nested.flatMap(\.self) == expected)
+    #expect(tasks.map { $0.take() } == expected)
+  }
+
   @Test func `few items form one chunk and many form 32`() {
     #expect(Chunks.map(Array(0..<63)) { $0.count } == [63])
     #expect(Chunks.map(Array(0..<64)) { $0.count } == Array(repeating: 2, count: 32))
