@@ -10,12 +10,15 @@ package final class Once<Value: Sendable>: @unchecked Sendable {
   /// The computed value. It is written once, under the lock and before `isKnown` is set, so that
   /// reads need no lock.
   @usableFromInline @exclusivity(unchecked) var known: Value?
-  @usableFromInline let compute: Mutex<(@Sendable () -> Value)?>
+  @usableFromInline @exclusivity(unchecked) var compute: (@Sendable () -> Value)?
+  /// The lock for `compute`. A mutex that held the function would be a generic type, whose metadata
+  /// the runtime looks up on every use.
+  @usableFromInline let lock = Mutex(())
 
   /// - Parameter compute: The function that computes the value. It runs at most once and must not
   ///   access this value.
   @inlinable
-  package init(_ compute: @escaping @Sendable () -> Value) { self.compute = Mutex(compute) }
+  package init(_ compute: @escaping @Sendable () -> Value) { self.compute = compute }
 
   @inlinable package var value: Value {
     if !isKnown.load(ordering: .acquiring) { resolve() }
@@ -23,8 +26,9 @@ package final class Once<Value: Sendable>: @unchecked Sendable {
   }
 
   @usableFromInline func resolve() {
-    compute.withLock { compute in
-      guard let work = compute.take() else { return }
+    lock.withLock { _ in
+      guard let work = compute else { return }
+      compute = nil
       known = work()
       isKnown.store(true, ordering: .releasing)
     }
