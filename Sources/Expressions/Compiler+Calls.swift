@@ -22,7 +22,7 @@ extension Compiler {
     }
     if call.name == "has", call.arguments.count == 1 { return presence(call.arguments[0], span) }
     let candidates =
-      call.isRooted ? [call.name] : environment.candidates(for: call.name)
+      call.isRooted || environment.container.isEmpty ? [] : environment.candidates(for: call.name)
     let name = candidates.first { !environment.functions(named: $0).isEmpty } ?? call.name
     return function(name, isMember: false, call.arguments, call.nameSpan, span)
   }
@@ -37,16 +37,16 @@ extension Compiler {
       return unknownFunction(name, known, isMember: isMember, nameSpan)
     }
     let parts = arguments.map { compile($0) }
-    let style = known.filter { $0.declaration.isMember == isMember }
-    guard !style.isEmpty else {
+    var style: [Overload] { known.filter { $0.declaration.isMember == isMember } }
+    guard known.contains(where: { $0.declaration.isMember == isMember }) else {
       return unknownFunction(name, known, isMember: isMember, nameSpan)
     }
     if name == "dyn", let part = parts.first, parts.count == 1, !isMember {
       return Part(node: part.node, type: .dyn, isNullable: true)
     }
-    let fitting = style.filter { overload in
-      overload.parameters.count == parts.count
-        && zip(overload.parameters, parts).allSatisfy { $0.accepts($1.type) }
+    let fitting = known.filter { overload in
+      overload.declaration.isMember == isMember && overload.parameters.count == parts.count
+        && parts.indices.allSatisfy { overload.parameters[$0].accepts(parts[$0].type) }
     }
     let callable = fitting.isEmpty ? style.filter { $0.parameters.count == parts.count } : fitting
     if fitting.isEmpty {

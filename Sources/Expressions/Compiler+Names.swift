@@ -4,7 +4,7 @@ extension Compiler {
   /// Compiles a name or a field selection. The longest name that resolves wins.
   mutating func selection(_ syntax: Syntax) -> Part {
     if mayBeQualified(syntax), let (name, isRooted) = syntax.qualifiedName,
-      let part = resolve(name, isRooted: isRooted, syntax.span)
+      let part = resolve(name, startingWith: syntax.firstName, isRooted: isRooted, syntax.span)
     {
       return part
     }
@@ -22,17 +22,19 @@ extension Compiler {
   }
 
   /// Resolves a possibly dotted name as a whole.
-  private mutating func resolve(_ name: String, isRooted: Bool, _ span: SourceSpan) -> Part? {
-    let first = name.utf8.prefix { $0 != UInt8(ascii: ".") }
-    let visible = locals[(expansions.last?.hiddenLocals ?? 0)...]
-    if !isRooted, let local = visible.last(where: { $0.name.utf8.elementsEqual(first) }) {
-      guard first.count == name.utf8.count else { return nil }
+  private mutating func resolve(
+    _ name: String, startingWith first: String?, isRooted: Bool, _ span: SourceSpan
+  ) -> Part? {
+    let visible = (expansions.last?.hiddenLocals ?? 0)..<locals.count
+    if !isRooted, let index = visible.last(where: { locals[$0].name == first }) {
+      guard name == first else { return nil }
+      let local = locals[index]
       return Part(
         node: LocalNode(slot: local.slot, span), type: local.type, words: local.words,
         isNullable: local.type == .dyn)
     }
-    if !isRooted, let record = expansions.last?.record, record.variable.utf8.elementsEqual(first) {
-      return first.count == name.utf8.count ? record.part : nil
+    if !isRooted, let record = expansions.last?.record, record.variable == first {
+      return name == first ? record.part : nil
     }
     if !isRooted, !expansions.contains(where: { $0.record != nil }),
       let expression = environment.names[name]
@@ -97,10 +99,10 @@ extension Compiler {
     _ span: SourceSpan
   ) -> Part {
     guard let fieldIndex = type.index(of: field) else {
-      let definitions = environment.definitions(of: type.name)
-      if let index = definitions.indices.first(where: { definitions[$0].name == field }) {
-        return expand(definitions[index], of: operand, span)
+      if let definition = environment.definition(of: field, in: type.name) {
+        return expand(definition, of: operand, span)
       }
+      let definitions = environment.definitions(of: type.name)
       reportError(
         "\(type.name) has no field '\(field)'", at: fieldSpan, label: "unknown field",
         help: suggestion(

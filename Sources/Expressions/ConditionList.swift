@@ -14,21 +14,38 @@ public struct ConditionList: Sendable {
     _ bindings: [Value], supposing supposition: Supposition? = nil,
     _ visit: (Int, Outcome) -> Void
   ) {
+    forEachHolding(among: 0..<bodies.count, bindings, supposing: supposition, visit)
+  }
+
+  /// Evaluates only the conditions at `indices`.
+  package func forEachHolding(
+    at indices: [Int], _ bindings: [Value], supposing supposition: Supposition?,
+    _ visit: (Int, Outcome) -> Void
+  ) {
+    forEachHolding(among: indices, bindings, supposing: supposition, visit)
+  }
+
+  private func forEachHolding(
+    among indices: some Collection<Int>, _ bindings: [Value], supposing supposition: Supposition?,
+    _ visit: (Int, Outcome) -> Void
+  ) {
+    guard !indices.isEmpty else { return }
     Frame.with(bindings, slotCount: Frame.defaultSlotCount, nil, supposition) { frame in
       // Memoization is worthwhile only if there are enough conditions to share subexpressions.
-      if bodies.count >= 16 { frame.memo = Memo() }
+      if indices.count >= 16 { frame.memo = Memo() }
       defer { frame.memo?.deallocate() }
-      bodies.forEach { index, body in
-        body.check(bindings)
+      for index in indices {
         frame.budget = Program.fullBudget
-        let truth = body.within(&frame) { $1.truth(&$0) }
-        guard truth != .no, frame.budget >= 0 else { return true }
+        let truth = bodies.with(index) { body in
+          body.check(bindings)
+          return body.within(&frame) { $1.truth(&$0) }
+        }
+        guard truth != .no, frame.budget >= 0 else { continue }
         if truth == .yes {
           visit(index, .holds)
         } else if case .unknown(let facts) = frame.neither {
           visit(index, .unknown(facts))
         }
-        return true
       }
     }
   }

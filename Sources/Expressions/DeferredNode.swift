@@ -6,7 +6,7 @@ import Synchronization
 /// Like any node, this node is evaluated concurrently without reference counting. The compiled form
 /// is kept for the node's lifetime, behind a pointer that is set once.
 final class DeferredNode: Node, @unchecked Sendable {
-  private let text: String
+  let text: String
   private let environment: Environment
   private let compiled = Atomic<Unmanaged<Program.Body>?>(nil)
 
@@ -63,7 +63,7 @@ final class DeferredNode: Node, @unchecked Sendable {
 /// Caches compiled subexpressions for one environment, because many conditions start with the same
 /// test.
 final class CompiledConditions: Sendable {
-  private let bodies = Mutex<[String: Program.Body]>([:])
+  private let bodies = Mutex(TextTable<Program.Body>())
   /// The cache of the same environment without `let` names. It holds the subexpressions that use
   /// none of the names, so that all rules share them.
   let withoutNames: CompiledConditions?
@@ -79,7 +79,9 @@ final class CompiledConditions: Sendable {
     guard let body = program?.body else {
       fatalError("'\(text)' is trusted but does not compile: \(problems.first?.message ?? "")")
     }
-    (body.usesNames ? self : withoutNames ?? self).bodies.withLock { $0[text] = body }
+    (body.usesNames ? self : withoutNames ?? self).bodies.withLock {
+      $0.update(text, startingWith: body) { _ in }
+    }
     return body
   }
 

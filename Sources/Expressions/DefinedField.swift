@@ -27,7 +27,6 @@ public struct DefinedField: Sendable {
 extension Compiler {
   /// A defined field or `let` name that is being expanded.
   struct Expansion {
-    /// The name, qualified by the record type if it is a field.
     let name: String
     /// The variable for the record and the operand bound to it; `nil` for a `let` name.
     let record: (variable: String, part: Part)?
@@ -38,21 +37,21 @@ extension Compiler {
   /// Compiles a defined field's expression, with its record variable bound to the operand.
   mutating func expand(_ definition: DefinedField, of operand: Part, _ span: SourceSpan) -> Part {
     expand(
-      definition.name, definition.expression,
-      Expansion(
-        name: "\(definition.record).\(definition.name)", record: (definition.record, operand),
-        hiddenLocals: locals.count), span)
+      definition.expression,
+      as: Expansion(
+        name: definition.name, record: (definition.record, operand), hiddenLocals: locals.count),
+      span)
   }
 
   /// Compiles the expression of a `let` name.
   mutating func expand(_ name: String, _ expression: String, _ span: SourceSpan) -> Part {
-    expand(name, expression, Expansion(name: name, record: nil, hiddenLocals: locals.count), span)
+    expand(expression, as: Expansion(name: name, record: nil, hiddenLocals: locals.count), span)
   }
 
-  private mutating func expand(
-    _ name: String, _ expression: String, _ new: Expansion, _ span: SourceSpan
-  ) -> Part {
-    guard !expansions.contains(where: { $0.name == new.name }) else {
+  private mutating func expand(_ expression: String, as new: Expansion, _ span: SourceSpan) -> Part
+  {
+    let (name, record) = (new.name, new.record?.variable)
+    guard !expansions.contains(where: { $0.name == name && $0.record?.variable == record }) else {
       return errorPart(.noSuchField, "'\(name)' is defined in terms of itself", at: span)
     }
     let cache = new.record == nil ? environment.conditions.names : environment.expandedFields
@@ -68,7 +67,7 @@ extension Compiler {
       let part = compile(name, expression, new, span)
       compiled = ExpansionCache.Entry(part: part, fields: fields, localCount: localCount)
       (fields, localCount) = (outer.fields, outer.localCount)
-      if let key, problems.count == outer.problems { cache[key] = compiled }
+      if let key, problems.count == outer.problems { cache.insert(compiled, for: key) }
     }
     for (record, field) in compiled.fields { reads(field, of: record) }
     localCount = max(localCount, compiled.localCount)
@@ -104,14 +103,15 @@ extension Compiler {
 /// every use.
 final class ExpansionCache: Sendable {
   /// The properties of a use site on which the compiled form depends.
-  struct Key: Hashable {
-    private enum Operand: Hashable {
+  struct Key: Equatable {
+    private enum Operand: Equatable {
       case none
       case variable(slot: Int)
       case local(slot: Int)
     }
 
-    private let name: String
+    fileprivate let name: String
+    private let record: String?
     private let operand: Operand
     /// The first free slot for macro variables.
     private let firstSlot: Int
@@ -126,6 +126,7 @@ final class ExpansionCache: Sendable {
       default: return nil
       }
       name = expansion.name
+      record = expansion.record?.variable
       firstSlot = expansion.hiddenLocals
     }
   }
@@ -136,12 +137,15 @@ final class ExpansionCache: Sendable {
     let localCount: Int
   }
 
-  private let entries = Mutex<[Key: Entry]>([:])
+  private let entries = Mutex(TextTable<[(key: Key, entry: Entry)]>())
 
   subscript(key: Key) -> Entry? {
-    get { entries.withLock { $0[key] } }
-    // If two threads race, the first result is kept.
-    set { entries.withLock { $0[key] = $0[key] ?? newValue } }
+    entries.withLock { $0[key.name]?.first { $0.key == key }?.entry }
+  }
+
+  /// Adds an entry. If two threads race, the first entry is used from then on.
+  func insert(_ entry: Entry, for key: Key) {
+    entries.withLock { $0.append((key, entry), to: key.name) }
   }
 }
 

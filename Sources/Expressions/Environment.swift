@@ -4,36 +4,44 @@
 public struct Environment: Sendable {
   /// The declarations that are shared by environments that differ in their variables.
   private final class Declarations: Sendable {
-    let records: [String: RecordType]
-    let functions: [String: [Overload]]
+    let records: TextTable<RecordType>
+    let functions: TextTable<[Overload]>
     let hasDottedFunctions: Bool
 
     init(_ records: [RecordType], _ functions: [FunctionDeclaration]) {
-      self.records = Dictionary(
-        records.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
-      self.functions = Dictionary(grouping: functions.map { Overload($0) }, by: \.declaration.name)
+      self.records = TextTable(records.map { ($0.name, $0) })
+      self.functions = functions.reduce(into: TextTable()) { $0.append(Overload($1), to: $1.name) }
       hasDottedFunctions = functions.contains { $0.name.utf8.contains(UInt8(ascii: ".")) }
     }
   }
 
   private final class Variables: Sendable {
     let variables: [(name: String, type: ValueType)]
-    let slots: [String: Int]
+    let slots: TextTable<Int>
     let hasDottedNames: Bool
 
     init(_ variables: [(name: String, type: ValueType)]) {
       self.variables = variables
-      slots = Dictionary(
-        variables.enumerated().map { ($0.element.name, $0.offset) },
-        uniquingKeysWith: { first, _ in first })
+      slots = TextTable(variables.indices.map { (variables[$0].name, $0) })
       hasDottedNames = variables.contains { $0.name.utf8.contains(UInt8(ascii: ".")) }
+    }
+  }
+
+  private final class Definitions: Sendable {
+    let all: [DefinedField]
+    /// The indices into `all` for each field name.
+    let indices: TextTable<[Int]>
+
+    init(_ all: [DefinedField]) {
+      self.all = all
+      indices = all.indices.reduce(into: TextTable()) { $0.append($1, to: all[$1].name) }
     }
   }
 
   private struct Contents {
     let declarations: Declarations
     var table: Variables
-    var definitions: [String: [DefinedField]]
+    var definitions: Definitions
     var names: [String: String] = [:]
     var expandedFields = ExpansionCache()
     let isChecked: Bool
@@ -87,7 +95,7 @@ public struct Environment: Sendable {
     self.init(
       Contents(
         declarations: Declarations(records, (standard ?? FunctionDeclaration.standard) + functions),
-        table: Variables(variables), definitions: Dictionary(grouping: definitions, by: \.record),
+        table: Variables(variables), definitions: Definitions(definitions),
         isChecked: isChecked, container: container))
   }
 
@@ -114,7 +122,7 @@ public struct Environment: Sendable {
   public func adding(definitions: [DefinedField]) -> Environment {
     guard !definitions.isEmpty else { return self }
     return changed {
-      $0.definitions.merge(Dictionary(grouping: definitions, by: \.record), uniquingKeysWith: +)
+      $0.definitions = Definitions($0.definitions.all + definitions)
       $0.expandedFields = ExpansionCache()
     }
   }
@@ -123,7 +131,7 @@ public struct Environment: Sendable {
   public func adding(names: [String: String]) -> Environment {
     guard !names.isEmpty else { return self }
     var contents = storage.contents
-    contents.names.merge(names) { $1 }
+    contents.names = contents.names.isEmpty ? names : contents.names.merging(names) { $1 }
     // A name that hides a variable or a type changes the meaning of cached conditions.
     let hidesNothing = names.keys.allSatisfy {
       slot(of: $0) == nil && ValueType.denotations[$0] == nil
@@ -144,7 +152,13 @@ public struct Environment: Sendable {
   public func record(_ name: String) -> RecordType? { declarations.records[name] }
 
   func definitions(of record: String) -> [DefinedField] {
-    storage.contents.definitions[record] ?? []
+    storage.contents.definitions.all.filter { $0.record == record }
+  }
+
+  func definition(of field: String, in record: String) -> DefinedField? {
+    let definitions = storage.contents.definitions
+    return definitions.indices[field]?.first { definitions.all[$0].record == record }
+      .map { definitions.all[$0] }
   }
 
   /// The overloads of a function; empty if there is no such function.
@@ -162,7 +176,6 @@ public struct Environment: Sendable {
 
   /// The qualified names that a name can resolve to in the container, innermost first.
   func candidates(for name: String) -> [String] {
-    guard !container.isEmpty else { return [name] }
     var parts = container.split(separator: ".")
     var candidates: [String] = []
     while !parts.isEmpty {

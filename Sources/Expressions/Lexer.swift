@@ -98,6 +98,8 @@ struct Lexer {
       default: break
       }
     }
+    // Compare with the keywords only if the length allows a match.
+    guard (2...5).contains(position - start) else { return .identifier(text) }
     switch text {
     case "in": return .symbol(.in)
     case "true": return .symbol(.true)

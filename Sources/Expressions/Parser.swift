@@ -255,7 +255,7 @@ package struct Parser {
     _ name: String, isRooted: Bool, from first: Token
   ) throws(SyntaxError) -> Syntax {
     let nameSpan = token.span
-    if reservedWords.contains(name) {
+    if reservedWords[name] != nil {
       throw SyntaxError(
         message: "'\(name)' is a reserved word", span: nameSpan,
         help: "it can only be used as a field name: x.\(name)")
@@ -359,10 +359,11 @@ package struct Parser {
 }
 
 /// Words that cannot name a variable, type or function.
-private let reservedWords: Set<String> = [
-  "as", "break", "const", "continue", "else", "for", "function", "if", "import", "let", "loop",
-  "package", "namespace", "return", "var", "void", "while",
-]
+private let reservedWords = TextTable(
+  [
+    "as", "break", "const", "continue", "else", "for", "function", "if", "import", "let", "loop",
+    "package", "namespace", "return", "var", "void", "while",
+  ].map { ($0, true) })
 
 extension Token.Symbol {
   fileprivate var relation: Syntax.Relation? {

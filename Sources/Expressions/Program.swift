@@ -5,7 +5,8 @@ import Diagnostics
 /// A program holds a single reference, so it is cheap to copy.
 public struct Program: Sendable {
   final class Body: Sendable {
-    let source: String
+    /// The text and its location, or `nil` for a trusted expression.
+    private let origin: (source: String, map: SourceMap)?
     let resultType: ValueType
     private let ownFields: [(record: String, field: String)]
     let root: Node
@@ -15,7 +16,6 @@ public struct Program: Sendable {
     let localCount: Int
     /// The number of local slots for a new frame, allowing for parts that are compiled later.
     private let slotCount: Int
-    let sourceMap: SourceMap
     let names: [String: String]
     /// Whether the compiled form depends on `names`.
     let usesNames: Bool
@@ -23,8 +23,7 @@ public struct Program: Sendable {
     init(
       _ source: String, _ part: Compiler.Part, _ compiler: Compiler, _ sourceMap: SourceMap
     ) {
-      self.source = source
-      self.sourceMap = sourceMap
+      origin = (source, sourceMap)
       names = compiler.environment.names
       usesNames = compiler.usesNames
       root = part.node
@@ -39,8 +38,7 @@ public struct Program: Sendable {
     /// Creates a body from conjuncts that are known to be valid. Each conjunct is compiled when
     /// evaluation first reaches it.
     init(trusted conjuncts: [String], in environment: Environment, yielding type: ValueType) {
-      source = conjuncts.joined(separator: Program.conjunction)
-      sourceMap = SourceMap(source, at: nil)
+      origin = nil
       names = environment.names
       usesNames = !names.isEmpty
       var start = 0
@@ -50,15 +48,20 @@ public struct Program: Sendable {
           text, in: environment, SourceSpan(start: start, end: start + text.utf8.count))
       }
       self.conjuncts = parts
-      root =
-        parts.count == 1
-        ? parts[0] : LogicNode(.and, parts, SourceSpan(start: 0, end: source.utf8.count))
+      let span = SourceSpan(start: 0, end: Int(parts.last?.span.end ?? 0))
+      root = parts.count == 1 ? parts[0] : LogicNode(.and, parts, span)
       resultType = type
       ownFields = []
       variableCount = environment.variables.count
       localCount = 0
       slotCount = Frame.defaultSlotCount
     }
+
+    var source: String {
+      origin?.source ?? conjuncts.map(\.text).joined(separator: Program.conjunction)
+    }
+
+    var sourceMap: SourceMap { origin?.map ?? SourceMap(source, at: nil) }
 
     var fields: [(record: String, field: String)] {
       guard !conjuncts.isEmpty else { return ownFields }

@@ -59,6 +59,15 @@ package indirect enum Syntax: Sendable {
 
   var span: SourceSpan { extent.span }
 
+  /// The first component of `qualifiedName`.
+  var firstName: String? {
+    switch self {
+    case .name(let name, _, _): name
+    case .select(let operand, _, _, _): operand.firstName
+    default: nil
+    }
+  }
+
   /// The dotted name, such as `a.b.c`, if the expression consists only of a dotted name.
   var qualifiedName: (name: String, isRooted: Bool)? {
     switch self {

@@ -54,7 +54,11 @@ public struct TextTemplate: Sendable {
   private let storage: Storage
 
   /// The template's source. For a template with cases, the source of each condition and text.
-  public var source: String { storage.source }
+  public var source: String {
+    guard !cases.isEmpty else { return storage.source }
+    return cases.flatMap { [$0.when?.source, $0.text.source].compactMap(\.self) }
+      .joined(separator: "\n")
+  }
   /// The expressions of the `let` names that are in scope.
   public var names: [String: String] { storage.names }
   /// The template's cases, or an empty array for a plain template.
@@ -65,10 +69,7 @@ public struct TextTemplate: Sendable {
   private init(storage: Storage) { self.storage = storage }
 
   /// Creates a template that selects among cases.
-  public init(_ cases: [Case]) {
-    let source = cases.flatMap { [$0.when?.source, $0.text.source].compactMap(\.self) }
-    storage = Storage(source.joined(separator: "\n"), cases: cases) { [] }
-  }
+  public init(_ cases: [Case]) { storage = Storage("", cases: cases) { [] } }
 
   /// A template that is known to be valid and is compiled when it is first rendered.
   ///
@@ -77,7 +78,8 @@ public struct TextTemplate: Sendable {
   public static func trusted(_ text: String, in environment: Environment) -> TextTemplate {
     TextTemplate(
       storage: Storage(text, names: environment.names) {
-        compile(text, in: environment).0?.parts ?? [.text(text)]
+        guard text.utf8.contains(where: isBrace) else { return [.text(text)] }
+        return compile(text, in: environment).0?.parts ?? [.text(text)]
       })
   }
 

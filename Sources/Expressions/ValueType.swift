@@ -119,9 +119,9 @@ extension ValueType: CustomStringConvertible {
   }
 
   /// The types that have a name in the language, keyed by that name.
-  static let denotations: [String: ValueType] = Dictionary(
-    uniqueKeysWithValues: [
-      .null, .bool, .int, .uint, .double, .string, .bytes, .duration, .timestamp, .type,
+  static let denotations = TextTable<ValueType>(
+    [
+      ValueType.null, .bool, .int, .uint, .double, .string, .bytes, .duration, .timestamp, .type,
       .list(.dyn), .map(key: .dyn, value: .dyn),
     ].map { ($0.denotation, $0) })
 }

@@ -71,6 +71,17 @@ struct TrustedTests {
     #expect(deciding.map { $0.map(\.field) } == [fields])
   }
 
+  @Test func `only the selected conditions are evaluated`() {
+    let programs = ["limit > 0", "limit > 1", "limit > 5", "limit > 2"].map {
+      Program.trusted([$0], in: ExpressionFixture.environment, yielding: .bool)
+    }
+    var holding: [Int] = []
+    ConditionList(programs).forEachHolding(at: [1, 2, 3], Self.bindings, supposing: nil) {
+      index, _ in holding.append(index)
+    }
+    #expect(holding == [1, 3])
+  }
+
   @Test func `a trusted template renders like an eagerly compiled one`() throws {
     let text = "{{'{operation.name}'}} at {limit}: {operation.writes.map(d, d.name).join(', ')}"
     let whole = try #require(TextTemplate.compile(text, in: ExpressionFixture.environment).0)
