@@ -49,7 +49,7 @@ extension EntryReader {
       if let any = fields["any"] { return list(any, joinedBy: "||", &parts).map { "(\($0))" } }
       return fields["none"].flatMap { list($0, joinedBy: "||", &parts) }.map { "!(\($0))" }
     default:
-      parts.append(node)
+      if !isTrusted { parts.append(node) }
       return text(node, "a condition")
     }
   }
@@ -78,10 +78,13 @@ extension EntryReader {
   private static func bracketed(_ text: String) -> String {
     // Scan the bytes directly, because a substring search takes 3.5% of the time of a small
     // analysis.
-    var previous: UInt8 = 0
-    let isWeak = text.utf8.contains { byte in
-      defer { previous = byte }
-      return byte == UInt8(ascii: "?") || byte == UInt8(ascii: "|") && previous == byte
+    var text = text
+    let isWeak = text.withUTF8 { bytes in
+      var previous: UInt8 = 0
+      return bytes.contains { byte in
+        defer { previous = byte }
+        return byte == UInt8(ascii: "?") || byte == UInt8(ascii: "|") && previous == byte
+      }
     }
     return isWeak ? "(\(text))" : text
   }
@@ -144,7 +147,7 @@ extension EntryReader {
     guard let node else { return environment }
     var names: [String: String] = [:]
     for (name, key, value) in self.named(node, "'let'") {
-      if environment.variables.contains(where: { $0.name == name }) {
+      if !isTrusted, environment.variables.contains(where: { $0.name == name }) {
         fail("'\(name)' is already defined", at: key)
       }
       let scope = isTrusted ? nil : environment.adding(names: names)

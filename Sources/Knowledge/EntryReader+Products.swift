@@ -167,6 +167,7 @@ extension EntryReader {
       ways: ways(fields["how"]),
       spellings: pairs(fields["spellings"], "spellings").map { ($0.0, $0.1) },
       sources: sources(fields["sources"]))
+    guard !isTrusted else { return setting }
     if let node = fields["how"],
       let value = setting.candidates.first(where: { setting.how(to: $0) == nil })
     {
@@ -230,7 +231,7 @@ extension EntryReader {
     if let node = fields["set"], case .mapping(let pairs) = node.content {
       for pair in pairs {
         guard let name = pair.key.scalarText else { continue }
-        for value in alternativeTexts(pair.value) {
+        for value in isTrusted ? [] : alternativeTexts(pair.value) {
           if let problem = ProvidedFact.problem(name: name, value: value) {
             fail(problem, at: pair.key)
           }

@@ -44,13 +44,15 @@ final class EntryReader {
 
   /// The fields of a map; unknown and missing keys are errors.
   func fields(
-    _ node: YAMLNode, of what: String, known: [String], required: [String] = []
+    _ node: YAMLNode, of what: String, known: @autoclosure () -> [String],
+    required: @autoclosure () -> [String] = []
   ) -> EntryFields {
     guard case .mapping(let pairs) = node.content else {
       fail("\(what) must be a map, not \(node.kindName)", at: node)
       return EntryFields(pairs: [])
     }
     if isTrusted { return EntryFields(pairs: pairs) }
+    let known = known()
     var fields = EntryFields(pairs: [])
     for pair in pairs {
       guard let key = pair.key.scalarText, known.contains(key) else {
@@ -63,7 +65,7 @@ final class EntryReader {
       }
       fields.pairs.append(pair)
     }
-    for key in required where fields[key] == nil { fail("\(what) needs '\(key)'", at: node) }
+    for key in required() where fields[key] == nil { fail("\(what) needs '\(key)'", at: node) }
     return fields
   }
 
@@ -116,7 +118,7 @@ final class EntryReader {
     list(node, "sources").compactMap { item in
       let fields = fields(item, of: "a source", known: ["cite", "at"], required: ["cite"])
       guard let key = text(fields["cite"], "cite") else { return nil }
-      citedKeys.append((key, fields["cite"]!))
+      if !isTrusted { citedKeys.append((key, fields["cite"]!)) }
       return Source(cite: key, at: text(fields["at"], "at"))
     }
   }

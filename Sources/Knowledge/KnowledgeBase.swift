@@ -101,8 +101,6 @@ public struct KnowledgeBase: Sendable {
   /// Indices into `products` by `Product.key`.
   var productIndex: [String: Int] = [:]
   var categoryIndex: [String: FindingCategory] = [:]
-  /// Where each ID was first defined, for reporting duplicates.
-  var idLocations: [String: SourceLocation] = [:]
 
   /// The IDs of all handbook pages, with options as `topic/option`.
   public var pageIDs: [String] { entryIDs + articles.map(\.id) }

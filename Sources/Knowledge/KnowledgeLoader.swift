@@ -8,6 +8,8 @@ import YAMLDocument
 struct KnowledgeLoader {
   private var base = KnowledgeBase()
   private var readers: [EntryReader] = []
+  /// Where each ID was first defined, for reporting duplicates. It is `nil` if all files are trusted.
+  private var idLocations: [String: SourceLocation]?
 
   static func load(
     _ parts: [KnowledgeFiles], deferred: DeferredProducts?
@@ -15,7 +17,9 @@ struct KnowledgeLoader {
     var loader = KnowledgeLoader()
     loader.base.deferred = deferred
     var diagnostics: [Diagnostic] = []
-    for file in parts.flatMap(\.readings) { diagnostics += loader.add(file) }
+    let files = parts.flatMap(\.readings)
+    if files.contains(where: { !$0.reader.isTrusted }) { loader.idLocations = [:] }
+    for file in files { diagnostics += loader.add(file) }
     diagnostics += loader.linkProducts()
     diagnostics += loader.checkReferences()
     return (loader.base, diagnostics)
@@ -77,14 +81,14 @@ struct KnowledgeLoader {
     _ entries: [Entry], to list: WritableKeyPath<KnowledgeBase, [Entry]>, _ path: String,
     _ reader: EntryReader
   ) {
-    for entry in entries {
-      if let first = base.idLocations[entry.id] {
+    for entry in entries where idLocations != nil {
+      if let first = idLocations?[entry.id] {
         reader.diagnostics.append(
           Diagnostic(
             .error, "the ID '\(entry.id)' is already in use", at: entry.location,
             notes: [.init("first defined here", at: first)]))
       } else {
-        base.idLocations[entry.id] = entry.location
+        idLocations?[entry.id] = entry.location
       }
     }
     base[keyPath: list] += entries

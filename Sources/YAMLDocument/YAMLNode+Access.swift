@@ -40,6 +40,7 @@ extension YAMLNode {
 extension [YAMLPair] {
   /// The value of the first pair with the given key.
   package func value(named name: String) -> YAMLNode? {
-    first { $0.isNamed(name) }?.value
+    for index in indices where self[index].isNamed(name) { return self[index].value }
+    return nil
   }
 }

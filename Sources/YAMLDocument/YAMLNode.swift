@@ -50,7 +50,14 @@ public struct YAMLPair: Sendable {
   }
 
   public func isNamed(_ name: String) -> Bool {
-    if case .scalar(let text, _) = key.content { text == name } else { false }
+    guard case .scalar(let text, _) = key.content else { return false }
+    // Most keys differ in their first letter, which is much faster to compare than whole strings.
+    if let first = text.utf8.first, let other = name.utf8.first, first != other,
+      first | other < 0x80
+    {
+      return false
+    }
+    return text == name
   }
 
   public init(key: YAMLNode, value: YAMLNode) {
