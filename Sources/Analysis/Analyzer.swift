@@ -187,7 +187,7 @@ public struct Analyzer: Sendable {
     // The model checker runs concurrently with the search for settings.
     var remedies = RemedyStage(
       knowledge: knowledge, facts: facts, operations: operations,
-      regressionRules: RegressionRules(knowledge.findings, facts: facts, findings: ruleFindings))
+      regressionRules: RegressionRules(knowledge.findings, facts: facts, found: found))
     // This call only warms the remedy cache. Remedies are assigned below, because the search limit
     // is applied in the final order of the findings, which depends on the violations.
     _ = remedies.withRemedies(

@@ -38,6 +38,16 @@ import Testing
           tried += 1
         }
       }
+      // Two changes at once can affect the same profile.
+      for (first, second) in zip(product.settings, product.settings.dropFirst()) {
+        guard let one = first.candidates.last, let other = second.candidates.last else { continue }
+        let changes = [first.names[0]: one, second.names[0]: other]
+        let outcome = remembering.outcome(after: remembering.changes(changes))
+        let settings = configuration().settle(changing: changes).settings
+        #expect(
+          outcome.facts == given(by: product, store, settings, analysis.facts),
+          "\(product.id): \(changes)")
+      }
     }
     #expect(tried > 300)
   }

@@ -104,7 +104,8 @@ final class DesignVariants {
   func provided(
     by product: Product, under settings: [String: String], at store: StoreNode
   ) -> ProvidedFacts {
-    configuration(of: store, product)?.settle(changing: settings).outcome.facts ?? ProvidedFacts()
+    guard let configuration = configuration(of: store, product) else { return ProvidedFacts() }
+    return configuration.outcome(after: configuration.changes(settings)).facts
   }
 
   func gap(of operation: OperationNode) -> GuaranteeGap? {
@@ -155,18 +156,27 @@ final class DesignVariants {
     return changed
   }
 
-  /// Returns the changed store, and the names of the facts about the store and its data that
-  /// change, such as `store.flush`.
-  func effect(of choice: SettingChoice, on store: StoreNode) -> (
-    store: ChangedStore, facts: Set<String>
-  ) {
+  /// The effect of a setting choice on a store and its data.
+  struct Effect {
+    let store: ChangedStore
+    /// The facts that change, such as `store.flush`.
+    let facts: Set<String>
+    /// The same facts without their records, such as `flush`.
+    let fields: [String]
+  }
+
+  func effect(of choice: SettingChoice, on store: StoreNode) -> Effect {
     if let known = choice.effect { return known }
     let changed = changed(store, choice.changes, nil)
     let originals = [store.record] + store.data.prefix(Self.dataLimit).map(\.record)
-    let names = zip(originals, changed.records).flatMap { original, copy in
-      original.fields(differingFrom: copy).map { "\(original.type.name).\($0.name)" }
+    var (facts, fields): (Set<String>, [String]) = ([], [])
+    for (original, copy) in zip(originals, changed.records) {
+      for field in original.fields(differingFrom: copy)
+      where facts.insert("\(original.type.name).\(field.name)").inserted {
+        fields.append(field.name)
+      }
     }
-    let effect = (changed, Set(names))
+    let effect = Effect(store: changed, facts: facts, fields: fields)
     choice.effect = effect
     return effect
   }

@@ -15,15 +15,12 @@ final class ProductConfiguration {
   /// that profiles read must not change, apart from the settings.
   private let record: Expressions.Record
   private let globals: [Value]
-  /// The store's effective settings before any trial change. They use the defaults of the specified
-  /// version, or of the newest version if none is specified.
-  private let usual: [Setting]
-  /// The effective settings under the defaults of older versions. For each version that changed a
-  /// default, there is one entry for the preceding release. The array is empty if a version is
-  /// specified.
-  private let older: [(before: Version, settings: [Setting])]
+  /// The store's effective settings before any trial change. The first entry uses the defaults of
+  /// the specified version, or of the newest version if none is specified. In the latter case, there
+  /// is one more entry for the release before each version that changed a default.
+  private let versions: [(before: Version?, settings: [Setting])]
   /// The isolation levels that operations request, expressed as setting changes.
-  private let levels: [[String: String]]
+  private let levels: [Change]
   /// Specified settings that the product does not define.
   let unknown: [Setting]
   /// The record that profiles read, containing the settings being tried.
@@ -33,7 +30,23 @@ final class ProductConfiguration {
   /// Cached outcomes, keyed by the position of each profile's result in `profileResults`.
   private var outcomes: [[Int]: Outcome] = [:]
 
+  /// The distinct sets of facts in `outcomes`, indexed by `Outcome.id`.
+  private var distinctFacts: [ProvidedFacts] = []
+  /// For each entry in `versions`, the position of each profile's result, and the outcome.
+  private lazy var baselines: [(positions: [Int], outcome: Outcome)] = versions.map {
+    let positions = positions(under: $0.settings)
+    return (positions, outcome(at: positions))
+  }
+  /// For each setting, the indices of the profiles that read it.
+  private lazy var profilesBySetting = product.settings.indices.map { setting in
+    readers.indices.filter { readers[$0].contains(setting) }
+  }
+  /// For each profile, the indices of the settings that it reads.
+  private let readers: [[Int]]
+
   typealias Setting = (name: String, value: String)
+  /// A new value in canonical spelling for the setting at an index in `product.settings`.
+  typealias Change = (setting: Int, value: String)
 
   /// A profile's result for one combination of settings.
   private struct ProfileResult {
@@ -54,9 +67,13 @@ final class ProductConfiguration {
     self.product = product
     self.record = record
     self.globals = globals
-    self.levels =
-      product.levelSetting.map { setting in levels.map { [setting.names[0]: $0] } } ?? []
+    readers = product.readers.ofProfiles
     let settings = product.settings
+    let levelName = product.levelSetting?.names[0]
+    self.levels =
+      settings.firstIndex { $0.names[0] == levelName }.map { index in
+        levels.map { (index, settings[index].canonical($0)) }
+      } ?? []
     let texts = settings.map { setting in
       stated.flatMap { stated in setting.names.lazy.compactMap { stated[$0]?.text }.first }
         ?? ReplicasByRegion(setting, in: stated).map { "\($0.most)" }
@@ -78,9 +95,8 @@ final class ProductConfiguration {
       zip(settings, own).map { ($0.names[0], $1 ?? $0.defaultValue(in: version)) }
     }
     let version = version.flatMap { Version($0) }
-    self.usual = usual(version)
-    older =
-      version != nil ? [] : product.defaultChanges.map { ($0, usual(Version(justBefore: $0))) }
+    let older = version == nil ? product.defaultChanges : []
+    versions = [(nil, usual(version))] + older.map { ($0, usual(Version(justBefore: $0))) }
     unknown = (stated?.entries ?? []).filter { entry in
       !settings.contains { $0.isNamed(entry.name) }
     }.map { ($0.name, $0.text) }
@@ -89,13 +105,19 @@ final class ProductConfiguration {
 
   /// The facts that the applicable profiles provide, along with the profile that last set each
   /// fact.
-  struct Outcome {
-    var facts = ProvidedFacts()
+  final class Outcome {
+    /// A small number that is the same for all outcomes with equal facts.
+    let id: Int
+    let facts: ProvidedFacts
     /// The index of the profile that set each fact.
-    var decidedBy = FactTable<Int>()
+    let decidedBy: FactTable<Int>
     /// The strength of the guarantees. In order of significance, the elements are durability, read
     /// and write consistency, and isolation.
-    fileprivate(set) var strength = (0, 0, 0)
+    fileprivate lazy var strength = ProductConfiguration.strength(facts)
+
+    fileprivate init(id: Int, facts: ProvidedFacts, decidedBy: FactTable<Int>) {
+      (self.id, self.facts, self.decidedBy) = (id, facts, decidedBy)
+    }
   }
 
   struct ResolvedSettings {
@@ -111,69 +133,100 @@ final class ProductConfiguration {
   /// - Parameter changes: The settings to try in place of the specified settings, keyed by
   ///   documented name.
   func settle(changing changes: [String: String] = [:]) -> ResolvedSettings {
-    let newest = changed(usual, changes)
-    var best = (settings: newest, outcome: outcome(newest))
-    var before: Version?
-    for (change, settings) in older {
-      let older = changed(settings, changes)
-      if zip(older, best.settings).allSatisfy({ $0 == $1 }) { continue }
-      let outcome = outcome(older)
-      let isWeakerAtLevel = levels.contains { level in
-        self.outcome(self.changed(older, level)).strength
-          < self.outcome(self.changed(best.settings, level)).strength
+    let changes = self.changes(changes)
+    func settings(of version: Int) -> [Setting] {
+      changes.reduce(into: versions[version].settings) { $0[$1.setting].value = $1.value }
+    }
+    let (version, outcome) = weakestVersion(after: changes)
+    let effective = settings(of: version)
+    let weakerDefaults = versions[version].before.map { before in
+      let changed = zip(effective, settings(of: 0)).filter { $0 != $1 }.map { old, new in
+        WeakerDefaults.Setting(name: old.name, value: old.value, newest: new.value)
       }
-      if outcome.strength < best.outcome.strength
-        || outcome.strength == best.outcome.strength && isWeakerAtLevel
-      {
-        best = (older, outcome)
-        before = change
-      }
+      return WeakerDefaults(before: before, settings: changed)
     }
-    guard let before else {
-      return ResolvedSettings(settings: newest, outcome: best.outcome, weakerDefaults: nil)
-    }
-    let changed = zip(best.settings, newest).filter { $0 != $1 }.map { old, new in
-      WeakerDefaults.Setting(name: old.name, value: old.value, newest: new.value)
-    }
-    return ResolvedSettings(
-      settings: best.settings, outcome: best.outcome,
-      weakerDefaults: WeakerDefaults(before: before, settings: changed))
+    return ResolvedSettings(settings: effective, outcome: outcome, weakerDefaults: weakerDefaults)
   }
 
-  private func changed(_ settings: [Setting], _ changes: [String: String]) -> [Setting] {
-    var settings = settings
-    for (name, value) in changes {
-      guard let position = settings.firstIndex(where: { $0.name == name }) else { continue }
-      settings[position].value = product.settings[position].canonical(value)
+  /// Converts values that are keyed by documented name, and drops those of unknown settings.
+  func changes(_ values: [String: String]) -> [Change] {
+    values.compactMap { name, value in
+      versions[0].settings.firstIndex { $0.name == name }
+        .map { ($0, product.settings[$0].canonical(value)) }
     }
-    return settings
   }
+
+  /// Returns the same outcome as `settle`, without copying the settings.
+  func outcome(after changes: [Change]) -> Outcome { weakestVersion(after: changes).outcome }
 
   /// - Parameter settings: The effective settings, in the order of `product.settings`.
-  func outcome(_ settings: [Setting]) -> Outcome {
-    let readers = product.readers.ofProfiles
-    let positions = product.profiles.indices.map { index in
-      if let known = profileResults[index].firstIndex(where: { known in
-        zip(known.values, readers[index]).allSatisfy { $0 == settings[$1].value }
-      }) {
-        return known
+  func outcome(_ settings: [Setting]) -> Outcome { outcome(at: positions(under: settings)) }
+
+  private func weakestVersion(after changes: [Change]) -> (version: Int, outcome: Outcome) {
+    var best = (version: 0, outcome: outcome(of: 0, after: changes))
+    for version in versions.indices.dropFirst() {
+      let older = outcome(of: version, after: changes)
+      func isWeaker(at level: Change) -> Bool {
+        outcome(of: version, after: changes + [level]).strength
+          < outcome(of: best.version, after: changes + [level]).strength
       }
-      let read = readers[index].map { settings[$0] }
-      profileResults[index].append(
-        ProfileResult(
-          values: read.map(\.value), facts: facts(of: product.profiles[index], under: read)))
-      return profileResults[index].count - 1
+      if older.strength < best.outcome.strength
+        || older.strength == best.outcome.strength && levels.contains(where: isWeaker)
+      {
+        best = (version, older)
+      }
     }
+    return best
+  }
+
+  /// Looks up only the profiles that read a changed setting. If a setting is changed twice, the
+  /// later change wins.
+  private func outcome(of version: Int, after changes: [Change]) -> Outcome {
+    let (baseline, settings) = (baselines[version], versions[version].settings)
+    var positions = baseline.positions
+    for change in changes {
+      for profile in profilesBySetting[change.setting] {
+        positions[profile] = position(ofProfile: profile) { setting in
+          changes.last { $0.setting == setting }?.value ?? settings[setting].value
+        }
+      }
+    }
+    return positions == baseline.positions ? baseline.outcome : outcome(at: positions)
+  }
+
+  private func positions(under settings: [Setting]) -> [Int] {
+    readers.indices.map { position(ofProfile: $0) { settings[$0].value } }
+  }
+
+  /// Returns the position of a profile's result in `profileResults`, and computes the result if it
+  /// is new.
+  ///
+  /// - Parameter value: Returns the value of the setting at an index.
+  private func position(ofProfile profile: Int, _ value: (Int) -> String) -> Int {
+    let read = readers[profile]
+    let known = profileResults[profile].firstIndex { result in
+      read.indices.allSatisfy { result.values[$0] == value(read[$0]) }
+    }
+    if let known { return known }
+    let values = read.map(value)
+    let settings = zip(read, values).map { (versions[0].settings[$0].name, $1) }
+    profileResults[profile].append(
+      ProfileResult(values: values, facts: facts(of: product.profiles[profile], under: settings)))
+    return profileResults[profile].count - 1
+  }
+
+  private func outcome(at positions: [Int]) -> Outcome {
     if let known = outcomes[positions] { return known }
-    var outcome = Outcome()
-    for (index, position) in positions.enumerated() {
-      guard let facts = profileResults[index][position].facts else { continue }
-      for (fact, text) in facts {
-        outcome.facts[fact] = text
-        outcome.decidedBy[fact] = index
+    var (facts, decidedBy) = (ProvidedFacts(), FactTable<Int>())
+    for (profile, position) in positions.enumerated() {
+      for (fact, text) in profileResults[profile][position].facts ?? [] {
+        facts[fact] = text
+        decidedBy[fact] = profile
       }
     }
-    outcome.strength = Self.strength(outcome.facts)
+    let id = distinctFacts.firstIndex(of: facts) ?? distinctFacts.count
+    if id == distinctFacts.count { distinctFacts.append(facts) }
+    let outcome = Outcome(id: id, facts: distinctFacts[id], decidedBy: decidedBy)
     outcomes[positions] = outcome
     return outcome
   }

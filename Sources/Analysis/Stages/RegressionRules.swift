@@ -4,90 +4,104 @@ import Parallel
 import Synchronization
 
 /// The finding rules of medium or higher severity, which are evaluated again for each candidate
-/// change.
+/// change. Results identify a rule by its index in the knowledge base.
 final class RegressionRules: Sendable {
-  /// For each field, the indices of the rules whose result for one subject depends on the field.
-  /// The key is the field name without its record, such as `flush` for `store.flush`.
-  private typealias Readers = [String: [Int]]
+  /// The positions of the conditions whose result for one subject a settings change can affect.
+  private struct Readers {
+    /// The conditions that depend on an operation's guarantees.
+    var ofGuarantees: [Int] = []
+    /// The conditions that depend on each fact about a store or its data. The key is the field name
+    /// without its record, such as `flush` for `store.flush`.
+    var byField: [String: [Int]] = [:]
+  }
 
   private let facts: FactBase
-  private let rules: [SubjectKind: [FindingRule]]
-  /// The IDs of the rules that trigger in the unchanged design, keyed by subject path.
-  private let baseline: [String: [String]]
+  /// The conditions for each kind of subject, and the index of each one's rule.
+  private let rules: [SubjectKind: (indices: [Int], conditions: ConditionList)]
+  /// The rules that trigger in the unchanged design, keyed by subject path.
+  private let baseline: [String: [Int]]
   private let readers = Mutex<[ObjectIdentifier: Once<Readers>]>([:])
 
-  /// - Parameter findings: The findings of the rules for the unchanged design.
-  init(_ rules: [FindingRule], facts: FactBase, findings: [Finding]) {
+  /// - Parameter found: The findings of the rules for the unchanged design.
+  init(_ rules: [FindingRule], facts: FactBase, found: FindingFilter.Found) {
     self.facts = facts
-    self.rules = Dictionary(grouping: rules.filter { $0.severity >= .medium }) { $0.subject }
-    baseline = findings.reduce(into: [:]) { baseline, finding in
-      guard finding.rule.severity >= .medium, !finding.isPresumed else { return }
-      baseline[finding.subject.record.path, default: []].append(finding.rule.id)
+    let serious = rules.indices.filter { rules[$0].severity >= .medium }
+    self.rules = Dictionary(grouping: serious) { rules[$0].subject }
+      .mapValues { ($0, ConditionList($0.map { rules[$0].when })) }
+    baseline = found.reduce(into: [:]) { baseline, match in
+      guard match.finding.rule.severity >= .medium, !match.finding.isPresumed else { return }
+      baseline[match.finding.subject.record.path, default: []].append(match.rule)
     }
   }
 
-  /// The IDs of the rules that trigger for the subjects in the unchanged design.
-  func baseline(of subjects: [Subject]) -> Set<String> {
+  /// The rules that trigger for the subjects in the unchanged design.
+  func baseline(of subjects: [Subject]) -> Set<Int> {
     Set(subjects.flatMap { baseline[$0.record.path] ?? [] })
   }
 
-  /// Returns the IDs of the rules that trigger for the subjects when the hypothetical values in
-  /// `supposition` are applied.
-  func triggered(of subjects: [Subject], supposing supposition: Supposition) -> Set<String> {
-    Set(subjects.flatMap { triggered(among: rules[$0.kind] ?? [], for: $0, supposition) })
-  }
-
-  /// Returns the IDs of the rules that trigger after a change.
-  ///
-  /// - Parameter changed: The changed facts, such as `store.flush`. A rule is evaluated again only
-  ///   if its result depends on one of these facts or on an operation's guarantees.
-  func triggered(
-    of subjects: [Subject], supposing supposition: Supposition, changed: Set<String>
-  ) -> Set<String> {
-    let fields =
-      changed.map { String(Substring($0.utf8.drop { $0 != UInt8(ascii: ".") }.dropFirst())) }
-      + GuaranteeGap.fields
-    var found: Set<String> = []
+  /// Returns the rules that trigger for the subjects when the hypothetical values in `supposition`
+  /// are applied.
+  func triggered(of subjects: [Subject], supposing supposition: Supposition) -> Set<Int> {
+    var found: Set<Int> = []
     for subject in subjects {
-      let (all, readers) = (rules[subject.kind] ?? [], readers(for: subject))
-      let touched = Set(fields.flatMap { readers[$0] ?? [] }).sorted().map { all[$0] }
-      for id in baseline[subject.record.path] ?? [] where !touched.contains(where: { $0.id == id })
-      {
-        found.insert(id)
+      guard let (indices, conditions) = rules[subject.kind] else { continue }
+      conditions.forEachHolding(facts.bindings(subject), supposing: supposition) {
+        if case .holds = $1 { found.insert(indices[$0]) }
       }
-      found.formUnion(triggered(among: touched, for: subject, supposition))
     }
     return found
   }
 
-  private func triggered(
-    among rules: [FindingRule], for subject: Subject, _ supposition: Supposition
-  ) -> [String] {
-    var found: [String] = []
-    ConditionList(rules.map { $0.when })
-      .forEachHolding(facts.bindings(subject), supposing: supposition) { position, outcome in
-        if case .holds = outcome { found.append(rules[position].id) }
+  /// Returns the rules that trigger after a change of settings.
+  ///
+  /// - Parameter changed: The names of the changed fields of the store and its data. A rule is
+  ///   evaluated again only if its result depends on one of them or on an operation's guarantees.
+  func triggered(
+    of subjects: [Subject], supposing supposition: Supposition, changed: [String]
+  ) -> Set<Int> {
+    var found: Set<Int> = []
+    for subject in subjects {
+      guard let (indices, conditions) = rules[subject.kind] else { continue }
+      let readers = readers(for: subject, conditions)
+      var isAffected = [Bool](repeating: false, count: indices.count)
+      for position in readers.ofGuarantees { isAffected[position] = true }
+      for field in changed {
+        for position in readers.byField[field] ?? [] { isAffected[position] = true }
       }
+      let affected = indices.indices.filter { isAffected[$0] }
+      for rule in baseline[subject.record.path] ?? []
+      where !affected.contains(where: { indices[$0] == rule }) {
+        found.insert(rule)
+      }
+      conditions.forEachHolding(at: affected, facts.bindings(subject), supposing: supposition) {
+        if case .holds = $1 { found.insert(indices[$0]) }
+      }
+    }
     return found
   }
 
-  private func readers(for subject: Subject) -> Readers {
+  private func readers(for subject: Subject, _ conditions: ConditionList) -> Readers {
     let entry = readers.withLock { readers in
       let key = ObjectIdentifier(subject.record)
       if let known = readers[key] { return known }
-      let (rules, bindings) = (rules[subject.kind] ?? [], facts.bindings(subject))
-      let entry = Once { Self.index(rules, bindings) }
+      let bindings = facts.bindings(subject)
+      let entry = Once { Self.index(conditions, bindings) }
       readers[key] = entry
       return entry
     }
     return entry.value
   }
 
-  private static func index(_ rules: [FindingRule], _ bindings: [Value]) -> Readers {
-    var readers = Readers(minimumCapacity: rules.count)
-    let deciding = ConditionList(rules.map { $0.when }).decidingFields(bindings)
-    for (position, fields) in deciding.enumerated() {
-      for (_, field) in fields { readers[field, default: []].append(position) }
+  private static func index(_ conditions: ConditionList, _ bindings: [Value]) -> Readers {
+    var readers = Readers()
+    for (position, fields) in conditions.decidingFields(bindings).enumerated() {
+      for (record, field) in fields {
+        if record == "store" || record == "data" {
+          readers.byField[field, default: []].append(position)
+        } else if record == "operation", GuaranteeGap.fields.contains(field) {
+          readers.ofGuarantees.append(position)
+        }
+      }
     }
     return readers
   }

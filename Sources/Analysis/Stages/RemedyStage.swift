@@ -82,21 +82,24 @@ struct RemedyStage {
     let selected = worthTrying(findings, options: options)
     guard !selected.isEmpty else { return findings }
     var byStore: [String: DesignVariants] = [:]
-    let attempts = selected.map { index -> [Attempt] in
-      let all = targets.of(findings[index].subject)
+    func attempts(for finding: Finding) -> [Attempt] {
+      let all = targets.of(finding.subject)
       return all.map { target in
         let variants = byStore[target.store.name] ?? DesignVariants(like: variants)
         byStore[target.store.name] = variants
         let search = SettingSearch(
-          finding: findings[index], facts: facts, variants: variants, knowledge: knowledge,
+          finding: finding, facts: facts, variants: variants, knowledge: knowledge,
           regressionRules: regressionRules)
         return Attempt(search, on: target, isOnly: all.count == 1)
       }
     }
-    Self.runAhead(zip(selected, attempts).filter { completed[Key(findings[$0.0])] == nil }.map(\.1))
+    let pending = selected.map {
+      completed[Key(findings[$0])] == nil ? attempts(for: findings[$0]) : nil
+    }
+    Self.runAhead(pending.compactMap(\.self))
     var findings = findings
     var budget = Self.budget
-    for (index, attempts) in zip(selected, attempts) {
+    for (index, pending) in zip(selected, pending) {
       let key = Key(findings[index])
       let remedy: Remedy?
       if let known = completed[key], known.cost < budget {
@@ -104,7 +107,7 @@ struct RemedyStage {
         remedy = known.remedy
       } else {
         let before = budget
-        remedy = self.remedy(from: attempts, &budget)
+        remedy = self.remedy(from: pending ?? attempts(for: findings[index]), &budget)
         if budget > 0 { completed[key] = (remedy, before - budget) }
       }
       findings[index] = findings[index].with(remedy).doubted(ignoring: ignored)

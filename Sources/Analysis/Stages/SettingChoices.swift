@@ -3,13 +3,13 @@ import SystemGraph
 
 /// New values for a few of a store's settings, and their effect.
 final class SettingChoice {
-  let values: [(setting: ProductSetting, value: String)]
-  /// The new values by setting name.
-  let changes: [String: String]
+  /// The settings that the choice can draw on, and the indices of the ones that it changes.
+  private let candidates: [(setting: ProductSetting, value: String)]
+  private let indices: [Int]
   let guarantees: Guarantees
-  /// The store with the new values, and the facts that they change. `DesignVariants` builds it on
-  /// first use, and keeps it because the same choice is tried for many findings.
-  var effect: (store: DesignVariants.ChangedStore, facts: Set<String>)?
+  /// `DesignVariants` builds the effect on first use, and keeps it because the same choice is tried
+  /// for many findings.
+  var effect: DesignVariants.Effect?
 
   /// What the product provides. Choices with the same result share one instance.
   final class Guarantees {
@@ -22,10 +22,20 @@ final class SettingChoice {
   }
 
   init(
-    values: [(setting: ProductSetting, value: String)], changes: [String: String],
+    _ indices: [Int], among candidates: [(setting: ProductSetting, value: String)],
     guarantees: Guarantees
   ) {
-    (self.values, self.changes, self.guarantees) = (values, changes, guarantees)
+    (self.candidates, self.indices, self.guarantees) = (candidates, indices, guarantees)
+  }
+
+  var values: [(setting: ProductSetting, value: String)] { indices.map { candidates[$0] } }
+
+  /// The number of settings that change.
+  var count: Int { indices.count }
+
+  /// The new values by setting name.
+  var changes: [String: String] {
+    Dictionary(values.map { ($0.setting.names[0], $0.value) }) { first, _ in first }
   }
 
   /// The number of values that are not the product's default. Restoring a default is the simplest
@@ -44,11 +54,17 @@ final class SettingChoices {
   private static let tripleLimit = 400
 
   private let candidates: [Candidate]
-  /// For each candidate, the indices of its setting and of the conditions that read the setting.
-  private let readers: [(setting: Int, conditions: Set<Int>)]
+  /// The change that each candidate makes.
+  private let changes: [ProductConfiguration.Change]
+  /// For each pair of settings, whether they differ and the same condition reads both.
+  private let links: [[Bool]]
   private let configuration: ProductConfiguration?
   private let store: StoreNode
-  private var guarantees: [ProvidedFacts: SettingChoice.Guarantees] = [:]
+  /// The guarantees for each `ProductConfiguration.Outcome.id` that has occurred.
+  private var guarantees: [SettingChoice.Guarantees?] = []
+
+  /// An upper bound on the IDs of the guarantees of the choices that have been computed.
+  var outcomeCount: Int { guarantees.count }
 
   /// The candidate changes to a single setting.
   private(set) lazy var singles = candidates.indices.compactMap { choice(of: [$0]) }
@@ -71,25 +87,29 @@ final class SettingChoices {
     self.store = store
     self.configuration = configuration
     guard let product = store.product else {
-      (candidates, readers) = ([], [])
+      (candidates, changes, links) = ([], [], [])
       return
     }
     // Collect the settings that each profile or product remark reads. A profile's condition and its
     // texts are treated as a single condition.
     let conditions = product.readers.ofProfiles + product.readers.ofRemarks
     var candidates: [Candidate] = []
-    var readers: [(setting: Int, conditions: Set<Int>)] = []
-    for (position, setting) in product.settings.enumerated() {
-      let readIn = conditions.indices.filter { conditions[$0].contains(position) }
-      guard !readIn.isEmpty else { continue }
+    var changes: [ProductConfiguration.Change] = []
+    let count = product.settings.count
+    var links = Array(repeating: Array(repeating: false, count: count), count: count)
+    for read in conditions {
+      for first in read { for second in read where first != second { links[first][second] = true } }
+    }
+    for (position, setting) in product.settings.enumerated()
+    where conditions.contains(where: { $0.contains(position) }) {
       let current = store.settings.first { $0.name == setting.names[0] }?.value ?? ""
       for value in setting.candidates
       where value != current && setting.canonical(value) != setting.canonical(current) {
         candidates.append((setting, value))
-        readers.append((position, Set(readIn)))
+        changes.append((position, setting.canonical(value)))
       }
     }
-    (self.candidates, self.readers) = (candidates, readers)
+    (self.candidates, self.changes, self.links) = (candidates, changes, links)
   }
 
   private lazy var linkedPairs = candidates.indices.flatMap { first in
@@ -97,26 +117,25 @@ final class SettingChoices {
   }
 
   private func areLinked(_ first: Int, _ second: Int) -> Bool {
-    isOther(first, second)
-      && !readers[first].conditions.isDisjoint(with: readers[second].conditions)
+    links[changes[first].setting][changes[second].setting]
   }
 
   private func isOther(_ first: Int, _ second: Int) -> Bool {
-    readers[first].setting != readers[second].setting
+    changes[first].setting != changes[second].setting
   }
 
   private func choice(of indices: [Int]) -> SettingChoice? {
-    let values = indices.map { candidates[$0] }
-    let changes = Dictionary(values.map { ($0.setting.names[0], $0.value) }) { first, _ in first }
-    guard let facts = configuration?.settle(changing: changes).outcome.facts else { return nil }
-    if let known = guarantees[facts] {
-      return SettingChoice(values: values, changes: changes, guarantees: known)
+    guard let outcome = configuration?.outcome(after: indices.map { changes[$0] }) else {
+      return nil
     }
-    let new = SettingChoice.Guarantees(
-      id: guarantees.count,
-      bestCase: store.value.guarantees == nil
-        ? GuaranteeStrength(facts, copies: store.copies ?? 0) : nil)
-    guarantees[facts] = new
-    return SettingChoice(values: values, changes: changes, guarantees: new)
+    while guarantees.count <= outcome.id { guarantees.append(nil) }
+    let provided =
+      guarantees[outcome.id]
+      ?? SettingChoice.Guarantees(
+        id: outcome.id,
+        bestCase: store.value.guarantees == nil
+          ? GuaranteeStrength(outcome.facts, copies: store.copies ?? 0) : nil)
+    guarantees[outcome.id] = provided
+    return SettingChoice(indices, among: candidates, guarantees: provided)
   }
 }

@@ -83,10 +83,10 @@ struct SettingSearch {
       trade.uncovers.allSatisfy { $0.severity < finding.rule.severity }
     }
     let best = milder.min {
-      ($0.uncovers.count, $0.changes.count) < ($1.uncovers.count, $1.changes.count)
+      ($0.uncovers.count, $0.choice.count) < ($1.uncovers.count, $1.choice.count)
     }
     return Outcome(
-      remedy: best.map { Remedy(changes: $0.changes, uncovers: $0.uncovers) },
+      remedy: best.map { Remedy(changes: changes($0.choice, target.store), uncovers: $0.uncovers) },
       isClearable: !trades.isEmpty || isWithheld)
   }
 
@@ -108,7 +108,7 @@ struct SettingSearch {
 
   /// A change that resolves the finding but triggers other rules.
   private struct SettingTradeOff {
-    let changes: [SettingChange]
+    let choice: SettingChoice
     let uncovers: [FindingRule]
   }
 
@@ -143,7 +143,7 @@ struct SettingSearch {
     let needsTransactions = users.contains(where: Self.mayNeedTransaction)
     let subjects = subjects(at: target, users)
     let before = regressionRules.baseline(of: subjects)
-    var found: [(choice: SettingChoice, changed: Int, gain: Int, left: Int)] = []
+    var found: [(choice: SettingChoice, rank: (Int, Int, Int, Int, Int, Int))] = []
     var trades: [SettingTradeOff] = []
     var isWithheld = false
     let cost = Self.cost(for: users)
@@ -152,7 +152,8 @@ struct SettingSearch {
     let dependsOnSettings =
       !reads.isDisjoint(with: Self.rawSettings)
       || target.operations.contains { $0.effectiveStores[target.store.name] != nil }
-    var rejected: Set<Int> = []
+    var isRejected = [Bool](
+      repeating: false, count: variants.choices(of: target.store).outcomeCount)
     func isWeaker(_ strength: GuaranteeStrength) -> Bool {
       isAboutLoss
         ? !strength.losesLess(than: present)
@@ -160,14 +161,17 @@ struct SettingSearch {
     }
     for choice in choices where found.count < 12 && budget > 0 {
       let guarantees = choice.guarantees
+      if isRejected[guarantees.id] { continue }
       // Check the best case first, because it rejects most choices without building a variant.
-      guard !rejected.contains(guarantees.id), guarantees.bestCase.map(isWeaker) != true else {
+      guard guarantees.bestCase.map(isWeaker) != true else {
+        isRejected[guarantees.id] = true
         continue
       }
-      let changed = variants.effect(of: choice, on: target.store).facts
+      let effect = variants.effect(of: choice, on: target.store)
+      let changed = effect.facts
       guard isSensible(choice, changed) else { continue }
       guard readsDerived || !reads.isDisjoint(with: changed) else {
-        if !dependsOnSettings { rejected.insert(guarantees.id) }
+        if !dependsOnSettings { isRejected[guarantees.id] = true }
         continue
       }
       budget -= cost
@@ -176,7 +180,7 @@ struct SettingSearch {
       let isWorse = isWeaker(strength) || accepts && stops(users, variant.store)
       let outcome = isWorse ? .bool(true) : evaluateRule(supposing: variant.supposition)
       guard outcome.isFalse || orUnknown && outcome.isUnknown else {
-        if isWorse || !dependsOnSettings { rejected.insert(guarantees.id) }
+        if isWorse || !dependsOnSettings { isRejected[guarantees.id] = true }
         continue
       }
       if !isAboutLoss && strength.stopsSooner(than: present)
@@ -184,7 +188,7 @@ struct SettingSearch {
       {
         // No product keeps a majority when one of two nodes fails.
         if outcome.isFalse, target.store.nodes.voters.count < 3 { isWithheld = true }
-        if isWithheld || !orUnknown { rejected.insert(guarantees.id) }
+        if isWithheld || !orUnknown { isRejected[guarantees.id] = true }
         continue
       }
       if !isGreenfield, choice.values.contains(where: \.setting.isFixed) {
@@ -194,33 +198,24 @@ struct SettingSearch {
       let after = regressionRules.triggered(
         of: subjects,
         supposing: variants.variant(of: target.store, choosing: choice, for: users).supposition,
-        changed: changed)
+        changed: effect.fields)
       let more = after.subtracting(before)
       if more.isEmpty {
         // A store that cannot tolerate a node failure counts as one more finding, even if no rule
         // reports the problem.
         let left = after.count + (Self.survivesLoss(variant.store) ? 0 : 1)
-        found.append((choice, changed.count, strength.size, left))
+        // Prefer changes that also resolve other findings.
+        let rank = (
+          left, choice.unknownCostCount, choice.nonDefaultCount, changed.count, strength.size,
+          found.count
+        )
+        found.append((choice, rank))
       } else {
         trades.append(
-          SettingTradeOff(
-            changes: changes(choice, target.store),
-            uncovers: knowledge.findings.filter { more.contains($0.id) }))
+          SettingTradeOff(choice: choice, uncovers: more.sorted().map { knowledge.findings[$0] }))
       }
     }
-    let ranked = found.enumerated().sorted { left, right in
-      let (a, b) = (left.element, right.element)
-      // Prefer changes that also resolve other findings.
-      if a.left != b.left { return a.left < b.left }
-      return (
-        a.choice.unknownCostCount, a.choice.nonDefaultCount, a.changed, a.gain,
-        left.offset
-      )
-        < (
-          b.choice.unknownCostCount, b.choice.nonDefaultCount, b.changed, b.gain,
-          right.offset
-        )
-    }.map(\.element.choice)
+    let ranked = found.sorted { $0.rank < $1.rank }.map(\.choice)
     var seen: Set<[String]> = []
     let distinct = ranked.filter { seen.insert($0.values.map { $0.setting.names[0] }).inserted }
     return (distinct.prefix(3).map { changes($0, target.store) }, trades, isWithheld)
