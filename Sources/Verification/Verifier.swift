@@ -1,6 +1,7 @@
 import Analysis
 import Diagnostics
 import Knowledge
+import Parallel
 import SystemModel
 
 /// Derives a model from a spec, and searches its interleavings for violations.
@@ -161,7 +162,8 @@ package struct VerificationReport: Sendable {
     let isRelated = isSameKind || other.subject == check.subject
     if fix.resolves.contains(other.id), fix.steps.count == 1 || isRelated { return true }
     guard isSameKind else { return false }
-    return Candidates(design: checker.design, witness: violation.witness, facts: facts).all
-      .first?.summary == fix.steps.first
+    let candidates = Candidates(
+      design: checker.design, witness: violation.witness, facts: facts, allFacts: Once { facts })
+    return candidates.all.first?.summary == fix.steps.first
   }
 }

@@ -166,7 +166,7 @@ extension Candidates {
   /// Returns whether the analysis recommends that the operation merge concurrent changes instead of
   /// coordinating them.
   private func needsOnlyMerging(_ operation: Int) -> Bool {
-    guard case .record(let needs)? = facts.all(.operation)[operation].record["needs"],
+    guard case .record(let needs)? = allFacts.value.all(.operation)[operation].record["needs"],
       case .string(let partition)? = needs["partition"]
     else { return false }
     return needs["convergence"]?.isTrue == true && partition != "refuse"

@@ -1,4 +1,5 @@
 import Analysis
+import Parallel
 import Knowledge
 import SystemModel
 
@@ -14,7 +15,10 @@ struct Candidate: Hashable, Sendable {
 struct Candidates {
   let design: Design
   let witness: Witness
+  /// The facts that the model is built from.
   let facts: FactBase
+  /// All facts, including the requirements. They are computed only if a candidate needs them.
+  let allFacts: Once<FactBase>
 
   var group: Group { witness.group }
   var trace: Counterexample { witness.counterexample }

@@ -27,7 +27,7 @@ struct FixSearch {
     let spec: EditedSpec
     /// The facts that the model is built from.
     let guarantees: FactBase
-    /// All facts, which are computed only if the search continues from this attempt.
+    /// All facts, which are computed only if a candidate for the next step needs them.
     let facts: Once<FactBase>
     let checker: Checker
     /// The first check that prevents this attempt from being a fix, or `nil` if it is a fix.
@@ -64,7 +64,8 @@ struct FixSearch {
     let edited = Set(current.steps.flatMap(\.edits).map(\.components))
     var promising: [Attempt] = []
     let candidates = Candidates(
-      design: current.checker.design, witness: witness, facts: current.facts.value)
+      design: current.checker.design, witness: witness, facts: current.guarantees,
+      allFacts: current.facts)
     for candidate in candidates.all
     where !candidate.edits.isEmpty
       && !candidate.edits.contains(where: { $0.isAssignment && edited.contains($0.components) })
