@@ -1,10 +1,11 @@
 import Analysis
 import Knowledge
 import Markup
+import Parallel
 
 /// The default report, which contains only what a reader needs to make decisions and act on them.
 /// `--detail full` shows the rest.
-struct ShortReport {
+struct ShortReport: Sendable {
   let report: Report
   private let prose: Prose
   private let summary: FindingSummary
@@ -30,24 +31,33 @@ struct ShortReport {
 
   private var analysis: Analysis { report.analysis }
 
-  /// The template's values.
+  /// The template's values. The sections do not depend on each other, so they are written in
+  /// parallel.
   var view: TemplateParts {
-    var view: TemplateParts = [
-      "verdict": summary.verdict, "context": ContextParagraph(analysis: analysis).short,
-      "totals": report.counts.markdown,
+    let sections: [@Sendable (inout TemplateParts) -> Void] = [
+      { addApproach(to: &$0) }, { addSteps(to: &$0) }, { addContext(to: &$0) },
+      { addNextSteps(to: &$0) }, { addTradeOffs(to: &$0) },
     ]
+    return Chunks.map(sections, smallest: 2) { sections in
+      sections.reduce(into: [:] as TemplateParts) { view, add in add(&view) }
+    }.reduce(into: [:]) { $0.merge($1) }
+  }
+
+  private func addContext(to view: inout TemplateParts) {
+    view["verdict"] = summary.verdict
     view["lead"] = FindingSummary.top(of: findings)
+    view["context"] = ContextParagraph(analysis: analysis).short
     view["operations"] = operations
     view["missed"] = list(NumbersSections(analysis: analysis).missedSLOLines)
     view["capacity"] = BudgetSection(analysis: analysis, prose: prose).view(isFull: false)
     view["assumed"] = list(assumed)
-    addApproach(to: &view)
-    addSteps(to: &view)
-    addTradeOffs(to: &view)
+  }
+
+  private func addNextSteps(to view: inout TemplateParts) {
     view["first"] = first
     view["questions"] = TemplateParts(numbering: questions)
     view["topics"] = topics(in: findings.prefix(8).map { "\($0.title). \($0.fix)" })
-    return view
+    view["totals"] = report.counts.markdown
   }
 
   private func addApproach(to view: inout TemplateParts) {

@@ -3,7 +3,7 @@ import Knowledge
 import Markup
 
 /// The summary at the top of a report: the verdict and the most important findings.
-package struct FindingSummary {
+package struct FindingSummary: Sendable {
   /// One problem, which may combine several related findings.
   package struct Entry {
     package let group: FindingGroup

@@ -105,6 +105,7 @@ package struct PresentedFinding: Sendable {
 
   /// The changes to the spec as the lines of a diff; `nil` if there are none.
   package var patch: String? {
+    if changes.count == 1 { return changes[0].patch }
     let patches = SpecPatch.merged(changes.compactMap(\.fix)).compactMap(SpecPatch.text)
     return patches.isEmpty ? nil : patches.joined(separator: "\n")
   }

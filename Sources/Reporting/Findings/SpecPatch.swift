@@ -47,13 +47,17 @@ enum SpecPatch {
     var (removed, inserted): (Set<Int>, Set<Int>) = ([], [])
     let head = zip(old, new).prefix { $0 == $1 }.count
     let tail = zip(old[head...].reversed(), new[head...].reversed()).prefix { $0 == $1 }.count
-    for change in Array(new[head...].dropLast(tail)).difference(
-      from: Array(old[head...].dropLast(tail)))
-    {
-      switch change {
-      case .remove(let offset, _, _): removed.insert(head + offset)
-      case .insert(let offset, _, _): inserted.insert(head + offset)
+    let (oldPart, newPart) = (old[head...].dropLast(tail), new[head...].dropLast(tail))
+    // The general algorithm is needed only if an unchanged line lies between the changes.
+    if oldPart.contains(where: newPart.contains) {
+      for change in Array(newPart).difference(from: Array(oldPart)) {
+        switch change {
+        case .remove(let offset, _, _): removed.insert(head + offset)
+        case .insert(let offset, _, _): inserted.insert(head + offset)
+        }
       }
+    } else {
+      (removed, inserted) = (Set(oldPart.indices), Set(newPart.indices))
     }
     var result: [String] = []
     var (left, right) = (0, 0)
