@@ -33,8 +33,9 @@ package struct ProgressLine {
   package func clear() { Self.state.withLock { $0.step = nil } }
 
   /// Starts the timer for a command.
-  static func start(_ command: String) {
+  static func start(_ command: @autoclosure () -> String) {
     guard Terminal.isTTY(2) else { return }
+    let command = command()
     state.withLock { $0 = State(isRunning: true, command: command) }
     Spawn.thread {
       var updates = 0
