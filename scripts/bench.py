@@ -62,7 +62,7 @@ plain = measure(*analyze, STARTER, "--evidence", "none")
 with tempfile.NamedTemporaryFile(suffix=".yaml") as large:
     subprocess.run([sys.executable, "scripts/large_system.py", "10000"], stdout=large, check=True)
     results = [
-        holds("starter, no evidence", plain, "pytm", python(MODEL), 0.25),
+        holds("starter, no evidence", plain, "pytm", python(MODEL), 0.2),
         holds("starter", measure(*analyze, STARTER), "the run without evidence", plain[0], 10),
         holds(
             "10,000 operations",
