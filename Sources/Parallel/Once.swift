@@ -11,8 +11,8 @@ package final class Once<Value: Sendable>: @unchecked Sendable {
   /// reads need no lock.
   @usableFromInline @exclusivity(unchecked) var known: Value?
   @usableFromInline @exclusivity(unchecked) var compute: (@Sendable () -> Value)?
-  /// The lock for `compute`. A mutex that held the function would be a generic type, whose metadata
-  /// the runtime looks up on every use.
+  /// The lock for `compute`. It does not hold the function, because its type would then depend on
+  /// `Value`, and the runtime would look up the type's metadata on every use.
   @usableFromInline let lock = Mutex(())
 
   /// - Parameter compute: The function that computes the value. It runs at most once and must not

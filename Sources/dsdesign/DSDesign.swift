@@ -39,8 +39,9 @@ struct DSDesign: ParsableCommand {
   static func main() {
     prefault_static_data()
     malloc_grow_in_large_steps()
-    // A worker thread has its own heap. It loads the knowledge while the arguments are parsed.
+    // Enable huge pages on the first worker thread too, because each thread has its own heap.
     Background { malloc_use_huge_pages() }
+    // Load the knowledge on other cores during the few milliseconds of argument parsing.
     if CommandLine.arguments.dropFirst().first == Analyze.configuration.commandName {
       BuiltIn.prefetchKnowledge()
     }

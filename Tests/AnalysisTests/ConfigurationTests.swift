@@ -38,7 +38,7 @@ import Testing
           tried += 1
         }
       }
-      // Two changes at once can affect the same profile.
+      // Two changed settings can affect the same profile.
       for (first, second) in zip(product.settings, product.settings.dropFirst()) {
         guard let one = first.candidates.last, let other = second.candidates.last else { continue }
         let changes = [first.names[0]: one, second.names[0]: other]

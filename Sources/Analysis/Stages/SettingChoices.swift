@@ -3,7 +3,7 @@ import SystemGraph
 
 /// New values for a few of a store's settings, and their effect.
 final class SettingChoice {
-  /// The settings that the choice can draw on, and the indices of the ones that it changes.
+  /// The store's candidate values, and the indices of the ones that this choice applies.
   private let candidates: [(setting: ProductSetting, value: String)]
   private let indices: [Int]
   let guarantees: Guarantees
@@ -63,7 +63,7 @@ final class SettingChoices {
   /// The guarantees for each `ProductConfiguration.Outcome.id` that has occurred.
   private var guarantees: [SettingChoice.Guarantees?] = []
 
-  /// An upper bound on the IDs of the guarantees of the choices that have been computed.
+  /// One more than the highest `Guarantees.id` of the choices computed so far.
   var outcomeCount: Int { guarantees.count }
 
   /// The candidate changes to a single setting.

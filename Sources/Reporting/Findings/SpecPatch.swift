@@ -48,7 +48,7 @@ enum SpecPatch {
     let head = zip(old, new).prefix { $0 == $1 }.count
     let tail = zip(old[head...].reversed(), new[head...].reversed()).prefix { $0 == $1 }.count
     let (oldPart, newPart) = (old[head...].dropLast(tail), new[head...].dropLast(tail))
-    // The general algorithm is needed only if an unchanged line lies between the changes.
+    // A full diff is needed only if the old and new parts have a line in common.
     if oldPart.contains(where: newPart.contains) {
       for change in Array(newPart).difference(from: Array(oldPart)) {
         switch change {
