@@ -127,9 +127,16 @@ public final class OperationAnalysis: Sendable {
 /// randomness.
 public struct Analyzer: Sendable {
   private let knowledge: KnowledgeBase
+  private var earlier: VerificationReport?
 
   /// - Parameter knowledge: The knowledge base, which must have loaded without errors.
   public init(knowledge: KnowledgeBase) { self.knowledge = knowledge }
+
+  /// Creates an analyzer for edited versions of a spec. It searches only the models that change.
+  package init(following analysis: Analysis) {
+    knowledge = analysis.knowledge
+    earlier = analysis.verification
+  }
 
   /// Builds only the facts and requirements, for queries.
   public func facts(of description: SystemDescription, in file: SourceFile) -> FactBase {
@@ -163,7 +170,8 @@ public struct Analyzer: Sendable {
     let stage = FindingStage(
       facts: facts, knowledge: knowledge, acceptedRisks: acceptedRisks(description, options))
     let (matches, findingQuestions) = find(stage, facts)
-    let verification = Verifier(knowledge: knowledge).verify(description, facts: facts)
+    let verification = Verifier(knowledge: knowledge).verify(
+      description, facts: facts, reusing: earlier)
     let (found, describing) = filter.withoutRedundant(
       stage.withoutRefuted(matches, by: verification), rules: knowledge.findings)
     let violations = verification.findings(

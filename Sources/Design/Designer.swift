@@ -91,8 +91,7 @@ extension TargetDesign {
       files.count == 1
       ? SourceFile(name: Designer.fileName, bytes: files[0].bytes) : SourceFile(joining: files)
     guard let spec = SystemDescription.read(file).0 else { return false }
-    analysis = Analyzer(knowledge: analysis.knowledge).analyze(
-      spec, in: file, options: analysis.options)
+    analysis = Analyzer(following: analysis).analyze(spec, in: file, options: analysis.options)
     isChanged = true
     return true
   }

@@ -22,9 +22,11 @@ package struct Verifier: Sendable {
   ///
   /// - Parameter facts: The facts of this spec, from `Analyzer`.
   /// - Parameter timing: Overrides for one lock.
-  package func verify(_ spec: SystemDescription, facts: any SpecFacts, timing: LeaseTiming? = nil)
-    -> VerificationReport
-  {
+  /// - Parameter earlier: A report whose state limit applies, and whose searches are not repeated.
+  package func verify(
+    _ spec: SystemDescription, facts: any SpecFacts, timing: LeaseTiming? = nil,
+    reusing earlier: VerificationReport? = nil
+  ) -> VerificationReport {
     var design = DesignReader.read(facts.graph, facts: facts, knowledge: knowledge)
     if let timing, let lock = spec.coordination.position(of: timing.lock) {
       design.locks[lock].timeToLive = timing.term
@@ -40,7 +42,8 @@ package struct Verifier: Sendable {
     }
     let checker = Checker(
       planner: Planner(design),
-      cache: SearchCache(stateLimit: stateLimit), weights: knowledge.weights, labels: labels)
+      cache: earlier?.checker.cache ?? SearchCache(stateLimit: stateLimit),
+      weights: knowledge.weights, labels: labels)
     return VerificationReport(spec: spec, checker: checker, knowledge: knowledge, facts: facts)
   }
 }
@@ -95,7 +98,7 @@ package struct VerificationReport: Sendable {
 
   /// All checks, ordered by property and then by their order in the spec.
   package let checks: [Check]
-  /// The number of distinct models that were searched for the checks.
+  /// The number of distinct models that were searched for the checks, including reused searches.
   package let searches: Int
 
   let spec: SystemDescription

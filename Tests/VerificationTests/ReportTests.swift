@@ -1,7 +1,8 @@
 import Analysis
 import Knowledge
 import Testing
-import Verification
+
+@testable import Verification
 
 struct ReportTests {
   private func withdrawal(of dataClass: String, _ keys: String = "timers: monotonic") -> String {
@@ -145,5 +146,23 @@ struct ReportTests {
     let (few, many) = (try report(operations: 3), try report(operations: 150))
     #expect(many.checks.count > 450)
     #expect(many.searches == few.searches)
+  }
+
+  @Test func `an edited spec reuses the searches of the original`() throws {
+    let text = """
+      stores: {db: {product: mysql}}
+      data: {x: {store: db}}
+      operations: {a: {reads: x, writes: x, guard: none}}
+      """
+    let original = try verify(spec(text))
+    let edited = try verify(spec(text.replacing("none", with: "row-lock")))
+    func rerun(_ report: VerificationReport) -> VerificationReport {
+      Verifier(knowledge: report.knowledge).verify(
+        report.spec, facts: report.facts, reusing: original)
+    }
+    let first = rerun(edited)
+    #expect(first.violations.map(\.key) == edited.violations.map(\.key))
+    #expect(first.searches > original.searches)
+    #expect(rerun(original).searches == first.searches)
   }
 }

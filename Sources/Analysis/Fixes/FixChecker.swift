@@ -139,8 +139,7 @@ package struct FixChecker: Sendable {
     var options = analysis.options
     // With a screen, the analysis skips the searches for further fixes.
     options.screen = { $0 }
-    let edited =
-      Analyzer(knowledge: analysis.knowledge).analyze(spec, in: file, options: options)
+    let edited = Analyzer(following: analysis).analyze(spec, in: file, options: options)
     // Suppressed findings count, so that a fix cannot introduce one unnoticed.
     let after = edited.findings + edited.suppressed
     let before = Dictionary(grouping: analysis.findings + analysis.suppressed, by: \.fingerprint)

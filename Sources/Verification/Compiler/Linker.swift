@@ -167,9 +167,11 @@ struct Linker {
   /// Whether a read-modify-write of the other role would erase the commit's change to cell 0.
   private func overwrites(_ commit: PlannedAction, of role: Int, _ other: Int) -> Bool {
     let isSame = group.roles[role].operation == group.roles[other].operation
-    return plans[other].actions.flatMap(\.writes).contains { write in
-      write.cell == group.cells[0] && !(isSame && write.isConstant)
-        && commit.writes.contains { $0.cell == write.cell && write.overwrites($0) }
+    return commit.writes.contains { change in
+      change.cell == group.cells[0]
+        && plans[other].actions.flatMap(\.writes).contains { write in
+          write.cell == change.cell && !(isSame && write.isConstant) && write.overwrites(change)
+        }
     }
   }
 
