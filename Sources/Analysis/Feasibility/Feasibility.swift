@@ -79,6 +79,12 @@ struct FeasibilityModel: Sendable {
       Dictionary(
         clients.map { ($0, time($0)) }, uniquingKeysWith: { first, _ in first })
     }
+    func quorumFloors(among voters: [String]) -> [String: Double] {
+      let waits = names.map { agreement(from: $0, among: voters) }
+      return floors { client in zip(names, waits).map { roundTripFloor(client, $0) + $1 }.min() ?? 0
+      }
+    }
+    let localFloors = floors(nearest)
     let isMany = names.count > 1
     for (leader, zones) in regions {
       let share = shares[leader] ?? 1
@@ -105,7 +111,7 @@ struct FeasibilityModel: Sendable {
         let age = others.map { roundTripFloor(leader, $0) / 2 }.max() ?? 0
         options.append(
           DesignOption(
-            shape: .follower(leader: leader), floors: floors(nearest), isLatest: false,
+            shape: .follower(leader: leader), floors: localFloors, isLatest: false,
             isOrdered: true, staysAvailable: true, preventsDivergence: true, staleMilliseconds: age,
             boundsStaleness: false, regionLossMilliseconds: 0, survivesZone: true,
             survivesRegion: isMany, ceiling: isMany ? 1 : share))
@@ -114,7 +120,7 @@ struct FeasibilityModel: Sendable {
     if isRead, isMany {
       options.append(
         DesignOption(
-          shape: .everywhere, floors: floors(nearest), isLatest: true, isOrdered: true,
+          shape: .everywhere, floors: localFloors, isLatest: true, isOrdered: true,
           staysAvailable: false, preventsDivergence: true, staleMilliseconds: 0,
           boundsStaleness: true,
           regionLossMilliseconds: 0, survivesZone: true, survivesRegion: true,
@@ -124,10 +130,7 @@ struct FeasibilityModel: Sendable {
     for voters in votingSets(names) {
       options.append(
         DesignOption(
-          shape: .leaderless(among: voters),
-          floors: floors { client in
-            names.map { roundTripFloor(client, $0) + agreement(from: $0, among: voters) }.min() ?? 0
-          },
+          shape: .leaderless(among: voters), floors: quorumFloors(among: voters),
           isLatest: true, isOrdered: true, staysAvailable: false, preventsDivergence: true,
           staleMilliseconds: 0,
           boundsStaleness: true, regionLossMilliseconds: 0, survivesZone: true,
@@ -136,17 +139,14 @@ struct FeasibilityModel: Sendable {
     if isMany, !isRead {
       options.append(
         DesignOption(
-          shape: .copied,
-          floors: floors { client in
-            names.map { roundTripFloor(client, $0) + agreement(from: $0, among: []) }.min() ?? 0
-          },
+          shape: .copied, floors: quorumFloors(among: []),
           isLatest: false, isOrdered: false, staysAvailable: false, preventsDivergence: false,
           staleMilliseconds: age, boundsStaleness: false, regionLossMilliseconds: 0,
           survivesZone: true, survivesRegion: true, ceiling: 1))
     }
     options.append(
       DesignOption(
-        shape: .local, floors: floors(nearest), isLatest: false, isOrdered: false,
+        shape: .local, floors: localFloors, isLatest: false, isOrdered: false,
         staysAvailable: true,
         preventsDivergence: false, staleMilliseconds: age, boundsStaleness: false,
         regionLossMilliseconds: isMany ? lagMilliseconds : .infinity, survivesZone: true,
