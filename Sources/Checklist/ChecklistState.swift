@@ -40,7 +40,11 @@ package struct ChecklistState: Sendable {
 
   static func entry(_ item: PreparedItem, _ given: GivenAnswer?) -> Entry {
     let basis = given?.answer == nil ? nil : given?.basis
-    return Entry(prepared: item, given: given, changes: basis?.changes(to: item.basis) ?? [])
+    let now =
+      if case .facts(let recorded) = basis { item.basis(comparableTo: recorded) } else {
+        item.basis
+      }
+    return Entry(prepared: item, given: given, changes: basis?.changes(to: now) ?? [])
   }
 
   /// Returns whether an item is past its due date and is not answered "yes" or "not applicable".

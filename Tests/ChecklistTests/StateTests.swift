@@ -78,6 +78,23 @@ import Testing
       })
   }
 
+  @Test func `an answer to another version of an item is stale only if the system changed`() throws
+  {
+    var given = GivenAnswer()
+    given.answer = .yes
+    given.basis = .facts(
+      ["db", "log"].map { FactValue(path: "stores.\($0).version", value: "not stated") })
+    func changes(_ text: String) throws -> [String?] {
+      try state(text, answers: ["shards": given]).entries[1].changes.map(\.path)
+    }
+    #expect(try changes(design) == [])
+    #expect(
+      try changes(design.replacing("db: {", with: "db: {product: custom, version: '2', ")) == [
+        "stores.db.version"
+      ])
+    #expect(try !changes(design + "\n  cache: {}").isEmpty)
+  }
+
   @Test func `a large set of facts is stored as a fingerprint`() {
     let facts = (0..<500).map { FactValue(path: "p\($0)", value: "\($0)") }
     let basis = AnswerBasis(facts)

@@ -15,6 +15,7 @@ public struct PreparedItem: Sendable {
   public let exercises: [PreparedExercise]
   /// Every fact that the answer depends on, sorted by path. Source locations are not included.
   public let basis: [FactValue]
+  let facts: FactBase
 
   /// Whether the item applies to no part of the system.
   public var isNotApplicable: Bool { answer == .notApplicable }

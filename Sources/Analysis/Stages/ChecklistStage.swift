@@ -29,7 +29,7 @@ struct ChecklistStage {
     return PreparedItem(
       item: item, answer: answer, evidence: evidence,
       unsaid: unspecifiedFacts(item, collected), exercises: exercises(item, collected),
-      basis: collected.basis(facts))
+      basis: collected.basis(facts), facts: facts)
   }
 
   // MARK: Subjects

@@ -1,0 +1,36 @@
+import Foundation
+import Testing
+
+/// A project that was set up with commit 4963f449 must keep working.
+@Suite struct StoredProjectTests {
+  private static let project = Tool.root.appending(path: "Tests/Fixtures/stored/project")
+
+  private func json(_ arguments: String...) throws -> [String: Any] {
+    let outcome = try Tool.run(arguments + ["--format", "json"], in: Self.project)
+    #expect(outcome.code == 0 && !outcome.errors.contains("warning"), "\(outcome.errors)")
+    return try #require(
+      JSONSerialization.jsonObject(with: Data(outcome.output.utf8)) as? [String: Any])
+  }
+
+  @Test func `the configuration applies, and every finding of the baseline is recognized`() throws {
+    let report = try json("analyze")
+    let baseline = try #require(report["baseline"] as? [String: Any])
+    #expect((baseline["known"] as? [String])?.count == 18)
+    #expect(baseline["gone"] as? [String] == [])
+    let findings = try #require(report["findings"] as? [[String: Any]])
+    func severities(_ rule: String) -> Set<String?> {
+      Set(findings.filter { $0["rule"] as? String == rule }.map { $0["severity"] as? String })
+    }
+    #expect(severities("event-beside-the-write") == ["critical"])
+    #expect(severities("retries-without-backoff").isEmpty)
+  }
+
+  @Test func `answers are kept, and are stale only where an item has new evidence`() throws {
+    let list = try json("checklist", "--list", "--today", "2026-12-01")
+    #expect((list["counts"] as? [String: Int])?["partly"] == 22)
+    let stale = try #require(list["items"] as? [[String: Any]]).filter {
+      $0["stale"] as? Bool == true
+    }
+    #expect(stale.map { $0["id"] as? String } == ["message-lost", "clocks-drift"])
+  }
+}
