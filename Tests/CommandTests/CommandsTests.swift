@@ -121,6 +121,7 @@ import TestScale
       #expect(try Tool.run("analyze", "-", input: text.output).code == 0, "\(starter)")
     }
     #expect(try Tool.run("init", "no-such").code == 2)
+    #expect(try Tool.run("init", "requirments").errors.contains("did you mean 'requirements'?"))
   }
 
   @Test func `init lists whole sentences, and writes a file without a starter's name`() throws {

@@ -60,7 +60,8 @@ struct Initialize: ParsableCommand {
     guard let found = all.first(where: { $0.0 == starter }) else {
       throw DiagnosticError(
         "unknown starter '\(starter)'", file: "init",
-        help: "expected one of " + all.map(\.0).joined(separator: ", "))
+        help: Spelling.nearest(to: starter, among: all.map(\.0)).map { "did you mean '\($0)'?" }
+          ?? "expected one of " + all.map(\.0).joined(separator: ", "))
     }
     try write(found.1)
   }
