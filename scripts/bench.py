@@ -66,6 +66,7 @@ with tempfile.NamedTemporaryFile(suffix=".yaml") as large, tempfile.NamedTempora
     results = [
         holds("starter, concise", measure(*quick, STARTER), "pytm", pytm, 0.3),
         holds("starter, default report", measure(*analyze, STARTER), "pytm", pytm, 1.5),
+        holds("design", measure(sys.argv[1], "design", "templates/systems/requirements.yaml"), "pytm", pytm, 0.75),
         holds(
             "10,000 operations",
             measure(*analyze, large.name, "--evidence", "none", "--format", "json"),
