@@ -122,7 +122,7 @@ struct DecisionRecords {
     let because =
       (sections.mainReason(group)
         ?? (fixed.isEmpty ? "This is the simplest option that works." : "It closes a finding."))
-      + (fixed.isEmpty ? "" : " (\(ids(fixed)))") + rowLockNote(group)
+      + (fixed.isEmpty ? "" : " (\(ids(fixed)))")
     return .init(
       id: builder.numbering.id(group),
       topic: MarkdownText.cell(MarkdownText.fragment(group.topic.title)),
@@ -130,20 +130,6 @@ struct DecisionRecords {
       today: today ?? "–",
       proposed: builder.title(group.option), because: MarkdownText.cell(because),
       price: price.map(MarkdownText.cell) ?? "–")
-  }
-
-  /// Links a proposed conditional write to the findings whose fix is a row lock in the same
-  /// operation.
-  private func rowLockNote(_ group: DecisionGroup) -> String {
-    guard group.option.id == "conditional-write" else { return "" }
-    let edits = group.decisions.map { "operations.\($0.subject.name).guard: row-lock" }
-    let locking = builder.numbering.findings.filter { found in
-      found.findings.contains { finding in
-        let lines: [String] = finding.violation?.fix?.lines ?? []
-        return lines.contains { edits.contains($0) }
-      }
-    }
-    return locking.isEmpty ? "" : " It is an alternative to the row lock in \(ids(locking))."
   }
 
   private func line(_ group: DecisionGroup) -> Review.Settled {

@@ -83,7 +83,7 @@ package struct ComparisonSection {
     }
     let titles = ["Option"] + comparison.columns.map { MarkdownText.inline($0.title) }
     let rows = comparison.rows.map { row in
-      let title = MarkdownText.inline(row.title)
+      let title = MarkdownText.inline(row.label)
       let name = row.isChosen ? "**\(title)**" : row.isInUse ? "\(title) (today)" : title
       return line([name] + row.cells.map { MarkdownText.inline($0.text) })
     }

@@ -60,4 +60,10 @@ import Testing
     let text = try Sample.short(Sample.starter("social-feed"))
     #expect(!text.contains("No alternative is proposed"))
   }
+
+  @Test func `the target table qualifies separate commits and a missed SLO`() throws {
+    let ledger = try Sample.short(Sample.starter("payments-ledger"))
+    #expect(ledger.contains("outcome lookup | strict serializable, per step"))
+    #expect(try Sample.short(Sample.starter("social-feed")).contains("(misses its SLO)"))
+  }
 }

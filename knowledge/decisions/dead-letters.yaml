@@ -25,6 +25,9 @@ let:
     operation.consumes.exists(c, known(c.ordering) && (c.ordering == 'total' || c.ordering == 'per-key' &&
     !(known(operation.commutative) && operation.commutative)))
   crashes: known(operation.service.on_bad_input) && operation.service.on_bad_input == 'crash'
+  sets_aside: >-
+    operation.consumes.all(c, c.dead_letter) || size(operation.external_calls) == 0 &&
+    known(operation.service.on_bad_input) && operation.service.on_bad_input == 'quarantine'
   leaves_out: operation.consumes.all(c, c.delivery == 'at-most-once' || c.from.acknowledges_on_delivery)
 when:
   - size(operation.consumes) > 0
@@ -37,10 +40,10 @@ when:
 asks: >-
   What happens when {operation.name} fails on a message ({names(operation.consumes.map(c, c.event))}) on every attempt?
 current: >-
-  operation.consumes.all(c, c.dead_letter) ? (breaks_the_order ? '' : 'set-aside') : leaves_out ? 'drop' :
+  sets_aside ? (breaks_the_order ? '' : 'set-aside') : leaves_out ? 'drop' :
   operation.consumes.all(c, !c.dead_letter) ? 'stop' : ''
 today:
-  - if: operation.consumes.all(c, c.dead_letter) && breaks_the_order
+  - if: sets_aside && breaks_the_order
     say: The message is dead-lettered, and later messages are processed ahead of it
   - if: crashes && !operation.consumes.exists(c, known(c.dead_letter) && c.dead_letter)
     say: The message crashes the consumer repeatedly

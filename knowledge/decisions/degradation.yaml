@@ -33,6 +33,8 @@ let:
   acts_outside: >-
     size(operation.acts_at) > 0 || operation.is_write && size(operation.external_calls) > 0
   keeps_progress: known(operation.progress) && operation.progress == 'durable'
+  # A default value cannot stand in for a side effect, so the fallback of a durable workflow is to finish later.
+  defers: known(operation.fallback) && operation.fallback && acts_outside && keeps_progress
   finishes_later: >-
     keeps_progress && (!operation.awaited || known(operation.retries.attempts) &&
     operation.retries.attempts == 9223372036854775807)
@@ -52,6 +54,7 @@ asks:
       respond?
 current: >-
   reads_any_copy ? 'serve-older-data'
+  : defers ? 'accept-and-do-later'
   : operation.fallback ? (may_be_old ? 'serve-older-data' : 'fallback-answer')
   : !acts_outside ? 'fail-fast' : finishes_later ? 'accept-and-do-later' : ''
 options:
@@ -248,12 +251,12 @@ options:
         why: The spec says that {operation.name} has no fallback.
         sources: [{cite: sre16, at: "ch. 22"}]
     supported:
-      - if: operation.fallback
+      - if: operation.fallback && !defers
         strength: strong
         why: "{operation.name} already has a fallback."
         sources: [{cite: sre16, at: "ch. 22"}]
       - if: >-
-          operation.fallback && operation.calls.exists(c, c.availability <
+          operation.fallback && !defers && operation.calls.exists(c, c.availability <
           operation.requirements.availability)
         strength: moderate
         why: >-
@@ -397,6 +400,13 @@ options:
     learn: [resilience, transactions]
     moves: *behind-a-switch
 examples:
+  - system:
+      services: {bank: {external: true, availability: 99%}}
+      stores: {db: {product: postgresql}}
+      data: {order: {store: db}}
+      operations:
+        pay: {writes: [order], calls: [bank], progress: durable, fallback: true, requirements: {availability: 99.9%}}
+    chooses: {pay: accept-and-do-later}
   - system:
       services: {bank: {external: true}}
       stores: {db: {product: postgresql}}

@@ -116,9 +116,8 @@
         Order the changes to {data.name} by a logical clock and the replica ID, or give each tree a single owner.
     - if: [takes_stamps, free_running]
       say: >-
-        Move {data.name} to a new table, and use the sender's sequence number as the timestamp of each write. The new
-        table is needed because the existing wall-clock timestamps are larger and would always win. Each item must have
-        only one sender. The sequence number must survive a restart.
+        If each item has one sender whose sequence number survives a restart, move {data.name} to a new table and use
+        that number as the timestamp of each write. In the old table, the larger wall-clock timestamps would always win.
     - if: takes_stamps
       say: >-
         Timestamp each {data.name} write with a hybrid logical clock. Advance that clock past the timestamp of every

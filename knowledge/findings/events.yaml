@@ -618,6 +618,8 @@
     # Covered by failing-message-ends-each-consumer or failing-message-stops-all-others.
     - none: known(operation.service.on_bad_input) && operation.service.on_bad_input in ['crash', 'stop']
     - none: operation.consumes.exists(c, known(c.ordering) && c.ordering == 'total')
+    # A quarantine sets malformed messages aside, but not those that another service rejects.
+    - none: known(operation.service.on_bad_input) && operation.service.on_bad_input == 'quarantine' && !is_refused
     # Covered by the rules in managed-services.yaml, which know when the platform stops retrying.
     - none: known(operation.service.deployment.platform) && operation.service.deployment.platform == 'managed'
   unless: operation.consumes.all(c, c.is_set_aside || !c.comes_again || c.from.drops_failing)
@@ -665,6 +667,9 @@
         stores: {jobs: {product: custom, role: broker}}
         operations: {send: {consumes: {Price: {from: jobs, delivery: at-least-once, ordering: per-key}}, calls: [shop], idempotent: true}}
     allowed:
+      - services: {worker: {on_bad_input: quarantine}}
+        stores: {jobs: {product: custom, role: broker}}
+        operations: {work: {service: worker, consumes: {Job: {from: jobs, delivery: at-least-once, dead_letter: false}}}}
       - stores: {jobs: {product: sqs}}
         operations: {work: {consumes: {Job: {from: jobs, dead_letter: false}}, on_error: ignore}}
       - stores: {results: {product: kafka}, db: {product: postgresql}}

@@ -907,9 +907,8 @@
     The backlog drains only as fast as the spare capacity at peak load allows, and new requests queue behind it. Senders
     that run out of space drop buffered requests.
   instead: >-
-    Add capacity to drain the backlog, and have senders prioritize new requests over the backlog. Rate-limit the
-    backlog, and give each sender disk space for {cuts[0].outage} of requests. Then order requests by the sender's
-    sequence numbers, not by arrival time.
+    Order requests by the sender's sequence numbers, then send new requests first and add capacity to drain the backlog.
+    Rate-limit the backlog, and give each sender disk space for {cuts[0].outage} of requests.
   points: [operation.retries]
   sources: [{cite: awsbacklog}]
   milestone: timeouts-and-retries

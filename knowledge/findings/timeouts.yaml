@@ -1,7 +1,6 @@
 - id: gives-up-before-callee-answers
   title: Timeout is shorter than a dependency's p99 latency
   category: timeout-mismatch
-  cause: outcome-unknown
   severity: medium
   for: operation
   let:
@@ -235,8 +234,8 @@
     The broker redelivers a message to a second worker while {operation.name} is still processing it: {over[0].sum}.
     {over[0].basis}
   why: >-
-    The broker assumes that a worker is dead if it does not acknowledge in time. Both workers then do the same work, and
-    the first acknowledgment arrives too late.
+    The broker assumes that a worker is dead if it does not acknowledge in time. Two workers then hold the same message,
+    and the first acknowledgment arrives too late.
   instead: >-
     {over[0].fix} Alternatively, extend the deadline while processing (`extends_deadline: true`).
     If the work has to wait for hours, persist its due

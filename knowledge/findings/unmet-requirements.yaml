@@ -54,6 +54,9 @@
     allowed:
       - stores: *weak
         data: *note
+        operations: {save: {writes: [note], ordering_by: vector, requirements: {consistency: causal}}}
+      - stores: *weak
+        data: *note
         operations: {save: {writes: [note], requirements: {consistency: eventual}}}
       - stores: {db: {product: postgresql}}
         data: *note

@@ -88,6 +88,7 @@ extension ComparisonPlanner {
     guard isChosen else { return "The spec does not say how this store is replicated." }
     if let block = store.blockInterval {
       return "Only Tendermint waits between blocks, for \(BuiltRun.text(block.milliseconds))."
+        + " The other protocols need another product."
     }
     if store.replicatesInternally {
       return "The service hides its replicas, so their placement and timeouts are assumed."

@@ -54,6 +54,9 @@ struct OperationDesign {
     } else if value.idempotent?.value == true {
       words.append("idempotent")
     }
+    if value.steps.contains(where: { $0.value.onTimeout?.value == .reconcile }) {
+      words.append("outcome lookup")
+    }
     let routes: [PublishingPattern: String] = [.outbox: "outbox", .cdc: "change data capture"]
     words += plan.publishes.map { $0.via.value.flatMap { routes[$0] } ?? "direct publish" }
     if plan.reads.contains(where: { $0.cache.value != nil }) {
@@ -82,7 +85,7 @@ struct OperationDesign {
       ? "eventual" : (models.first { $0.availability == .unavailable } ?? models.first)?.id
   }
 
-  /// A qualifier for the model: the steps of a saga are not isolated from each other, and
+  /// A qualifier for the model: separate commits are not isolated from each other, and
   /// derived data lags its source whatever its store guarantees.
   fileprivate var scope: String {
     let pattern = node.value.coordinatedBy?.value
@@ -92,7 +95,11 @@ struct OperationDesign {
       isStrong && !item.value.derivedFrom.isEmpty && !node.writes.contains { $0 === item }
         && item.writers.contains { !$0.isRequest }
     }
-    return (isSaga ? ", per step" : "")
+    let commits = node.plan.steps.filter { !$0.writes.isEmpty }.map(\.transaction.value)
+    let isStepwise =
+      isStrong && (pattern ?? .uncoordinated) == .uncoordinated && commits.count > 1
+      && commits.contains { $0 == nil || $0 != commits[0] }
+    return (isSaga || isStepwise ? ", per step" : "")
       + (lagging.map { "; \(MarkdownText.tableCode($0.name)) lags" } ?? "")
   }
 
@@ -136,9 +143,16 @@ struct OperationDesign {
     let isScan = node.reads.contains {
       [.analytics, .telemetry, .search].contains($0.value.dataClass?.value)
     }
-    if isScan { return "\(worst) plus the query" }
-    return high > 1.5 * low && !numbers.isLatencyBound
+    if isScan, node.calls.isEmpty { return "\(worst) plus the query" }
+    let range =
+      high > 1.5 * low && !numbers.isLatencyBound
       ? "\(NumbersSections.time(low)) to \(worst)" : worst
+    guard let target = operation.budget, numbers.latency?.misses(target) == true else {
+      return range
+    }
+    return range
+      + (node.value.fallback?.value.isPresent == true
+        ? " (without the fallback)" : " (misses its SLO)")
   }
 
   /// The table of operations. Operations that work alike share a row.

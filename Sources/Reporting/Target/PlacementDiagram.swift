@@ -47,13 +47,25 @@ struct PlacementDiagram {
       "\(box.id)[(\(MermaidText.quoted([store.name] + [store.product?.id].compactMap(\.self))))]"
   }
 
+  /// The region of the store's primary, if the operation cannot use a standby.
+  private func leaderRegion(of store: StoreNode, for operation: OperationNode) -> String? {
+    let needsLeader =
+      operation.writtenStores.contains { $0 === store }
+      || operation.value.readsFrom?.value == .leader
+    guard needsLeader, store.value.per == nil, store.scheme.hasLeader, !store.scheme.isConsensus,
+      !store.provided.has(.multiWriter), !operation.usesOnlyHomedItems(store)
+    else { return nil }
+    return store.nodes.leader?.region
+  }
+
   private func edges(between boxes: [Box]) -> [String] {
     func own(_ node: ComponentNode) -> [Box] { boxes.filter { $0.node === node } }
     var edges: [String] = []
     for operation in analysis.facts.graph.operations {
       for source in operation.service.map(own) ?? [] {
         func nearest(_ node: ComponentNode) -> String {
-          (own(node).first { $0.region == source.region } ?? own(node)[0]).id
+          let region = (node as? StoreNode).flatMap { leaderRegion(of: $0, for: operation) }
+          return (own(node).first { $0.region == region ?? source.region } ?? own(node)[0]).id
         }
         let used: [ComponentNode] =
           operation.stores + operation.publishes.compactMap(\.store) as [ComponentNode]

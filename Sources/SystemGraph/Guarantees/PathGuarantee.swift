@@ -21,6 +21,12 @@ package enum PathGuarantee {
       common = ModelSet(common.impliedModels.filter { $0.family != .transactional })
     }
     if readsWritesFromOnlyCopy(operation) { common = common.join(ModelSet([.readYourWrites])) }
+    // The application enforces causal order itself if its writes carry their dependencies.
+    if operation.value.orderingBy?.value == .vector,
+      operation.plan.requirements.consistency?.value == .causal
+    {
+      common = common.join(ModelSet([.causal]))
+    }
     return session(operation).map { common.join(ModelSet($0)) } ?? common
   }
 

@@ -70,8 +70,8 @@ import Testing
     #expect(!PlanPhases.includes("Set the timeout to 1.5 s.", "Set the timeout to 1."))
   }
 
-  @Test func `two changes to how one operation is coordinated are designed together`() throws {
-    let steps = Self.steps(try Rendered.review("settlement-network"))
-    #expect(steps.contains { $0.contains("`pay-out-cash`") && $0.contains("as a single change") })
+  @Test func `two changes to one aspect of an operation are designed together`() throws {
+    let steps = Self.steps(try Rendered.review("iot-telemetry"))
+    #expect(steps.contains { $0.contains("`ingest-reading`") && $0.contains("as a single change") })
   }
 }

@@ -13,7 +13,7 @@ struct BenchComparisons {
   let knowledge: KnowledgeBase
 
   var preamble: [String] {
-    let more = report.leftOut.isEmpty ? "" : " \(report.leftOut.count) more were not run."
+    let more = report.leftOut.isEmpty ? "" : " Comparisons not run: \(report.leftOut.count)."
     return [
       "A * marks the design's choice. The results come from models, not products, and are "
         + "reproducible with seed \(report.seed).\(more)"
