@@ -43,6 +43,8 @@ package struct PresentedFinding: Sendable {
     package var verifiedStates: Int?
     /// The checked fixes that make the change in the spec; empty if the change is only advice.
     package var fixes: [CheckedFix] = []
+    /// The finding whose fix makes a change of its own unnecessary.
+    package var closedBy: Finding?
     /// The change to the spec as plain lines, such as `operations.pay.guard: row-lock`.
     package var edits: [String] { fixes.map(\.fix).edits.map(\.text) }
     /// The configuration, SQL or API call for the product in use.
@@ -110,5 +112,12 @@ package struct PresentedFinding: Sendable {
   package var snippets: [Snippet] {
     var seen: Set<Snippet> = []
     return changes.flatMap(\.snippets).filter { seen.insert($0).inserted }
+  }
+}
+
+extension PresentedFinding.Change {
+  /// Whether this change contains the fix that another change refers to.
+  package func covers(_ other: Self) -> Bool {
+    fixes.contains { $0.fix.finding === other.closedBy }
   }
 }

@@ -31,7 +31,7 @@ struct ChangeWriter {
     {
       let advice =
         "Apply the fix for \(MarkdownText.code(other.shortName)), which also closes this finding."
-      return PresentedFinding.Change(advice: advice, cost: nil, fixes: [])
+      return PresentedFinding.Change(advice: advice, cost: nil, fixes: [], closedBy: other)
     }
     let fix = fixes.first?.fix
     let finding = fix?.finding ?? findings[0]

@@ -74,4 +74,11 @@ import Testing
     let steps = Self.steps(try Rendered.review("iot-telemetry"))
     #expect(steps.contains { $0.contains("`ingest-reading`") && $0.contains("as a single change") })
   }
+
+  @Test func `a fix that closes several findings is one step`() throws {
+    let steps = Self.steps(try Rendered.review("settlement-network"))
+    #expect(!steps.contains { $0.contains("Apply the fix for") })
+    let sagas = steps.filter { $0.contains("`pay-out-cash` with a durable saga") }
+    #expect(sagas.count == 1 && ["F2,", "F11", "F12"].allSatisfy(sagas[0].contains))
+  }
 }
