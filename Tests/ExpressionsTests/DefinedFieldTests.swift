@@ -27,6 +27,12 @@ struct DefinedFieldTests {
         == expected)
   }
 
+  @Test func `a macro in the operand does not overwrite a variable of the definition`() throws {
+    let environment = Self.environment("[7].exists(n, size(operation.writes) > 0 && n == 7)")
+    let (program, _) = Program.compile("[operation].filter(o, true)[0].is_bounded", in: environment)
+    #expect(try #require(program).evaluate([.record(ExpressionFixture.place), .int(3)]).isTrue)
+  }
+
   @Test func `conditions that share a definition give the same results together as alone`() throws {
     let environment = Self.environment(Self.bounded).adding(names: ["twice": "limit * 2"])
     let texts = (0..<8).flatMap { number in

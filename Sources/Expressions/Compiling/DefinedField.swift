@@ -36,7 +36,13 @@ extension Compiler {
 
   /// Compiles a defined field's expression, with its record variable bound to the operand.
   mutating func expand(_ definition: DefinedField, of operand: Part, _ span: SourceSpan) -> Part {
-    expand(
+    let outer = locals.count
+    defer { locals.removeLast(locals.count - outer) }
+    // The operand is evaluated inside the definition's macros, which must not reuse its slots.
+    while !(operand.node is VariableNode || operand.node is LocalNode), locals.count < localCount {
+      locals.append(Local(name: "", slot: locals.count, type: .dyn, words: []))
+    }
+    return expand(
       definition.expression,
       as: Expansion(
         name: definition.name, record: (definition.record, operand), hiddenLocals: locals.count),
