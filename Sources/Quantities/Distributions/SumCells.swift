@@ -54,7 +54,8 @@ struct SumCells {
 
   /// The half-width of the widest interval that is centered on the mean and fits inside the atom.
   private static func halfWidth(_ atom: LatencyDistribution.Atom) -> Double {
-    min(atom.mean - atom.low, atom.high - atom.mean)
+    // Rounding can put the mean outside its range, which would index past the last cell.
+    max(0, min(atom.mean - atom.low, atom.high - atom.mean))
   }
 
   /// A mutable view of the cells that skips bounds checks. Every index is clamped to a valid range.
