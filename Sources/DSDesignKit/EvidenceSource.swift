@@ -1,9 +1,6 @@
 import Analysis
 import Benchmarks
-import Diagnostics
-import EmbeddedFiles
 import Evidence
-import Parallel
 import Reporting
 
 /// Decides which design the comparisons run on. Reports, reviews, `bench --system` and `--verify`
@@ -24,20 +21,10 @@ package struct EvidenceSource {
   /// The default budget of `--evidence full`.
   private static let fullSeconds = 600.0
 
-  /// The CPU times that were recorded with a release build, if the binary has any.
-  private static let recorded = Once {
-    EmbeddedFiles.text(of: "templates/timings.json").flatMap {
-      OperationJSON.report(saved: SourceFile(name: "timings.json", text: $0))
-    }
-  }
-
-  /// - Parameter timings: CPU times that replace the recorded ones.
   private func planner(depth: EvidenceDepth, seconds: Double? = nil, timings: OperationReport?)
     -> EvidencePlanner
   {
-    EvidencePlanner(analysis, design: target, depth: depth, seconds: seconds) {
-      timings ?? Self.recorded.value
-    }
+    EvidencePlanner(analysis, design: target, depth: depth, seconds: seconds, timings: timings)
   }
 
   /// The planner that runs every comparison of a depth, without a budget.

@@ -55,10 +55,20 @@ import Testing
     EvidencePlanner(try Sample.analysis(yaml), depth: .quick).comparisons(isBrief: true).comparisons
   }
 
+  @Test func `the default report skips a comparison that would take too long`() throws {
+    let store =
+      "{product: postgresql, replicas: [east/a, east/b], failover: {mode: automatic, timeout: 5ms}}"
+    let analysis = try Sample.analysis(Self.spec(store, operation: "timeout: 1d"))
+    let report = EvidencePlanner(analysis, depth: .quick).comparisons(isBrief: true)
+    #expect(report.leftOut == ["replication/db"])
+  }
+
   /// The comparisons that need no simulator.
   private func computed(_ yaml: String, timings: OperationReport? = nil) throws -> [Comparison] {
-    ComparisonPlanner(design: try Sample.analysis(yaml), depth: .quick) { timings }.run(budget: 0)
-      .comparisons
+    ComparisonPlanner(design: try Sample.analysis(yaml), depth: .quick, timings: timings).run(
+      budget: 0
+    )
+    .comparisons
   }
 
   @Test(arguments: sound)

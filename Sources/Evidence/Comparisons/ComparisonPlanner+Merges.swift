@@ -75,7 +75,7 @@ extension ComparisonPlanner {
       }
       guard !isBrief else { return comparison }
       let sizes = kinds.map { $0.isSizedByReplicas ? trial.replicas : trial.updates }
-      return comparison.adding("Merge CPU", at: sizes, from: timings())
+      return comparison.adding("Merge CPU", at: sizes, from: timings)
     }
   }
 
@@ -143,7 +143,7 @@ extension ComparisonPlanner {
           + "write has read the previous one."
       ]
       guard !isBrief else { return comparison }
-      return comparison.adding("CPU", at: kinds.map { _ in nodes }, from: timings())
+      return comparison.adding("CPU", at: kinds.map { _ in nodes }, from: timings)
     }
   }
 

@@ -7,10 +7,14 @@ package struct ComparisonPlanner: Sendable {
   let design: Analysis
   let builder: RunBuilder
   let depth: EvidenceDepth
-  /// The source of CPU times. It is read only if a comparison shows them.
-  let timings: @Sendable () -> OperationReport?
+  /// The CPU times to show, if any.
+  let timings: OperationReport?
   private let verdicts: RequirementVerdicts
   private let current: Analysis?
+
+  /// The most events that one comparison may need, whatever the budget. Short timers and a long
+  /// outage could otherwise take hours to simulate.
+  private var ceiling: Int { depth == .quick ? 10_000_000 : 360_000_000 }
 
   var inputs: SimulationInputs { builder.inputs }
   var seed: UInt64 { design.options.seed }
@@ -21,7 +25,7 @@ package struct ComparisonPlanner: Sendable {
   ///     choices come first, and show today's option.
   package init(
     design: Analysis, current: Analysis? = nil, depth: EvidenceDepth,
-    timings: @escaping @Sendable () -> OperationReport? = { nil }
+    timings: OperationReport? = nil
   ) {
     (self.design, self.current, self.depth, self.timings) = (design, current, depth, timings)
     builder = RunBuilder(design)
@@ -55,7 +59,8 @@ package struct ComparisonPlanner: Sendable {
     var left = budget
     for (index, plan) in ordered.enumerated() {
       progress(Double(index) / Double(ordered.count))
-      guard plan.estimatedEvents <= max(0, left) || index == 0 && alwaysRunsFirst else {
+      let allowed = index == 0 && alwaysRunsFirst ? ceiling : min(ceiling, max(0, left))
+      guard plan.estimatedEvents <= allowed else {
         report.leftOut.append("\(plan.topic.rawValue)/\(plan.subject)")
         continue
       }

@@ -22,7 +22,7 @@ package struct EvidencePlanner: Sendable {
   ///   - timings: The source of CPU times.
   package init(
     _ analysis: Analysis, design: Analysis? = nil, depth: EvidenceDepth, seconds: Double? = nil,
-    timings: @escaping @Sendable () -> OperationReport? = { nil }
+    timings: OperationReport? = nil
   ) {
     (self.analysis, self.depth, self.seconds) = (analysis, depth, seconds)
     comparisonPlanner = ComparisonPlanner(
