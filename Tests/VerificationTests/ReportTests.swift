@@ -165,4 +165,23 @@ struct ReportTests {
     #expect(first.searches > original.searches)
     #expect(rerun(original).searches == first.searches)
   }
+
+  @Test func `a writer triggers another writer whichever comes first in the spec`() throws {
+    let operations = [
+      "copy: {writes: [item], polls: {data: task}}",
+      "work: {steps: [{do: save, writes: [task, item]}], polls: {data: task}, fires_on: every-instance}",
+    ]
+    let results = try [operations, operations.reversed()].map { operations in
+      try verify(
+        spec(
+          """
+          services: {feed: {}}
+          stores: {db: {}, index: {}}
+          data: {item: {store: db, stores: [index]}, task: {derived_from: [feed]}}
+          operations: {\(operations.joined(separator: ", "))}
+          """)
+      ).check(.convergence, "item").result
+    }
+    #expect(results[0] == results[1])
+  }
 }

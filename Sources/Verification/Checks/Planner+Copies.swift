@@ -150,7 +150,9 @@ extension Planner {
           inferences: [.unpublishedChange(operation: writer, copy: copy)])
       }
     }
-    for (first, second) in pairs(of: connected) {
+    for var (first, second) in pairs(of: connected) {
+      // A role can trigger only later roles.
+      if paths[second]?.contains(.init(first)) == true { swap(&first, &second) }
       add(roots: [.init(first), .init(second)], path: (paths[first] ?? []) + (paths[second] ?? []))
     }
     guard connected.isEmpty else { return groups }
