@@ -9,6 +9,7 @@ import Markup
 import CIFormats
 import DesignReview
 import HTMLPages
+import Verification
 
 extension FuzzTarget {
   static let spec = FuzzTarget(name: "description", share: 1900) {
@@ -132,9 +133,13 @@ extension FuzzCheck {
   }
 
   /// Checks that `change` does not affect the conclusions about any operation.
+  ///
+  /// The order of a spec breaks ties between counterexamples, and so can change the rule that reports
+  /// a violation. The model checker is therefore compared by the results of its checks.
   fileprivate mutating func expectSame(_ analysis: Analysis, _ tree: Tree, _ change: String) {
     func conclusions(_ analysis: Analysis) -> Set<String> {
-      let found = analysis.findings.filter { $0.subject.kind != .system }.map {
+      let found = analysis.findings.filter { $0.subject.kind != .system && !$0.rule.isSearched }.map
+      {
         "\($0.subject.name): \($0.rule.id)"
       }
       let numbers = zip(analysis.operations, analysis.numbers.operations).map {
@@ -142,7 +147,10 @@ extension FuzzCheck {
         let availability = numbers.availability.map { ($0.availability * 1e9).rounded() } ?? 0
         return "\(operation.subject.name): \(operation.missing.sorted()) \(availability)"
       }
-      return Set(found + numbers).filter { !$0.hasPrefix("stranger:") }
+      let violated = analysis.verification.checks.filter { $0.result == .violated }.map {
+        "\($0.subject): \($0.property.rawValue) is violated"
+      }
+      return Set(found + numbers + violated).filter { !$0.hasPrefix("stranger:") }
     }
     let other = self.analysis(of: tree).map(conclusions) ?? []
     let differing = conclusions(analysis).symmetricDifference(other).sorted()

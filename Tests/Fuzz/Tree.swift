@@ -38,14 +38,20 @@ enum Tree {
       pairs.map { $0.key == key ? (key, $0.value.setting(path.dropFirst(), to: value)) : $0 })
   }
 
-  /// A copy with the keys of every map shuffled.
-  func shuffled(_ dice: inout FuzzRandom) -> Tree {
+  /// The keys whose entries run in the listed order, whether they form a list or a map.
+  private static let sequences: Set = ["reads", "calls", "writes", "publishes"]
+
+  /// A copy with the keys of every unordered map shuffled.
+  func shuffled(_ dice: inout FuzzRandom, isOrdered: Bool = false) -> Tree {
     switch self {
     case .plain: return self
     case .list(let items): return .list(items.map { $0.shuffled(&dice) })
     case .map(let pairs):
-      let pairs = pairs.map { (key: $0.key, value: $0.value.shuffled(&dice)) }
-      return .map(dice.shuffled(pairs))
+      let pairs = pairs.map {
+        (key: $0.key, value: $0.value.shuffled(&dice, isOrdered: Self.sequences.contains($0.key)))
+      }
+      let shuffled = dice.shuffled(pairs)
+      return .map(isOrdered ? pairs : shuffled)
     }
   }
 }
