@@ -40,10 +40,11 @@ package struct ChecklistState: Sendable {
 
   static func entry(_ item: PreparedItem, _ given: GivenAnswer?) -> Entry {
     let basis = given?.answer == nil ? nil : given?.basis
-    let now =
-      if case .facts(let recorded) = basis { item.basis(comparableTo: recorded) } else {
-        item.basis
-      }
+    var now = item.basis
+    // If the spec casts doubt on a positive answer, any fact that it did not record may be the cause.
+    let isInDoubt =
+      [.yes, .notApplicable].contains(given?.answer) && [.no, .partly].contains(item.answer)
+    if case .facts(let recorded) = basis, !isInDoubt { now = item.basis(comparableTo: recorded) }
     return Entry(prepared: item, given: given, changes: basis?.changes(to: now) ?? [])
   }
 

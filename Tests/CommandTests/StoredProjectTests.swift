@@ -25,6 +25,23 @@ import Testing
     #expect(severities("retries-without-backoff").isEmpty)
   }
 
+  @Test func `a yes becomes stale when a fact that it did not record refutes it`() throws {
+    func text(_ name: String) throws -> String {
+      try String(contentsOf: Self.project.appending(path: name), encoding: .utf8)
+    }
+    let folder = try TemporaryFolder()
+    _ = try folder.file(
+      "system.checklist.yaml",
+      text("system.checklist.yaml").replacing("answer: partly", with: "answer: yes"))
+    _ = try folder.file(
+      "system.yaml",
+      text("system.yaml").replacing(
+        "  place-order:\n", with: "  place-order:\n    call_timeout: none\n"))
+    let list = try json("checklist", folder.url.appending(path: "system.yaml").path, "--list")
+    let item = (list["items"] as? [[String: Any]])?.first { $0["id"] as? String == "node-slow" }
+    #expect(item?["stale"] as? Bool == true)
+  }
+
   @Test func `answers are kept, and are stale only where an item has new evidence`() throws {
     let list = try json("checklist", "--list", "--today", "2026-12-01")
     #expect((list["counts"] as? [String: Int])?["partly"] == 22)
