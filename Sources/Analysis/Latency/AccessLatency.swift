@@ -17,6 +17,12 @@ final class AccessLatency: Sendable {
     let isStatement: Bool
   }
 
+  private struct CommitKey: Hashable {
+    let shape: StoreShape
+    let nodes: [StoreShape.Node]
+    let leader: StoreShape.Node
+  }
+
   private struct HopKey: Hashable {
     let from: Place
     let to: Place
@@ -24,6 +30,7 @@ final class AccessLatency: Sendable {
 
   let table = LatencyTermCache()
   private let accesses = Mutex<[AccessKey: LatencyTerm?]>([:])
+  private let commits = Mutex<[CommitKey: LatencyTerm?]>([:])
   private let hops = Mutex<[HopKey: LatencyTerm]>([:])
 
   init(distances: Distances, assumed: AssumedValues, clockMilliseconds: Double?) {
@@ -283,8 +290,19 @@ final class AccessLatency: Sendable {
     return table.mixture(nodes.filter(\.leadsShard).prefix(12).compactMap(led))
   }
 
-  /// Returns the time until a write is stored on the leader and enough other replicas.
+  /// Returns the time until a write is stored on the leader and enough other replicas. It is the
+  /// same for every client.
   private func commit(
+    _ shape: StoreShape, _ nodes: [StoreShape.Node], _ leader: StoreShape.Node
+  ) -> LatencyTerm? {
+    let key = CommitKey(shape: shape, nodes: nodes, leader: leader)
+    if let known = commits.withLock({ $0[key] }) { return known }
+    let part = computeCommit(shape, nodes, leader)
+    commits.withLock { $0[key] = part }
+    return part
+  }
+
+  private func computeCommit(
     _ shape: StoreShape, _ nodes: [StoreShape.Node], _ leader: StoreShape.Node
   ) -> LatencyTerm? {
     let quorum =
