@@ -51,6 +51,9 @@
       - stores: *weak
         data: *note
         operations: {save: {writes: [note], requirements: {session: [writes-follow-reads]}}}
+      - stores: *weak
+        data: *note
+        operations: {save: {writes: [note]}, show: {reads: [note], ordering_by: vector, requirements: {consistency: causal}}}
     allowed:
       - stores: *weak
         data: *note

@@ -150,8 +150,9 @@ struct OperationDesign {
     guard let target = operation.budget, numbers.latency?.misses(target) == true else {
       return range
     }
+    // The estimate includes a fallback only if a timeout triggers it.
     return range
-      + (node.value.fallback?.value.isPresent == true
+      + (node.value.fallback?.value.isPresent == true && node.value.timeout == nil
         ? " (without the fallback)" : " (misses its SLO)")
   }
 

@@ -21,9 +21,11 @@ package enum PathGuarantee {
       common = ModelSet(common.impliedModels.filter { $0.family != .transactional })
     }
     if readsWritesFromOnlyCopy(operation) { common = common.join(ModelSet([.readYourWrites])) }
-    // The application enforces causal order itself if its writes carry their dependencies.
-    if operation.value.orderingBy?.value == .vector,
-      operation.plan.requirements.consistency?.value == .causal
+    // The application enforces causal order itself if the writes carry their dependencies.
+    if operation.plan.requirements.consistency?.value == .causal,
+      operation.value.orderingBy?.value == .vector,
+      operation.reads.allSatisfy({ $0.writers.allSatisfy { $0.value.orderingBy?.value == .vector } }
+      )
     {
       common = common.join(ModelSet([.causal]))
     }
