@@ -1,3 +1,4 @@
+import SystemGraph
 import SystemModel
 
 /// The parts of a system that a fix can affect, as paths such as `data.stock`. Fixes with disjoint
@@ -34,6 +35,15 @@ package struct FixScopes: Sendable {
         lock.value.protects.values.map(\.text) + [lock.value.store?.value.text].compactMap(\.self)
       let parts = names.flatMap { ["stores.\($0)", "services.\($0)"] }
       scopes["coordination.\(lock.name)"] = Set(parts.flatMap { scopes[$0] ?? [] } + parts)
+    }
+    // A fix for a rollout or for a store's dependency can close findings about that store.
+    let direct = scopes
+    for store in analysis.graph.stores {
+      let path = "stores.\(store.name)"
+      let causes: [Node] = store.changedBy as [Node] + store.dependsOn as [Node]
+      for cause in causes {
+        scopes[cause.record.path, default: []].formUnion(direct[path, default: []].union([path]))
+      }
     }
     self.scopes = scopes
   }
