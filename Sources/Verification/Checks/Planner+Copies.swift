@@ -152,7 +152,7 @@ extension Planner {
     }
     for var (first, second) in pairs(of: connected) {
       // A role can trigger only later roles.
-      if paths[second]?.contains(.init(first)) == true { swap(&first, &second) }
+      if downstream(of: second).contains(.init(first)) { swap(&first, &second) }
       add(roots: [.init(first), .init(second)], path: (paths[first] ?? []) + (paths[second] ?? []))
     }
     guard connected.isEmpty else { return groups }
