@@ -53,6 +53,7 @@ struct SafeguardLaws {
     // These rules report that the design cannot support the safeguard.
     let unsupported = [
       "key-unknown-to-callee", "token-that-nothing-grants", "conditional-and-plain-writes-mixed",
+      "guard-of-one-copy-among-writers",
     ]
     try checkLaw { sample, cases in
       guard let safer = try sample.edited(safeguard.add) else { return }

@@ -62,7 +62,7 @@ outbox:
   columns: ["protocol", "operation", "messages", "flushes", "median"]
   rows:
     - ["outbox", "publish", "4.1", "3.7", "7.5 ms"]
-    - ["dual-write", "publish", "4", "3", "7.8 ms"]
+    - ["dual-write", "publish", "4", "3", "7.6 ms"]
 lease:
   note: "Simulated: the holder of a 15 s lease crashes. The lease is renewed every 4 s. First row: `dsdesign simulate playground.yaml --coordination lock --protocol lease-with-token --fault leader-crash --seeds 1..3`"
   columns: ["protocol", "coordination", "pause"]
