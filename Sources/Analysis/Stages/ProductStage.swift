@@ -18,12 +18,16 @@ struct ProductStage: @unchecked Sendable {
 
   /// - Parameter overrides: The settings that replace those in the spec, keyed by store name.
   func run(overrides: [String: [String: String]]) {
+    for store in graph.stores {
+      store.product = (store.value.product?.value).flatMap { knowledge.product(named: $0) }
+      store.nodes = nodes(of: store)
+      inferRole(store)
+    }
+    // An early fact can read other stores, so none may be configured in the meantime.
+    inChunks(graph.stores) { $0.fillEarlyFacts($1, Self.earlyFacts) }
     inChunks(graph.stores) { stage, store in
-      store.product = (store.value.product?.value).flatMap { stage.knowledge.product(named: $0) }
-      store.nodes = stage.nodes(of: store)
-      stage.inferRole(store)
       stage.configure(
-        store, as: stage.configuration(of: store), changing: overrides[store.name] ?? [:])
+        store, as: stage.productConfiguration(of: store), changing: overrides[store.name] ?? [:])
     }
     registerBackingStoreWriters()
     inChunks(operationsWithSettings()) { $0.applyRequestSettings($1) }
@@ -45,7 +49,8 @@ struct ProductStage: @unchecked Sendable {
     }
   }
 
-  /// Runs `work` on each node in parallel. Each call may modify only its own node.
+  /// Runs `work` on each node in parallel. Each call may modify only its own node, and must not
+  /// read what the other calls modify.
   private func inChunks<Part: Node>(
     _ nodes: [Part], _ work: @Sendable (ProductStage, Part) -> Void
   ) {
@@ -82,7 +87,11 @@ struct ProductStage: @unchecked Sendable {
   /// configuration. Returns `nil` if the product is not in the catalog.
   func configuration(of store: StoreNode) -> ProductConfiguration? {
     fillEarlyFacts(store, Self.earlyFacts)
-    return store.product.map { product in
+    return productConfiguration(of: store)
+  }
+
+  private func productConfiguration(of store: StoreNode) -> ProductConfiguration? {
+    store.product.map { product in
       ProductConfiguration(
         product, at: store.record, base.globals,
         settings: store.value.settings?.value,
