@@ -109,7 +109,7 @@ struct PropertyTests {
     #expect(try result(.invariant, "guest", in: body) == expected)
   }
 
-  @Test(arguments: [("galera", Expected.presumed), ("mysql", .holds)])
+  @Test(arguments: [("galera", Expected.stated), ("mysql", .holds)])
   func `a row lock does not limit a set that several replicas write`(
     product: String, expected: Expected
   ) throws {

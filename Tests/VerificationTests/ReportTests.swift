@@ -184,4 +184,13 @@ struct ReportTests {
     }
     #expect(results[0] == results[1])
   }
+
+  @Test func `a race that needs no stale read does not depend on the default consistency`() throws {
+    let body = """
+      stores: {db: {product: dynamodb}}
+      data: {total: {store: db, class: money}}
+      operations: {take: {reads: total, writes: total, guard: none}}
+      """
+    #expect(try result(.noLostUpdate, "total", in: body) == .stated)
+  }
 }

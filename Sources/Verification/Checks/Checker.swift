@@ -157,13 +157,18 @@ struct Checker: Sendable {
     // If two traces have the same cause, the one without assumed protections is easier to read.
     let stated = certain.map { witness in ordinary.first(where: witness.hasSameCause) ?? witness }
     let presumed = ordinary.filter { !certain.contains(where: $0.hasSameLabel) }
-    return (stated + presumed).enumerated().map { index, found in
+    let found = (stated + presumed).enumerated().map { index, found in
       var witness = found
       witness.inferences = inferences(of: witness)
       witness.isStated = index < stated.count && witness.inferences.isEmpty
       if index >= stated.count { witness.unknowns = (absent.unknowns + present.unknowns).uniqued() }
       return witness
     }
+    guard found.contains(where: \.needsDefaultLag) else { return found }
+    // The shortest trace can use a stale read although the violation does not depend on one.
+    var current = group
+    current.ignoresDefaultLag = true
+    return witnesses(current, search(current, assuming: .allAbsent)).filter(\.isStated) + found
   }
 
   private func inferences(of witness: Witness) -> [Inference] {
@@ -177,7 +182,7 @@ struct Checker: Sendable {
         case .unlistedRead(_, let item):
           [.noLostUpdate, .invariant].contains(group.property)
             && design.cells[group.cells[0]].item == item
-        case .defaultReads: witness.counterexample.contains(.readStale)
+        case .defaultReads: !group.ignoresDefaultLag && witness.counterexample.contains(.readStale)
         case .keyLocation: [.atMostOnce, .atomicity].contains(group.property)
         default: false
         }
@@ -202,6 +207,12 @@ struct Checker: Sendable {
       needed.removeAll { $0 == protection }
     }
     return needed
+  }
+}
+
+extension Witness {
+  fileprivate var needsDefaultLag: Bool {
+    inferences.contains { if case .defaultReads = $0 { true } else { false } }
   }
 }
 

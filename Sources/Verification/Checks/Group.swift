@@ -38,6 +38,8 @@ struct Group: Sendable {
   var entities = 0
   /// Whether the rows exist from the start, even if the workflow can create them.
   var startsWithRow = false
+  /// Whether to treat a read as current if only the product's default settings let it lag.
+  var ignoresDefaultLag = false
 
   var isWorkflow: Bool { concurrentRuns != nil }
 

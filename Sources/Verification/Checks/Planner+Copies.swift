@@ -150,10 +150,13 @@ extension Planner {
           inferences: [.unpublishedChange(operation: writer, copy: copy)])
       }
     }
-    for var (first, second) in pairs(of: connected) {
+    for pair in pairs(of: connected) {
       // A role can trigger only later roles.
-      if downstream(of: second).contains(.init(first)) { swap(&first, &second) }
-      add(roots: [.init(first), .init(second)], path: (paths[first] ?? []) + (paths[second] ?? []))
+      let orders = [pair, (pair.1, pair.0)].filter { downstream(of: $0).contains(.init($1)) }
+      for (first, second) in orders.isEmpty ? [pair] : orders {
+        add(
+          roots: [.init(first), .init(second)], path: (paths[first] ?? []) + (paths[second] ?? []))
+      }
     }
     guard connected.isEmpty else { return groups }
     // Check the operations that receive changes to the source from outside the specified system.

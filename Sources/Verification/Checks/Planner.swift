@@ -11,6 +11,8 @@ struct Planner: Sendable {
   let design: Design
   /// Every operation, compiled with all unspecified protections absent.
   let plans: [Plan]
+  /// `plans` has each consumer's first event. These are its other events that are delivered differently.
+  let variants: [[(consumption: Int, plan: Plan)]]
   /// For each order in which a transaction locks two rows, the first operations that use it.
   let lockOrders: [LockOrder: [Int]]
   /// The operations of workflows that have each effect.
@@ -21,6 +23,15 @@ struct Planner: Sendable {
     plans = Chunks.map(Array(design.operations.indices)) { indices in
       indices.map { Compiler.compile($0, in: design, assuming: .allAbsent) }
     }.flatMap(\.self)
+    variants = plans.enumerated().map { index, first in
+      design.operations[index].consumes.indices.dropFirst().reduce(into: []) { found, consumption in
+        let plan = Compiler.compile(
+          index, consumption: consumption, in: design, assuming: .allAbsent)
+        if !([first] + found.map(\.plan)).contains(where: plan.hasSameDelivery) {
+          found.append((consumption, plan))
+        }
+      }
+    }
     lockOrders = Self.index(plans)
     performers = Self.performers(of: plans, in: design)
   }
@@ -50,7 +61,7 @@ struct Planner: Sendable {
 
   /// Plans the check of a property, or returns `nil` if the property does not apply to the subject.
   func check(_ property: Property, of subject: Int) -> PlannedCheck? {
-    let groups =
+    let planned =
       switch property {
       case .noLostUpdate: lostUpdateGroups(item: subject)
       case .invariant: invariantGroups(item: subject)
@@ -65,6 +76,7 @@ struct Planner: Sendable {
         lifecycleGroups(property, item: subject)
       case .oncePerEntity: oncePerEntityGroups(operation: subject)
       }
+    let groups = planned.flatMap(withEachDelivery)
     guard !groups.isEmpty else { return nil }
     let name =
       switch property.subjectKind {
@@ -76,6 +88,27 @@ struct Planner: Sendable {
       id: Check.ID(property: property, subject: name), subject: subject,
       groups: Array(groups.prefix(Self.maximumGroups)),
       isTruncated: groups.count > Self.maximumGroups)
+  }
+
+  /// Returns the group once for each way in which its intents can be delivered.
+  private func withEachDelivery(_ group: Group) -> [Group] {
+    // `soloGroups` already covers every event.
+    guard group.roles.count > 1 || group.roots.count > 1 else { return [group] }
+    return group.roots.uniqued().reduce([group]) { groups, root in
+      guard case .operation(let index, 0) = group.roles[root] else { return groups }
+      return groups
+        + variants[index].flatMap { variant in
+          groups.map { group in
+            var group = group
+            group.roles[root] = .operation(index, consumption: variant.consumption)
+            return group
+          }
+        }
+    }
+  }
+
+  private func anyPlan(of operation: Int, _ matches: (Plan) -> Bool) -> Bool {
+    matches(plans[operation]) || variants[operation].contains { matches($0.plan) }
   }
 
   // MARK: One operation
@@ -126,10 +159,10 @@ struct Planner: Sendable {
       groups.append(pair(.atMostOnce, operation, operation, cells: [cell]))
     }
     // Without redelivery, a duplicate can still come from the publisher.
-    guard plan.delivery.afterCrash == .never else { return groups }
+    guard anyPlan(of: operation, { $0.delivery.afterCrash == .never }) else { return groups }
     for (position, consumption) in design.operations[operation].consumes.enumerated() {
       for publisher in representatives(design.publishers[consumption.event] ?? [], cell: nil)
-      where publisher != operation && plans[publisher].delivery.afterCrash != .never {
+      where publisher != operation && anyPlan(of: publisher, { $0.delivery.afterCrash != .never }) {
         groups.append(
           Group(
             property: .atMostOnce,
@@ -151,7 +184,8 @@ struct Planner: Sendable {
   private func lostMessageGroups(operation: Int) -> [Group] {
     let (subject, plan) = (design.operations[operation], plans[operation])
     if subject.toleratesLoss { return [] }
-    let canLose = plan.acknowledgesFirst || subject.ignoresErrors && plan.effectCount > 0
+    let canLose =
+      anyPlan(of: operation, \.acknowledgesFirst) || subject.ignoresErrors && plan.effectCount > 0
     switch subject.trigger {
     case .request where !canLose: return []
     case .schedule where !canLose || subject.testsState, .poll(_, nil) where subject.testsState:
@@ -272,71 +306,5 @@ struct Planner: Sendable {
       }
       return group
     }
-  }
-
-  // MARK: Equivalent operations
-
-  /// An operation's effect on a cell, and all the ways in which it can interact with other
-  /// operations. Operations with equal signatures are equivalent.
-  private struct Signature: Hashable {
-    let program: Program?
-    let cells: [Int]
-    let events: [String]
-    let lock: Int?
-    let mutex: Plan.Mutex?
-    let fields: [[String]]
-    /// The operation itself, if its state tests set it apart from all others.
-    let identity: Int?
-    let unknowns: Int
-  }
-
-  /// Returns at most two operations from each set of equivalent operations, so that the number of
-  /// pairs does not grow quadratically.
-  func representatives(_ operations: [Int], cell: Int?, byReads: Bool = false) -> [Int] {
-    guard operations.count > 2 else { return operations }
-    return equivalents(operations, cell: cell, byReads: byReads).flatMap { $0.prefix(2) }.sorted()
-  }
-
-  /// Returns the witnesses' groups again for each operation that their culprits stood in for.
-  func groupsOfEquivalents(to witnesses: [Witness]) -> [Group] {
-    guard let first = witnesses.first?.group, [.noLostUpdate, .invariant].contains(first.property),
-      design.cells[first.cells[0]].writers.count > 2
-    else { return [] }
-    let sets = equivalents(
-      design.cells[first.cells[0]].writers, cell: first.cells[0],
-      byReads: first.property == .invariant)
-    return witnesses.filter { !$0.group.isWorkflow && !$0.group.isApproval }.flatMap { witness in
-      (sets.first { $0[0] == witness.culprit } ?? []).dropFirst(2).map { operation in
-        var group = witness.group
-        group.roles[witness.culpritRole] = .init(operation)
-        return group
-      }
-    }
-  }
-
-  private func equivalents(_ operations: [Int], cell: Int?, byReads: Bool) -> [[Int]] {
-    let sets = Dictionary(grouping: operations) { index in
-      let plan = plans[index]
-      let group = Group(property: .atomicity, roles: [.init(index)], cells: cell.map { [$0] } ?? [])
-      var shared: [Int] = []
-      for action in plan.actions {
-        shared += action.validated + action.streams
-        shared += action.writes.map(\.cell).filter { !design.cells[$0].sources.isEmpty }
-        if action.instruction.opcode == .lockRows { shared += action.rows }
-        if let cache = action.cache { shared.append(cache) }
-        if byReads, let read = action.cell { shared.append(read) }
-      }
-      return Signature(
-        program: Linker(design: design, group: group, plans: [plan]).link()?.programs.first,
-        cells: shared, events: plan.actions.flatMap(\.events), lock: plan.lock,
-        mutex: plan.mutex == .operation(index) ? .operation(0) : plan.mutex,
-        fields: plan.actions.flatMap(\.writes).filter { $0.cell == cell }.map {
-          $0.details.fields + [
-            $0.details.guardKind?.rawValue ?? "", $0.details.update?.rawValue ?? "",
-          ]
-        },
-        identity: design.operations[index].testsState ? index : nil, unknowns: plan.unknowns.count)
-    }
-    return sets.values.sorted { $0[0] < $1[0] }
   }
 }

@@ -285,6 +285,7 @@ struct Compiler {
     if lags, !design.item(of: cell).isSplit, operation.access(to: store).lagIsDefault,
       !design.item(of: cell).isWrittenInSeveralRegions
     {
+      action.lagsByDefault = true
       plan.inferences.append(.defaultReads(operation: index, store: store))
     }
     action.instruction.fencing = fencing(at: design.stores[store].name)

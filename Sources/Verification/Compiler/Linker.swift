@@ -14,7 +14,9 @@ struct Linker {
   func link() -> Model? {
     let watched = watchedEffects
     guard plans.count <= Model.maximumPrograms, plans.allSatisfy(\.fitsModel),
-      group.cells.count <= Model.maximumCells, watched.count <= Model.maximumEffects
+      group.cells.count <= Model.maximumCells, watched.count <= Model.maximumEffects,
+      group.property != .noLostMessage
+        || group.operations.count(where: { $0 == group.operations[0] }) <= UInt8.bitWidth
     else { return nil }
     var model = Model(
       programs: plans.indices.map { program($0, watching: watched) }, roots: group.roots,
@@ -98,6 +100,7 @@ struct Linker {
       if instruction.cell == 0, group.property.tracksCopies {
         instruction.cache = slot(action.cache)
       }
+      if group.ignoresDefaultLag, action.lagsByDefault { instruction.mayLag = false }
       // Treat a cache that the model does not track as a replica that may lag.
       if action.cache != nil, instruction.cache == Instruction.absent { instruction.mayLag = true }
       if instruction.cell == Instruction.absent { instruction.mayLag = false }

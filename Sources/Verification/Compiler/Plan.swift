@@ -28,6 +28,10 @@ struct Plan: Sendable {
     case operation(Int)
   }
 
+  func hasSameDelivery(as other: Plan) -> Bool {
+    (delivery, mutex, unknowns.count) == (other.delivery, other.mutex, other.unknowns.count)
+  }
+
   func write(of cell: Int) -> Write? {
     for action in actions {
       if let write = action.writes.first(where: { $0.cell == cell }) { return write }
@@ -55,6 +59,7 @@ struct PlannedAction: Sendable {
   /// The cell that a read accesses. `cache` is the cache in front of that cell.
   var cell: Int?
   var cache: Int?
+  var lagsByDefault = false
   var writes: [Write] = []
   var rows: [Int] = []
 

@@ -183,7 +183,9 @@ extension Machine {
     {
       context.fields[JobField.isProcessed] = 1
     }
-    if context.job.pointee.delivery.isSubject { context.state[Global.isOwed] = 0 }
+    if context.job.pointee.delivery.isSubject {
+      context.state[Global.owedEvents] &= ~context.job.pointee.eventBit
+    }
   }
 
   func end(_ context: Context, redelivers: Bool = false) {
@@ -541,7 +543,7 @@ extension Machine {
         }
         if !isRepeat, job.pointee.effectBytes > 0 { fields[JobField.isSent] = 1 }
         if property == .noLostMessage, job.pointee.delivery.isSubject {
-          context.state[Global.isOwed] = 1
+          context.state[Global.owedEvents] |= job.pointee.eventBit
         }
       }
       if property.tracksCopies { fields[JobField.payload] = payload }

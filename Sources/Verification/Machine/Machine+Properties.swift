@@ -25,7 +25,7 @@ extension Machine {
       }
     }
     if property == .noStuckState { return !workflow.transient.has(state[statuses]) }
-    return state[Global.isOwed] == 0
+    return state[Global.owedEvents] == 0
       || workflow.precondition.map { !$0.test.has(state[statuses + $0.cell]) } == true
   }
 

@@ -60,7 +60,9 @@ extension Machine {
     if arrival.first != arrival.later {
       state[arrivals + job.pointee.program] |= ArrivalFlag.hasArrived
     }
-    if property == .noLostMessage, job.pointee.delivery.isSubject { state[Global.isOwed] = 1 }
+    if property == .noLostMessage, job.pointee.delivery.isSubject {
+      state[Global.owedEvents] |= job.pointee.eventBit
+    }
     state[Global.deleted] &= ~arrival.recreates
     begin(context, as: .arrived)
     if context.action.move == .overtake { note(.overtook, context) }

@@ -25,6 +25,9 @@ final class Machine: TransitionSystem {
     /// The offset of the effects that the program has applied under a key of the entity.
     let entityEffects: Int
     let lock: Int
+
+    /// The job's bit in `Global.owedEvents`. The subject's programs come first, one for each event.
+    var eventBit: UInt8 { 1 &<< program }
   }
 
   /// The leading words of a state, which are sets of the subject's effects.
@@ -46,8 +49,8 @@ final class Machine: TransitionSystem {
     static var cursorHasPassed: Int { 20 }
     /// The intents that decided or approved without seeing the other intent's write.
     static var intents: Int { 21 }
-    /// Whether the subject of a workflow has a message that no run has handled.
-    static var isOwed: Int { 22 }
+    /// The events with a message that the subject of a workflow has not handled, as a bit mask.
+    static var owedEvents: Int { 22 }
     /// The cells whose row has been deleted.
     static var deleted: Int { 23 }
     static var cells: Int { 24 }
