@@ -324,12 +324,13 @@ profiles:
     set:
       replication: async
       fails_over: manual
+      leader_reads: "true"
       minority_reads: stale
       loses_acknowledged:
         - if: store.settings['appendonly'] == 'yes' && store.settings['messaging'] != 'pub-sub'
           say: failover
         - say: process-crash
-    why: Replicas receive writes after they are acknowledged.
+    why: Replicas receive writes after they are acknowledged. A client reads from a replica only if it is set up to.
     sources: [{cite: redis-repl}]
   - when:
       - store.nodes > 1
