@@ -137,7 +137,8 @@ struct FixSearch {
       return new.basis == .stated && !old.contains { $0.basis == .stated }
     }
     let own = planned.map { [checker.run($0)] } ?? []
-    attempt.checks = own.flatMap(\.violations).contains(where: isObstacle) ? own : checker.checks()
+    let passes = own.allSatisfy { $0.isComplete && !$0.violations.contains(where: isObstacle) }
+    attempt.checks = passes ? checker.checks() : own
     states -= attempt.checks.reduce(0) { $0 + $1.states }
     attempt.obstacle = attempt.checks.lazy.flatMap(\.violations).first(where: isObstacle)
     let incomplete = checks.filter { !$0.isComplete && $0.id != target.check }.map(\.id)
