@@ -98,4 +98,27 @@ struct CheckedFixTests {
       #expect(alone.resolved.isSuperset(of: checked.resolved), "\(checked.fix.finding.shortName)")
     }
   }
+
+  @Test(arguments: [
+    (
+      "consistency: linearizable", "current-read-from-unconfirmed-copy", "readConcern: linearizable"
+    ),
+    ("on_partition: continue", "read-your-writes", "session_by"),
+  ])
+  func `the fix for a stale read suits the reader's requirement`(
+    requirement: String, rule: String, expected: String
+  ) throws {
+    let text = """
+      dsdesign: 1
+      system: Shop
+      topology: {regions: {eu: [a, b, c]}}
+      stores: {db: {product: mongodb, version: "7.0", replicas: [eu/a, eu/b, eu/c]}}
+      data: {order: {store: db, class: order}}
+      operations:
+        buy: {writes: order}
+        view: {reads: order, reads_from: nearest, follows: buy, requirements: {\(requirement)}}
+      """
+    let fixed = try Session().fix([SourceFile(name: "spec", text: text)], .named([rule])).files[0]
+    #expect(String(decoding: fixed.bytes, as: UTF8.self).contains(expected))
+  }
 }

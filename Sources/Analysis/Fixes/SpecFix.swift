@@ -69,7 +69,7 @@ extension Analysis {
   /// The fixes to try for a finding, best first. None of them may be shown before it is checked.
   package func proposedFixes(for finding: Finding) -> [SpecFix] {
     let all =
-      finding.searchedFixes + productFixes(for: finding)
+      finding.searchedFixes + productFixes(for: finding) + readPathFixes(for: finding)
       + [catalogFix(for: finding)].compactMap(\.self)
     return all.filter { !$0.edits.contains { $0.isReserved(in: description) } }.map { fix in
       var fix = fix
@@ -107,6 +107,28 @@ extension Analysis {
         "Move `\(name)` to \(product.name), because no setting of its current product prevents this."
       )
     }
+  }
+
+  /// Moves a read that must be current to the leader, with the setting that the product needs for it.
+  private func readPathFixes(for finding: Finding) -> [SpecFix] {
+    let name = finding.subject.name
+    guard finding.subject.kind == .operation, finding.rule.category == "stale-read",
+      let operation = description.operations.position(of: name).map({ graph.operations[$0] }),
+      operation.writes.isEmpty, operation.plan.requirements.consistency?.value == .linearizable,
+      [.follower, .nearest, .cache].contains(operation.value.readsFrom?.value)
+    else { return [] }
+    let leader = SpecEdit(["operations", name, "reads_from"], to: .text("leader"))
+    let settings = operation.readStores.filter(\.isSourceOfTruth)
+      .compactMap { description.stores.position(of: $0.name) }
+      .flatMap { facts.settings(ofStore: $0, giving: .reads) { $0 == "linearizable" } }
+      .filter { !$0.setting.isFixed && $0.setting.governs == nil }
+    let text = "Have `\(name)` read from the leader"
+    return [finding.fix(.catalog, [leader], text + ".")]
+      + settings.map { setting, value in
+        let edit = SpecEdit(["operations", name, "settings", setting.names[0]], to: .text(value))
+        return finding.fix(
+          .catalog, [leader, edit], text + " with `\(setting.names[0])=\(value)`.")
+      }
   }
 
   /// Returns `nil` if the rule has no edits, or if they depend on something that the spec omits.

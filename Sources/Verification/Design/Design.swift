@@ -340,6 +340,7 @@ struct Design: Sendable {
     var acknowledgesFirst = false
     var ignoresErrors = false
     var requiresExactlyOnce = false
+    var continuesInPartition = false
     var requiresReadYourWrites = false
     var requiresAvailability = false
     var atomicity: Atomicity?

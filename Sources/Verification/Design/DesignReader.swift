@@ -382,6 +382,7 @@ struct DesignReader: Sendable {
     operation.ignoresErrors = stated.onError?.value == .ignore
     let required = plan.requirements
     operation.requiresExactlyOnce = required.exactlyOnce?.value == true
+    operation.continuesInPartition = required.onPartition?.value == .continue
     operation.atomicity = required.atomicity?.value
     operation.requiresAvailability = required.onPartition?.value == .continue
     operation.staleness = required.staleness?.value.duration

@@ -45,7 +45,10 @@ extension Candidates {
 
   var freshReads: [Candidate] {
     actions(.readStale).flatMap { index, action -> [Candidate] in
-      guard let cell = action.cell else { return [] }
+      // A session guarantee needs the primary only after a write, so other reads stay available.
+      guard let cell = action.cell,
+        group.property != .readYourWrites || !design.operations[index].continuesInPartition
+      else { return [] }
       let leader = Candidate(
         summary: "Have \(name(index)) read \(name(ofCell: cell)) from the primary.",
         edits: [design.edit(operation: index, "reads_from", to: "leader")])
