@@ -156,7 +156,8 @@ edits:
         say: >-
           .retries.attempts: 1; .calls: ~; .idempotent: ~; .progress: durable; .idempotency_key: request-id;
           .steps: [{{do: call, calls: {operation.calls[0].name}, idempotent: false, on_timeout: reconcile}}]
-      - say: ".retries.attempts: 1"
+      - if: "!known(operation.progress) || operation.progress != 'durable'"
+        say: ".retries.attempts: 1"
     refusal-without-way-back: >-
       .steps.{operation.final_steps.filter(s, size(s.writes) > 0)[0].name}.undo:
       undo-{operation.final_steps.filter(s, size(s.writes) > 0)[0].name}
@@ -190,7 +191,11 @@ edits:
     retried-without-idempotency: &request-key
       - if: operation.external_calls.all(c, known(c.idempotency_keys) && c.idempotency_keys)
         say: ".idempotent: true; .idempotency_key: request-id"
-    effect-retried-without-a-key: *request-key
+    effect-retried-without-a-key:
+      - if:
+          - operation.external_calls.all(c, known(c.idempotency_keys) && c.idempotency_keys)
+          - operation.is_short_form || operation.steps.all(s, !known(s.idempotent) || s.idempotent)
+        say: ".idempotent: true; .idempotency_key: request-id"
     people-repeat-the-effect: *request-key
     redelivery-repeats-the-effect:
       - if: size(operation.external_calls) == 0
