@@ -50,6 +50,8 @@ struct FixLaws {
       "local-transaction": ["database-transaction", "local-transaction-and-outbox"],
     ]
     try checkLaw { sample, cases in
+      // A patch is for the current product, and a decision for the one that replaces it.
+      guard !sample.replacesStore else { return }
       for fix in sample.result.findings.compactMap(sample.result.fix) {
         let patched = JSONValue(
           yaml: try #require(YAMLComposer.compose(fix.applied(to: sample.file)).0))

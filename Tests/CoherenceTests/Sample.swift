@@ -49,6 +49,13 @@ struct Sample: Sendable {
   var text: String { String(decoding: file.bytes, as: UTF8.self) }
   var report: JSONValue { json.value }
 
+  var replacesStore: Bool {
+    guard let target = described.value.target?.analysis.description.stores else { return false }
+    return result.analysis.description.stores.entries.contains {
+      target[$0.name]?.value.product?.value != $0.value.product?.value
+    }
+  }
+
   /// The report's entry for each operation.
   var operations: [(name: String, entry: JSONValue)] {
     report[at: "operations"].list.map { ($0[at: "name"].word, $0) }

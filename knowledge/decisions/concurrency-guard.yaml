@@ -21,11 +21,13 @@ let:
   asks_for_serializable: "!known(guard) && operation.isolation in ['serializable', 'strict-serializable']"
   is_serializable_by_its_level: known(operation.isolation) && asks_for_serializable
   is_serializable: asks_for_serializable || guard == 'serializable'
+  has_one_home: changed.all(d, known(d.home) && d.home == 'per-item')
   compares: >-
-    guard == 'compare-and-set' && !operation.written_stores.exists(s, s.multi_writer && s.compare_and_set == false)
+    guard == 'compare-and-set' && (has_one_home ||
+    !operation.written_stores.exists(s, s.multi_writer && s.compare_and_set == false))
   multi_writers: operation.written_stores.filter(s, known(s.multi_writer) && s.multi_writer)
   # A version that is unchanged on one replica may have changed on another.
-  apart: operation.written_stores.filter(s, s.compares_by_copy && !s.plain_writes_race)
+  apart: operation.written_stores.filter(s, s.compares_by_copy && !s.plain_writes_race && !has_one_home)
   blind: operation.written_stores.filter(s, known(s.transactions_ignore_reads) && s.transactions_ignore_reads)
   keepers: operation.written_stores.filter(s, changed.exists(d, d.stores.exists(t, t.name == s.name)))
   limited: operation.written_stores.filter(s, known(s.never_serializable) && s.never_serializable)
@@ -210,14 +212,16 @@ options:
           - say: A conditional write detects a concurrent change without holding a lock between the read and the write.
           - if: size(multi_writers) == 0
             also: It costs nothing when there is no contention.
-          - if: size(multi_writers) > 0 && size(apart) == 0
+          - if: size(multi_writers) > 0 && size(apart) == 0 && !has_one_home
             also: The trade-off is that the replicas must agree on each conditional write.
         sources: [{cite: klep17, at: "ch. 7"}]
       - if: guard == 'compare-and-set' && size(apart) == 0
         strength: moderate
         why: It is already in use.
     opposed:
-      - if: operation.written_stores.exists(s, s.multi_writer && s.compare_and_set == false && !s.plain_writes_race)
+      - if:
+          - operation.written_stores.exists(s, s.multi_writer && s.compare_and_set == false && !s.plain_writes_race)
+          - none: has_one_home
         strength: moderate
         why: >-
           Two replicas of {names(apart)} can both find the version unchanged. Each record first needs a single
@@ -369,9 +373,9 @@ options:
     summary: All changes to a given record in {names(changed)} go through one process or partition, one at a time.
     excluded:
       - if:
-          - guard != 'single-writer'
+          - none: known(guard) && guard == 'single-writer'
           - size(operation.consumes) == 0
-          - "!changed.exists(d, d.home == 'per-item')"
+          - none: changed.exists(d, known(d.home) && d.home == 'per-item')
         why: >-
           {operation.name} requests can arrive at any instance, so you would have to build and elect a single writer.
         sources: [{cite: klep16}]

@@ -25,14 +25,15 @@ extension Analysis {
   /// Returns the analysis with each decision replaced by the option that a target design uses.
   ///
   /// If that option is unknown or ruled out, or if the target still has a finding about the subject,
-  /// a decision to change something is optional, and the plan has no steps for it.
+  /// a decision to change something is optional, and the plan has no steps for it. It is dropped if
+  /// the target makes another change, because the report would then advise both.
   package func deciding(as target: Analysis) -> Analysis {
     func key(_ decision: Decision) -> String { "\(decision.topic.id) \(decision.subject.path)" }
     let built = Dictionary(target.decisions.map { (key($0), $0) }) { first, _ in first }
     let open = Set(
       target.findings.filter { $0.rule.severity >= .medium && !$0.isAccepted }.map(\.subject.path))
     let followUp = FollowUpStage(facts: facts, knowledge: knowledge)
-    let aligned = decisions.map { decision -> Decision in
+    let aligned = decisions.compactMap { decision -> Decision? in
       let other = built[key(decision)]
       var choice = decision.choice
       // A fix can permit a better option, as an idempotency key permits retries.
@@ -44,6 +45,7 @@ extension Analysis {
         choice = option
       }
       let isOptional = choice != decision.current && choice != other?.current
+      if isOptional, let option = other?.current, option != decision.current { return nil }
       if choice == decision.choice, !isOptional { return decision }
       return followUp.complete(
         Decision(
