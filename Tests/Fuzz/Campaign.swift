@@ -126,7 +126,8 @@ func work(on kind: FuzzTarget, seeds: ClosedRange<Int>) -> Bool {
     result.time = trial.longestSeconds / unit
     result.mebibytes = Usage.now.mebibytes
     result.digest = String(trial.digest, radix: 16)
-    trial.expect(result.time <= 50, "takes \(Int(result.time)) times the order platform's time")
+    trial.expect(
+      result.time <= trial.timeLimit, "takes \(Int(result.time)) times the order platform's time")
     trial.expect(result.mebibytes <= 400, "uses \(result.mebibytes) MiB")
     let refusal = trial.firstError
     trial.expect(trial.isValid || !input.isExpectedValid, "is rejected: \(refusal)")

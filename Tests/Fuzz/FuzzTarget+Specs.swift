@@ -60,6 +60,8 @@ extension FuzzCheck {
         Analyzer(knowledge: FuzzFixtures.knowledge).analyze(description, in: file))
       return (report, JSONReport(report).text())
     }
+    // The model checker limits the states of each check, not those of a whole spec.
+    timeLimit += Double(report.analysis.verification.checks.map(\.states).reduce(0, +)) / 50_000
     output("JSON", text)
     for finding in report.analysis.findings { expectInFile(finding.location) }
     let json = JSONReader.read(SourceFile(name: "report", text: text)).0

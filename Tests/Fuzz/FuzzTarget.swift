@@ -76,6 +76,8 @@ struct FuzzCheck {
   private(set) var problems: [String] = []
   /// CPU time of the longest step that a single command would perform.
   private(set) var longestSeconds = 0.0
+  /// The limit on `longestSeconds`, as a multiple of the order platform's time.
+  var timeLimit = 50.0
   /// An FNV-1a hash of all outputs.
   private(set) var digest: UInt64 = 0xcbf2_9ce4_8422_2325
 

@@ -38,8 +38,8 @@ enum Tree {
       pairs.map { $0.key == key ? (key, $0.value.setting(path.dropFirst(), to: value)) : $0 })
   }
 
-  /// The keys whose entries run in the listed order, whether they form a list or a map.
-  private static let sequences: Set = ["reads", "calls", "writes", "publishes"]
+  /// The keys whose order matters: accesses run as listed, and the first state is the initial one.
+  private static let sequences: Set = ["reads", "calls", "writes", "publishes", "states"]
 
   /// A copy with the keys of every unordered map shuffled.
   func shuffled(_ dice: inout FuzzRandom, isOrdered: Bool = false) -> Tree {
