@@ -70,6 +70,8 @@ async def review(client, folder):
     mended = BANK.replace("    replicas:", f"    settings: {json.dumps(waits)}\n    replicas:")
     change = (await call("diff", old_file="system.yaml", new_text=mended))["data"]
     assert not change["weaker"] and LOSS in change["changes"], change
+    target = (await call("design", file="system.yaml"))["data"]["files"][0]["text"]
+    assert LOSS not in str((await call("analyze", text=target))["data"]), target
 
     assert (await call("query", file="system.yaml", expression="stores['db'].nodes"))["data"]["value"] == "3"
     assert "27" in (await call("calculate", kind="retries", arguments=["--attempts", "3", "--depth", "3"]))["data"]["result"]
