@@ -69,4 +69,31 @@ import TestScale
     #expect(try Self.whole.get().questions.map(\.asks) == again.questions.map(\.asks))
     #expect(try Self.whole.get().steps.map(\.text) == again.steps.map(\.text))
   }
+
+  @Test func `a premise names at most 100 entries of a list`() {
+    func text(_ count: Int) -> String {
+      FactPremise(
+        path: "writers", value: .list((1...count).map { .string("o\($0)") }), origin: .computed
+      ).valueText
+    }
+    #expect(text(100).hasSuffix("o99 and o100"))
+    #expect(text(250).hasSuffix("o99, o100 and 150 more"))
+  }
+
+  /// A data race here crashes only a few runs, unless the test runs under ThreadSanitizer.
+  @Test func `stores that depend on each other can be configured in parallel`() throws {
+    let stores = (0..<30).map {
+      "s\($0): {product: etcd, replicas: [r/a, r/b, r/c], depends_on: [s\(($0 + 1) % 30), lone]}"
+    }
+    let analysis = try analyze(
+      """
+      topology: {regions: {r: [a, b, c]}}
+      stores: {\(stores.joined(separator: ", ")), lone: {product: etcd, replicas: [r/a]}}
+      """, with: ProjectKnowledge.base)
+    for _ in 0..<scaled(200, quick: 5) {
+      let facts = Analyzer(knowledge: ProjectKnowledge.base).guarantees(
+        of: analysis.description, in: analysis.facts.file)
+      #expect(facts.graph.stores[0].record["single_site_dependencies"] == .list([.string("lone")]))
+    }
+  }
 }

@@ -107,6 +107,12 @@ public struct FactPremise: Sendable {
   public let value: Value
   public let origin: FactOrigin
 
-  /// The value formatted for a report.
-  public var valueText: String { ValueText.plain(value) }
+  /// The value formatted for a report. A list is cut after 100 entries, because each entry can have
+  /// a conclusion that cites the whole list.
+  public var valueText: String {
+    let limit = 100
+    guard case .list(let items) = value, items.count > limit else { return ValueText.plain(value) }
+    return ValueText.joined(
+      items.prefix(limit).map(ValueText.plain) + ["\(items.count - limit) more"])
+  }
 }
