@@ -20,8 +20,7 @@ public struct AnalysisOptions: Sendable {
   /// search for corrective settings.
   package var subjectsToFix: Set<String> = []
   /// The number of findings per rule for which the analyzer searches for corrective settings.
-  /// Findings beyond this number are searched only if they are about `subjectsToFix` or an
-  /// unrecognized setting might invalidate them.
+  /// `RemedyStage` has the exceptions.
   package var remediesPerRule = 3
   /// A function that drops or rewrites each finding of a scan before `rules` is applied. If it is
   /// set, the analysis has no remedies, decisions, questions or assumptions, because all of those
@@ -126,6 +125,9 @@ public final class OperationAnalysis: Sendable {
 /// Runs the four analysis stages. The analyzer never reads files, the clock or a source of
 /// randomness.
 public struct Analyzer: Sendable {
+  /// The size in bytes above which a spec gets corrective settings for only some of its stores.
+  package static let largeSpec = 100_000
+
   private let knowledge: KnowledgeBase
   private var earlier: VerificationReport?
 

@@ -8,7 +8,7 @@ import YAMLDocument
 /// checked fixes of the remaining findings.
 package enum Designer {
   /// The size of the largest spec that gets a target, in bytes. Each edit parses the spec again.
-  package static let sizeLimit = 100_000
+  package static let sizeLimit = Analyzer.largeSpec
 
   /// The name of a target spec that differs from its source.
   package static let fileName = "target.yaml"

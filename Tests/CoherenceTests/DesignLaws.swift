@@ -69,4 +69,26 @@ struct DesignLaws {
     #expect(renamed.stores.map(\.summary) == design.target.stores.map(\.summary))
     #expect(renamed.choices.map(\.id).sorted() == design.target.choices.map(\.id).sorted())
   }
+
+  @Test func `equal stores get equal fixes, even behind stores that have none`() throws {
+    let products = Array(repeating: "redis", count: 3) + Array(repeating: "postgresql", count: 5)
+    func each(_ entry: (Int) -> String) -> String {
+      products.indices.map(entry).joined(separator: ", ")
+    }
+    let sample = try Sample(
+      """
+      dsdesign: 1
+      system: {name: Many stores, stage: production}
+      requirements: {data_loss: none}
+      topology: {regions: {r: {zones: [a, b, c]}}}
+      stores: {\(each { "s\($0): {product: \(products[$0]), replicas: [r/a, r/b, r/c], failover: {mode: automatic}}" })}
+      data: {\(each { "d\($0): {store: s\($0), class: order}" })}
+      operations: {save: {writes: [\(each { "d\($0)" })]}}
+      """)
+    let target = try Sample(sample.result.design().files[0])
+    for index in 3..<products.count {
+      let settings = target.spec[at: "stores"][at: "s\(index)"][at: "settings"]
+      #expect(settings[at: "synchronous_standby_names"].exists, "s\(index) in\n\(target.text)")
+    }
+  }
 }

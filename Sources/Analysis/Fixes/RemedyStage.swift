@@ -140,21 +140,30 @@ struct RemedyStage {
     }
   }
 
-  /// Returns the indices of the findings for which to search for a fix. For each rule that settings
-  /// can affect, these are the first few findings that are not accepted, plus any findings that an
-  /// unrecognized setting might invalidate.
+  /// Returns the indices of the findings for which to search for a fix, most important first. For
+  /// each rule that settings can affect, these are the first few findings that are not accepted, any
+  /// findings that an unrecognized setting might invalidate, and then one finding for each other store.
   private func worthTrying(_ findings: [Finding], options: AnalysisOptions) -> [Int] {
+    let coversAllStores =
+      options.remediesPerRule > 0 && facts.file.bytes.count <= Analyzer.largeSpec
     var count: [String: Int] = [:]
-    return findings.indices.filter { index in
-      guard !findings[index].isAccepted, !findings[index].isPresumed else { return false }
-      count[findings[index].rule.id, default: 0] += 1
-      let isInDoubt =
-        !ignored.isEmpty
-        && targets.of(findings[index].subject).contains { ignored[$0.store.name] != nil }
-      let isAsked = options.subjectsToFix.contains(findings[index].subject.name)
-      return (count[findings[index].rule.id]! <= options.remediesPerRule || isInDoubt || isAsked)
-        && SettingSearch.readsSettable(findings[index].rule)
+    var covered: Set<[String]> = []
+    var (leading, others): ([Int], [Int]) = ([], [])
+    for (index, finding) in findings.enumerated() where !finding.isAccepted && !finding.isPresumed {
+      count[finding.rule.id, default: 0] += 1
+      let stores =
+        coversAllStores || !ignored.isEmpty ? targets.of(finding.subject).map(\.store.name) : []
+      let isNew = coversAllStores && covered.insert([finding.rule.id] + stores).inserted
+      if count[finding.rule.id]! <= options.remediesPerRule
+        || stores.contains(where: { ignored[$0] != nil })
+        || options.subjectsToFix.contains(finding.subject.name)
+      {
+        leading.append(index)
+      } else if isNew {
+        others.append(index)
+      }
     }
+    return (leading + others).filter { SettingSearch.readsSettable(findings[$0].rule) }
   }
 
   /// Returns the first fix that the attempts find, or `nil` if nothing resolves the finding or the
