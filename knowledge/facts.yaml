@@ -445,7 +445,7 @@ operation:
       l.changes_state && !(known(l.retriable) && l.retriable)))
   final_steps:
     means: The steps that have no compensation and are not followed by a step that has one.
-    is: operation.steps.filter(s, !operation.steps.exists(l, l.index >= s.index && l.has_undo))
+    is: operation.steps.filter(s, !s.has_undo && !operation.steps.exists(l, l.index > s.index && l.has_undo))
   uses_a_transaction:
     means: It relies on a transaction in its store for atomicity.
     is: operation.coordinated_by in ['local-transaction', 'database-transaction']
@@ -1035,9 +1035,9 @@ store:
   referred_to_later:
     means: The operations that first store data in it, and then store a reference to that data elsewhere.
     is: >-
-      store.writers.filter(o, o.is_short_form ? o.writes.exists(e, e.store != store.name) :
+      store.writers.filter(o, o.writes.exists(e, e.store != store.name) && (o.is_short_form ||
       o.steps.exists(a, a.writes.exists(d, d.store == store.name) && o.steps.exists(b, b.index >
-      a.index && b.writes.exists(e, e.store != store.name))))
+      a.index && b.writes.exists(e, e.store != store.name)))))
 
 coordination:
   needs_transaction_scope:

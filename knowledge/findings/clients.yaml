@@ -101,10 +101,10 @@
   severity: medium
   for: operation
   let:
+    transactional: operation.steps.filter(s, known(s.transaction))
     inside: >-
-      operation.steps.filter(c, size(c.calls) > 0 && operation.steps.exists(a, a.index < c.index && known(a.transaction) &&
-      size(a.reads) + size(a.writes) > 0 && operation.steps.exists(b, b.index >= c.index && known(b.transaction) &&
-      b.transaction == a.transaction)))
+      operation.steps.filter(c, size(c.calls) > 0 && transactional.exists(a, a.index < c.index &&
+      size(a.reads) + size(a.writes) > 0 && transactional.exists(b, b.index >= c.index && b.transaction == a.transaction)))
   when:
     - size(operation.steps) > 1 && size(inside) > 0
     # Covered by transaction-open-across-remote-call and connection-pool-exhausted.
