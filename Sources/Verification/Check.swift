@@ -81,6 +81,8 @@ package struct Check: Sendable {
   package let bound: SearchBound
   /// The best trace for each finding, most important first.
   package let violations: [PropertyViolation]
+  /// For each operation of the check's workflows, whether any of its runs reached the end.
+  let completes: [Int: Bool]
 
   package var violation: PropertyViolation? { violations.first }
   package var result: Result { !violations.isEmpty ? .violated : isComplete ? .holds : .undecided }

@@ -197,6 +197,7 @@ extension Inference {
     case .source: "derived_from: SOURCE"
     case .constrainedFields, .sharedByEntities: "guard: row-lock"
     case .unhandledRefusal: "when: error"
+    case .transition: "to: STATE"
     case .holder: "holds: LOCK"
     case .follower: "follows: OPERATION"
     case .invariant: "invariants: [INVARIANT]"

@@ -242,4 +242,49 @@ struct WorkflowTests {
       """
     #expect(try result(.atMostOnce, "pay", in: body) == expected)
   }
+
+  private func permits(key: String = "attempt", _ more: String = "") -> String {
+    """
+    services: {bank: {external: true, idempotency_keys: true}}
+    stores: {db: {product: postgresql}}
+    data:
+      permit:
+        store: db
+        class: money
+        states: {filed: [reviewed], reviewed: [approved], approved: [paid]}
+        transient: [approved]
+    operations:
+      file: {writes: {permit: {update: insert}}}
+      pay:
+        retries: 3
+        steps:
+          - {do: check, reads: {permit: {state: approved}}}
+          - {do: charge, calls: bank, idempotency_key: {name: id, per: \(key)}}
+          - {do: note, writes: {permit: {from: approved, to: paid}}}
+      \(more)
+    """
+  }
+
+  @Test(arguments: [
+    ("attempt", "", Expected.presumed), ("permit", "", .holds),
+    ("attempt", "approve: {writes: {permit: {from: reviewed, to: approved}}}", .presumed),
+    ("attempt", "approve: {writes: {permit: {from: filed, to: approved}}}", .stated),
+  ])
+  func `an operation is checked although no operation sets the state that it needs`(
+    key: String, more: String, expected: Expected
+  ) throws {
+    #expect(try result(.oncePerEntity, "pay", in: permits(key: key, more)) == expected)
+  }
+
+  @Test func `code outside the spec is not blamed`() throws {
+    #expect(try result(.legalTransition, "permit", in: permits()) == .holds)
+    #expect(try result(.noStuckState, "permit", in: permits()) == .holds)
+    #expect(try verify(spec(permits())).gaps.isEmpty)
+  }
+
+  @Test func `operations that wait for each other are listed as not checked`() throws {
+    let report = try verify(
+      spec(permits("approve: {writes: {permit: {from: paid, to: approved}}}")))
+    #expect(report.gaps.count == 1 && report.gaps[0].hasPrefix("The work of `pay`, `approve`:"))
+  }
 }

@@ -21,6 +21,7 @@ struct Checker: Sendable {
   func run(_ check: PlannedCheck) -> Check {
     var (states, isDecided, bound) = (0, !check.isTruncated, SearchBound())
     var best: [FindingKey: PropertyViolation] = [:]
+    var completes: [Int: Bool] = [:]
     func assess(_ group: Group, _ search: Search) {
       for witness in witnesses(group, search) {
         let violation = Assessment(
@@ -51,6 +52,10 @@ struct Checker: Sendable {
       bound.requests = max(bound.requests, group.concurrentRuns ?? group.roots.count)
       bound.faults = max(bound.faults, group.faultBudget)
       assess(group, search)
+      for (program, operation) in group.operations.enumerated()
+      where group.isWorkflow && completes[operation] != true {
+        completes[operation] = search.outcome.finished >> program & 1 != 0
+      }
       // These properties have one finding, and no later group can be more certain or need fewer faults.
       if check.id.property.tracksCopies,
         best.values.contains(where: { $0.basis == .stated && $0.faults == 0 })
@@ -62,7 +67,8 @@ struct Checker: Sendable {
       assess(group, search(group, assuming: .allAbsent))
     }
     return Check(
-      id: check.id, isComplete: isDecided, states: states, bound: bound, violations: ranked())
+      id: check.id, isComplete: isDecided, states: states, bound: bound, violations: ranked(),
+      completes: completes)
   }
 
   struct Search {
@@ -141,6 +147,9 @@ struct Checker: Sendable {
         writing: Write(cell: copy, kind: design.isCache(copy) ? .evict : .copy), isOrdered: true)
     case .owner(let source):
       return Plan(writing: Write(cell: source, kind: .update), isOrdered: false)
+    case .transition(let cell, let state):
+      return Plan(
+        writing: Write(cell: cell, kind: .update, details: .init(to: state)), isOrdered: false)
     }
   }
 
@@ -173,7 +182,11 @@ struct Checker: Sendable {
 
   private func inferences(of witness: Witness) -> [Inference] {
     let group = witness.group
-    return group.inferences
+    var transitions: [Inference] = []
+    for case .transition(let cell, let state) in witness.roles {
+      transitions.append(.transition(item: design.cells[cell].item, to: state))
+    }
+    return group.inferences + transitions
       + witness.plans.flatMap(\.inferences).uniqued().filter { inference in
         switch inference {
         case .unlistedRead(let reader, let item) where group.property == .readYourWrites:

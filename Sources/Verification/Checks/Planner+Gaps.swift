@@ -30,6 +30,11 @@ extension Planner {
     ) {
       "The lifecycle of \($0): no operation sets a state with `to`."
     }
+    let completing = Set(checks.flatMap { $0.completes.filter(\.value).keys })
+    let passing = Set(checks.filter { $0.result == .holds }.flatMap(\.completes.keys))
+    report(passing.subtracting(completing).sorted().map { design.operations[$0].name }) {
+      "The work of \($0): no run in the model passes all of its state tests."
+    }
     let locks = design.locks.filter { $0.isForCorrectness && lacks(.mutualExclusion, $0.name) }
     report(locks.filter { $0.holders.isEmpty }.map(\.name)) {
       "Mutual exclusion under \($0): no operation has `holds`."

@@ -76,7 +76,7 @@ struct Planner: Sendable {
         lifecycleGroups(property, item: subject)
       case .oncePerEntity: oncePerEntityGroups(operation: subject)
       }
-    let groups = planned.flatMap(withEachDelivery)
+    let groups = planned.flatMap(withEachDelivery).flatMap(withUnlistedTransitions)
     guard !groups.isEmpty else { return nil }
     let name =
       switch property.subjectKind {

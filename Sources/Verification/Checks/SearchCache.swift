@@ -9,8 +9,14 @@ final class SearchCache: Sendable {
     let counterexamples: [Counterexample]
     /// The number of explored states, as a fraction of the state limit for this model.
     let shareOfLimit: Double
+    /// The programs that reached their end in some run, as a bit mask.
+    let finished: UInt16
 
-    init(states: Int, limit: Int = 1, isDecided: Bool, counterexamples: [Counterexample] = []) {
+    init(
+      states: Int, limit: Int = 1, isDecided: Bool, finished: UInt16 = 0,
+      counterexamples: [Counterexample] = []
+    ) {
+      self.finished = finished
       self.states = states
       shareOfLimit = Double(states) / Double(max(limit, 1))
       self.isDecided = isDecided
@@ -41,6 +47,7 @@ final class SearchCache: Sendable {
     if case .violated(let actions, _) = result.verdict { paths.append(actions) }
     let outcome = Outcome(
       states: result.states, limit: limit, isDecided: result.verdict != .undecided,
+      finished: machine.finished,
       counterexamples: paths.map { Counterexample(model, actions: $0) })
     outcomes.withLock { $0[model] = outcome }
     return outcome

@@ -49,10 +49,11 @@ struct Witness: Sendable {
 
   var culprit: Int? { group.roles[culpritRole].operation }
 
+  /// The roles in the trace.
+  var roles: [Group.Role] { counterexample.occurrences.map { group.roles[$0.program] }.uniqued() }
+
   /// The operations in the trace.
-  var participants: [Int] {
-    Array(counterexample.occurrences.compactMap { group.roles[$0.program].operation }.uniqued())
-  }
+  var participants: [Int] { roles.compactMap(\.operation).uniqued() }
 
   func hasSameLabel(as other: Witness) -> Bool {
     group.property.tracksCopies || group.property == .mutualExclusion

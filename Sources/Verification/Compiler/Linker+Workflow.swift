@@ -76,6 +76,14 @@ extension Linker {
   // MARK: Programs
 
   func linkWorkflow(into program: inout Program, role: Int) {
+    if case .transition(let cell, let state) = group.roles[role],
+      let slot = group.cells.firstIndex(of: cell)
+    {
+      let from = design.item(of: cell).predecessors(of: StateSet(states: [state]))
+      program.accesses = [RowAccess(test: from, cell: slot, change: .update, to: state)]
+      program.code[0].accessCount = 1
+      program.delivery.hasFaults = false
+    }
     guard let operation = operation(role) else { return }
     let plan = plans[role]
     let lookedUp = program.code.filter { !$0.isEffect }.map(\.effect)
@@ -225,6 +233,10 @@ extension Linker {
     if let item = group.cells.first.map(design.item) {
       (workflow.successors, workflow.transient) = (item.successors, item.transient)
     }
+    // Unlisted code that sets a state may also trigger the work that leaves it.
+    for case .transition(let cell, let state) in group.roles where cell == group.cells[0] {
+      workflow.transient.subtract(StateSet(states: [state]))
+    }
     workflow.hasEndlessWork = programs.indices.contains { role in
       triggered[role] >> role & 1 != 0
         || programs[role].accesses.contains { $0.otherwise == .retry }
@@ -265,7 +277,12 @@ extension Linker {
   }
 
   private func arrival(of program: Program, role: Int, needsEnabling: Bool) -> Arrival {
-    guard let operation = operation(role) else { return Arrival() }
+    guard let operation = operation(role) else {
+      // Nothing is known about the safeguards of unlisted code, so it takes no part in races.
+      return Arrival(
+        first: .optional, later: .optional, condition: program.accesses.first, needsQuiescence: true
+      )
+    }
     var arrival = Arrival(first: .certain, later: .optional, needsEnabling: needsEnabling)
     let created = program.accesses.filter { $0.creates || $0.test != .any && $0.test.has(0) }.map(
       \.cell)

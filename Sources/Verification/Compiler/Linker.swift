@@ -184,7 +184,7 @@ struct Linker {
     }
     switch group.roles[later] {
     case .stream(let copy): return action.streams.contains(copy)
-    case .owner: return false
+    case .owner, .transition: return false
     case .operation(let index, let consumption):
       if case .owner = group.roles[role] { return action.instruction.opcode == .commit }
       switch design.operations[index].trigger {

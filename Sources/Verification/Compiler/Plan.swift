@@ -161,5 +161,6 @@ enum Inference: Hashable, Sendable {
   case unpublishedChange(operation: Int, copy: Int)
   case constrainedFields(item: Int)
   case unhandledRefusal(operation: Int, item: Int)
+  case transition(item: Int, to: UInt8)
   case sharedByEntities(item: Int, entity: Int)
 }

@@ -131,6 +131,10 @@ extension Design.Item {
     return found
   }
 
+  func predecessors(of targets: StateSet) -> StateSet {
+    states { !successors[Int($0)].isDisjoint(with: targets) }
+  }
+
   func states(where isIncluded: (UInt8) -> Bool) -> StateSet {
     StateSet(states: states.indices.map { UInt8($0 + 1) }.filter(isIncluded))
   }

@@ -43,7 +43,7 @@ extension Candidates {
     }
     guard write.details.to != 0 else { return guards(for: write, of: operation, in: action) }
     let item = design.item(of: write.cell)
-    let legal = item.states { item.successors[Int($0)].has(write.details.to) }
+    let legal = item.predecessors(of: StateSet(states: [write.details.to]))
       .intersection(witness.outdatedTest?.states ?? write.details.from ?? .any)
     // A retry has to get past its own write if further steps follow.
     return [legal, legal.union(StateSet(states: [write.details.to]))].flatMap {

@@ -268,6 +268,7 @@ extension Machine {
       note(.acknowledged, context)
     case .finish:
       note(.finished, context)
+      finished |= 1 &<< context.job.pointee.program
       markProcessed(context)
       enable(context)
       send(context, isRepeat: false, payload: 0)

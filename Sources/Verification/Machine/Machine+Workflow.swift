@@ -31,6 +31,7 @@ extension Machine {
       guard isReserve ? certainty == .certain : certainty != .never,
         !arrival.needsEnabling || flags & ArrivalFlag.isEnabled != 0, !isExcluded(job, in: state)
       else { continue }
+      if arrival.needsQuiescence, state[runs] != 0 || state[Global.faults] != 0 { continue }
       var claimants: UInt16 = 0
       var needsBacklog = false
       if let condition = arrival.condition {

@@ -131,6 +131,8 @@ final class Machine: TransitionSystem {
   let log: OccurrenceLog?
   /// Whether the latest action violated the property.
   var isForbidden = false
+  /// The programs that have reached their end so far in the search, as a bit mask.
+  var finished: UInt16 = 0
 
   init(_ model: Model, log: OccurrenceLog? = nil) {
     programCount = model.programs.count

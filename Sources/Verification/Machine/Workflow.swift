@@ -76,6 +76,8 @@ struct Arrival: Hashable, Sendable {
   var condition: RowAccess?
   /// Whether work arrives only after an instruction has enabled the program.
   var needsEnabling = false
+  /// Whether work arrives only between runs and before any fault.
+  var needsQuiescence = false
   /// The deleted cells that this work may create again.
   var recreates: UInt8 = 0
   /// The programs that finish before `older_than` has passed, and those that might not.

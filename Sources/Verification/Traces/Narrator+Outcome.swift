@@ -378,6 +378,10 @@ extension Inference {
     case .unhandledRefusal(let handler, let index):
       return
         "\(operation(handler)) is assumed to do nothing if too little of \(item(index)) is left; describe what it does in a step with `when: error`."
+    case .transition(let index, let state):
+      let name = design.items[index].name(ofState: state)
+      return
+        "Code outside the spec is assumed to set \(item(index)) to `\(name)`; describe it as an operation with `to`."
     case .sharedByEntities(let index, let entity):
       return
         "Two rows of \(item(entity)) are assumed to share a row of \(item(index)); if they do not, declare that data as `fields` of \(item(entity))."

@@ -63,6 +63,7 @@ struct Narrator {
     switch group.roles[occurrence.program] {
     case .operation(let index, _): "`\(design.operations[index].name)`\(suffix(occurrence))"
     case .stream: "The change stream"
+    case .transition: "Code outside the spec"
     case .owner(let source): "`\(design.store(of: source).name)`"
     }
   }
@@ -128,7 +129,7 @@ struct Narrator {
     case .operation(let index, _):
       participant(design.operations[index].name + suffix(occurrence), .operation)
     case .stream: participant("change stream", .operation)
-    case .owner(let source): store(of: source)
+    case .owner(let cell), .transition(let cell, _): store(of: cell)
     }
   }
 
@@ -173,7 +174,8 @@ struct Narrator {
   /// Returns whether the trace shows an occurrence. It omits row locks that no other run could
   /// request, and responses that nothing depends on.
   private func isWorthTelling(_ occurrence: Occurrence) -> Bool {
-    switch occurrence.kind {
+    if case .transition = group.roles[occurrence.program] { return occurrence.kind == .committed }
+    return switch occurrence.kind {
     case .lockedRows: group.roots.count > 1 || witness.counterexample.contains(.overlapped)
     case .finished:
       group.subjectFollows || [.noLostUpdate, .atomicity].contains(group.property)
@@ -297,6 +299,10 @@ struct Narrator {
     if case .owner = group.roles[occurrence.program] {
       let value = version(occurrence.value)
       return add(.note, run, run, "change to \(value)", "\(written) changes to \(value).")
+    }
+    if case .transition = group.roles[occurrence.program], let row = occurrence.rows.first {
+      let state = state(row.new, of: row.cell)
+      return add(.note, run, run, "becomes \(state)", "\(actor) sets \(written) to \(state).")
     }
     if occurrence.kind == .ignoredOlderVersion {
       return add(
