@@ -123,7 +123,8 @@ package struct Report: Sendable {
   package var verdict: Verdict {
     Verdict(
       analysis.findings, suppressed: analysis.suppressed.count,
-      hasUndecidedChecks: undecidedChecks > 0)
+      hasUndecidedChecks: undecidedChecks > 0,
+      hasViolatedChecks: analysis.verification.checks.contains { $0.result == .violated })
   }
 
   /// The findings that are not accepted risks.

@@ -124,4 +124,17 @@ struct VerdictTests {
       verdict.contains(
         ". \(Coverage(verification).sentence) Not checked: the consistency of `show`"))
   }
+
+  @Test func `a violated check without a finding is not an all clear`() throws {
+    let report = try Sample.report(
+      """
+      dsdesign: 1
+      system: {name: Views}
+      stores: {db: {product: postgresql}}
+      data: {views: {store: db, class: analytics}}
+      operations: {count: {reads: [views], writes: [views]}}
+      """)
+    #expect(report.analysis.findings.isEmpty)
+    #expect(report.verdict == .nothingSerious)
+  }
 }

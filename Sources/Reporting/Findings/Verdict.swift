@@ -13,7 +13,11 @@ package enum Verdict: Sendable {
   case nothingSerious
   case nothingFound
 
-  package init(_ findings: [Finding], suppressed: Int = 0, hasUndecidedChecks: Bool = false) {
+  /// - Parameter hasViolatedChecks: Whether a check is violated, even below the threshold for findings.
+  package init(
+    _ findings: [Finding], suppressed: Int = 0, hasUndecidedChecks: Bool = false,
+    hasViolatedChecks: Bool = false
+  ) {
     let open = findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }
     let serious = open.filter { $0.rule.severity >= .high && !$0.rule.isAnalysisGap }
     if serious.contains(where: { !$0.isPresumed }) {
@@ -23,7 +27,8 @@ package enum Verdict: Sendable {
     } else if !serious.isEmpty {
       self = .toVerify
     } else {
-      self = findings.isEmpty && suppressed == 0 ? .nothingFound : .nothingSerious
+      self =
+        findings.isEmpty && suppressed == 0 && !hasViolatedChecks ? .nothingFound : .nothingSerious
     }
   }
 
