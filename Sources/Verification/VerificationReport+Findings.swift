@@ -198,6 +198,7 @@ extension Inference {
     case .constrainedFields, .sharedByEntities: "guard: row-lock"
     case .unhandledRefusal: "when: error"
     case .transition: "to: STATE"
+    case .allocation: "from: STATE"
     case .holder: "holds: LOCK"
     case .follower: "follows: OPERATION"
     case .invariant: "invariants: [INVARIANT]"

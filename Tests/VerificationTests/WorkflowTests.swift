@@ -268,6 +268,8 @@ struct WorkflowTests {
   @Test(arguments: [
     ("attempt", "", Expected.presumed), ("permit", "", .holds),
     ("attempt", "approve: {writes: {permit: {from: reviewed, to: approved}}}", .presumed),
+    // The only operation that sets the state cannot run before it is set.
+    ("attempt", "reset: {writes: {permit: {from: approved, to: approved}}}", .presumed),
     ("attempt", "approve: {writes: {permit: {from: filed, to: approved}}}", .stated),
   ])
   func `an operation is checked although no operation sets the state that it needs`(
@@ -279,12 +281,51 @@ struct WorkflowTests {
   @Test func `code outside the spec is not blamed`() throws {
     #expect(try result(.legalTransition, "permit", in: permits()) == .holds)
     #expect(try result(.noStuckState, "permit", in: permits()) == .holds)
-    #expect(try verify(spec(permits())).gaps.isEmpty)
   }
 
-  @Test func `operations that wait for each other are listed as not checked`() throws {
+  @Test func `a report names what a partial spec leaves unchecked`() throws {
     let report = try verify(
-      spec(permits("approve: {writes: {permit: {from: paid, to: approved}}}")))
-    #expect(report.gaps.count == 1 && report.gaps[0].hasPrefix("The work of `pay`, `approve`:"))
+      spec(
+        """
+        stores: {db: {product: postgresql}}
+        data: {bill: {store: db, states: {due: [paid, void]}}, rows: {store: db}}
+        operations:
+          close: {steps: [{do: a, writes: {bill: {to: void}}}, {do: b, reads: {bill: {state: due}}}]}
+          export: {polls: {data: rows, cursor: timestamp}}
+        """))
+    for part in ["code that sets `bill: paid`", "cursor of `export`", "The work of `close`"] {
+      #expect(report.gaps.contains { $0.contains(part) }, "\(report.gaps)")
+    }
+  }
+
+  @Test(arguments: [(["void"], Expected.stated), (["paid"], .holds), (["void", "paid"], .holds)])
+  func `expiry does not make up for a lost webhook`(sweeps: [String], expected: Expected) throws {
+    let jobs = sweeps.map {
+      "\($0): {polls: {data: bill, state: due}, writes: {bill: {from: due, to: \($0)}}}"
+    }
+    let body = """
+      services: {bank: {external: true}}
+      stores: {db: {product: postgresql}}
+      data: {bill: {store: db, class: money, states: {due: [paid, void]}}}
+      operations:
+        hook: {called_by: bank, ack: before-processing, writes: {bill: {from: due, to: paid}}}
+        \(jobs.joined(separator: "\n  "))
+      """
+    #expect(try result(.noLostMessage, "hook", in: body) == expected)
+  }
+
+  @Test(arguments: [
+    ("guard: none", Expected.presumed), ("guard: row-lock", .holds), ("from: free", .holds),
+  ])
+  func `two requests must not both take a free unit`(safeguard: String, expected: Expected) throws {
+    let body = """
+      stores: {db: {product: postgresql}}
+      data: {desk: {store: db, class: booking, states: {free: [taken]}, invariants: [unique]}}
+      operations: {take: {reads: {desk: {state: free}}, writes: {desk: {to: taken, \(safeguard)}}}}
+      """
+    #expect(try result(.invariant, "desk", in: body) == expected)
+    let report = try verify(spec(body))
+    let edits = report.causes(of: report.violations).compactMap(\.fix).flatMap(\.edits)
+    #expect(edits.map(\.key) == (expected == .holds ? [] : ["from"]))
   }
 }

@@ -147,7 +147,7 @@ struct Checker: Sendable {
         writing: Write(cell: copy, kind: design.isCache(copy) ? .evict : .copy), isOrdered: true)
     case .owner(let source):
       return Plan(writing: Write(cell: source, kind: .update), isOrdered: false)
-    case .transition(let cell, let state):
+    case .transition(let cell, _, let state):
       return Plan(
         writing: Write(cell: cell, kind: .update, details: .init(to: state)), isOrdered: false)
     }
@@ -183,7 +183,7 @@ struct Checker: Sendable {
   private func inferences(of witness: Witness) -> [Inference] {
     let group = witness.group
     var transitions: [Inference] = []
-    for case .transition(let cell, let state) in witness.roles {
+    for case .transition(let cell, _, let state) in witness.roles {
       transitions.append(.transition(item: design.cells[cell].item, to: state))
     }
     return group.inferences + transitions

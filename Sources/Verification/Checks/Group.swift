@@ -8,8 +8,8 @@ struct Group: Sendable {
     case stream(copy: Int)
     /// The unknown writer of a source that no operation writes, such as an external service.
     case owner(source: Int)
-    /// The unknown code that sets a state that no operation sets.
-    case transition(cell: Int, to: UInt8)
+    /// The unknown code that sets a state that the operations do not reach.
+    case transition(cell: Int, from: StateSet, to: UInt8)
 
     init(_ operation: Int) { self = .operation(operation, consumption: 0) }
 

@@ -30,6 +30,16 @@ extension Planner {
     ) {
       "The lifecycle of \($0): no operation sets a state with `to`."
     }
+    let unset = design.items.filter { !lacks(.legalTransition, $0.name) }.flatMap { item in
+      let steps = item.writers.flatMap { design.operations[$0].steps }
+      let set = StateSet(states: [0, 1] + steps.map { $0.details(of: item.cell).to })
+      return item.names(of: StateSet.any.subtracting(set)).map { "\(item.name): \($0)" }
+    }
+    report(unset) { "Races with the code that sets \($0): no operation describes it." }
+    let unfed = design.items.filter(\.writers.isEmpty).flatMap(\.pollers)
+    report(unfed.filter { plans[$0].delivery.hasCursor }.map { design.operations[$0].name }) {
+      "Rows that commit behind the cursor of \($0): no operation writes the polled data."
+    }
     let completing = Set(checks.flatMap { $0.completes.filter(\.value).keys })
     let passing = Set(checks.filter { $0.result == .holds }.flatMap(\.completes.keys))
     report(passing.subtracting(completing).sorted().map { design.operations[$0].name }) {

@@ -21,6 +21,11 @@ extension Planner {
       {
         group.inferences.append(.constrainedFields(item: index))
       }
+      if !item.isBounded,
+        [first, second].contains(where: { plans[$0].write(of: cell)?.allocates(item) == true })
+      {
+        group.inferences.append(.allocation(item: index))
+      }
       groups.append(group)
     }
     for first in writers where groups.count <= Self.maximumGroups {

@@ -5,23 +5,40 @@ extension Planner {
   func withUnlistedTransitions(_ group: Group) -> [Group] {
     var extended = group
     for cell in group.cells.prefix(group.entities) {
-      extended.roles += unsetStates(of: cell, in: group).map { .transition(cell: cell, to: $0) }
+      extended.roles += unlistedTransitions(of: cell, in: group)
     }
     return extended.roles == group.roles ? [group] : [group, extended]
   }
 
-  /// Returns the states of the tests that could never pass, and the unset states that lead to them.
-  private func unsetStates(of cell: Int, in group: Group) -> [UInt8] {
+  /// Follows the operations from the initial state. Whenever they can reach no further state, adds
+  /// the declared transitions that lead toward a test that has not passed.
+  private func unlistedTransitions(of cell: Int, in group: Group) -> [Group.Role] {
     let item = design.item(of: cell)
-    let steps = group.operations.flatMap { design.operations[$0].steps }
-    let set = StateSet(states: [0, 1] + steps.compactMap { $0.writeDetails[cell]?.to })
-    var needed = steps.flatMap { $0.tests(of: cell) }.map(\.states).filter(set.isDisjoint)
-      .reduce(StateSet()) { $0.union($1) }
-    var previous = StateSet()
-    while needed != previous {
-      previous = needed
-      needed.formUnion(item.predecessors(of: needed).subtracting(set))
+    var roles: [Group.Role] = []
+    var (reached, previous) = (StateSet(states: [0, 1]), StateSet())
+    while reached != previous {
+      previous = reached
+      var awaited = StateSet()
+      for operation in group.operations {
+        for step in design.operations[operation].steps {
+          if let test = step.tests(of: cell).first(where: { $0.states.isDisjoint(with: reached) }) {
+            awaited.formUnion(test.states)
+            if test.otherwise != .skip { break }
+          } else {
+            reached.formUnion(StateSet(states: [step.details(of: cell).to]))
+          }
+        }
+      }
+      guard reached == previous, !awaited.isEmpty else { continue }
+      for state in item.states.indices.map({ UInt8($0 + 1) }) where !reached.has(state) {
+        let from = item.predecessors(of: state).intersection(previous)
+        guard !from.isEmpty, !item.reachable(from: state).isDisjoint(with: awaited) else {
+          continue
+        }
+        roles.append(.transition(cell: cell, from: from, to: state))
+        reached.formUnion(StateSet(states: [state]))
+      }
     }
-    return item.states.indices.map { UInt8($0 + 1) }.filter(needed.has)
+    return roles
   }
 }

@@ -78,6 +78,10 @@ extension Compiler {
       var write = write(of: cell, step: operation.steps[position])
       (write.details, write.step) = (operation.steps[position].details(of: cell), position)
       write.followsRead = operation.reads(cell)
+      if design.item(of: cell).isEntity {
+        write.acceptedStates =
+          operation.steps[...position].compactMap { $0.readTests[cell] }.last?.states ?? []
+      }
       let store = operation.coordination == .twoPhaseCommit ? nil : design.cells[cell].store
       if let unit = units.firstIndex(where: {
         $0.transaction == transaction && $0.store == store && $0.isOpen

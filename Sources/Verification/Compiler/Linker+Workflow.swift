@@ -76,10 +76,9 @@ extension Linker {
   // MARK: Programs
 
   func linkWorkflow(into program: inout Program, role: Int) {
-    if case .transition(let cell, let state) = group.roles[role],
+    if case .transition(let cell, let from, let state) = group.roles[role],
       let slot = group.cells.firstIndex(of: cell)
     {
-      let from = design.item(of: cell).predecessors(of: StateSet(states: [state]))
       program.accesses = [RowAccess(test: from, cell: slot, change: .update, to: state)]
       program.code[0].accessCount = 1
       program.delivery.hasFaults = false
@@ -234,7 +233,7 @@ extension Linker {
       (workflow.successors, workflow.transient) = (item.successors, item.transient)
     }
     // Unlisted code that sets a state may also trigger the work that leaves it.
-    for case .transition(let cell, let state) in group.roles where cell == group.cells[0] {
+    for case .transition(let cell, _, let state) in group.roles where cell == group.cells[0] {
       workflow.transient.subtract(StateSet(states: [state]))
     }
     workflow.hasEndlessWork = programs.indices.contains { role in
@@ -276,6 +275,22 @@ extension Linker {
     }
   }
 
+  /// Whether a job sets only states from which the subject's webhook can never take effect. The
+  /// event has still happened at its sender, so such a job does not make up for its loss.
+  private func abandonsWebhook(_ role: Int) -> Bool {
+    guard group.property == .noLostMessage, case .webhook? = operation(group.subject)?.trigger,
+      operation(role)?.publishes.isEmpty == true
+    else { return false }
+    let intended = plans[group.subject].actions.flatMap(\.writes).filter { $0.details.to != 0 }
+    return !intended.isEmpty
+      && plans[role].actions.flatMap(\.writes).allSatisfy { write in
+        !intended.contains {
+          $0.cell == write.cell
+            && design.item(of: $0.cell).reachable(from: write.details.to).has($0.details.to)
+        }
+      }
+  }
+
   private func arrival(of program: Program, role: Int, needsEnabling: Bool) -> Arrival {
     guard let operation = operation(role) else {
       // Nothing is known about the safeguards of unlisted code, so it takes no part in races.
@@ -294,7 +309,7 @@ extension Linker {
     case .message: break
     case .schedule, .poll:
       // The spec does not say which rows a job selects if that job only publishes.
-      arrival.first = program.accesses.isEmpty ? .optional : .certain
+      arrival.first = program.accesses.isEmpty || abandonsWebhook(role) ? .optional : .certain
       arrival.later = arrival.first
     }
     guard let first = program.accesses.first else { return arrival }

@@ -112,6 +112,8 @@ struct Write: Sendable {
   /// Whether every run of the operation writes the same value.
   var isConstant = false
   var followsRead = false
+  /// The states that the latest earlier read of the row accepts, if it tests the state.
+  var acceptedStates: StateSet = []
   var details = Design.WriteDetails()
   var step: Int?
 
@@ -129,6 +131,12 @@ struct Write: Sendable {
       ? details.writesAllFields && details.to == 0 : sharesFields(with: other)
   }
 
+  /// Whether the write takes a unit that the operation has seen to be free.
+  func allocates(_ item: Design.Item) -> Bool {
+    item.isAllocatedByState && details.to != 0 && acceptedStates.has(1)
+      && !acceptedStates.has(details.to)
+  }
+
   /// Whether the write must rely on a check to preserve the item's invariants.
   func canViolate(_ item: Design.Item) -> Bool {
     if kind == .insert { return details.from != .absent || item.isBounded }
@@ -136,6 +144,7 @@ struct Write: Sendable {
     if item.invariants.contains(.referential) || item.invariants.contains(.exactlyOne) {
       return true
     }
+    if allocates(item) { return true }
     if details.writesOnlyState { return item.invariants.contains(.upperBound) }
     if details.update == .delete { return false }
     if !details.fields.isEmpty, details.update == .overwrite || item.invariants == [.unique] {
@@ -162,5 +171,6 @@ enum Inference: Hashable, Sendable {
   case constrainedFields(item: Int)
   case unhandledRefusal(operation: Int, item: Int)
   case transition(item: Int, to: UInt8)
+  case allocation(item: Int)
   case sharedByEntities(item: Int, entity: Int)
 }

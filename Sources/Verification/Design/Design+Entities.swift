@@ -131,8 +131,8 @@ extension Design.Item {
     return found
   }
 
-  func predecessors(of targets: StateSet) -> StateSet {
-    states { !successors[Int($0)].isDisjoint(with: targets) }
+  func predecessors(of state: UInt8) -> StateSet {
+    states { successors[Int($0)].has(state) }
   }
 
   func states(where isIncluded: (UInt8) -> Bool) -> StateSet {

@@ -168,6 +168,11 @@ struct Design: Sendable {
     var isUnique: Bool {
       dataClass == .uniqueness || invariants.contains { [.unique, .exactlyOne].contains($0) }
     }
+    /// Whether the rows are fixed units, such as seats, that a request takes by changing the state.
+    var isAllocatedByState: Bool {
+      isUnique && !states.isEmpty && !hasDeclaredInsert
+        && [.booking, .inventory].contains(dataClass)
+    }
     var isBounded: Bool { invariants.contains { [.nonNegative, .upperBound].contains($0) } }
     var isCounter: Bool { type.map { $0 == .counter } ?? (dataClass == .counter) }
 

@@ -12,7 +12,7 @@ extension Candidates {
     return names.count == 1 ? names[0] : .list(names)
   }
 
-  private func condition(on write: Write, of operation: Int, states: StateSet) -> [Candidate] {
+  func condition(on write: Write, of operation: Int, states: StateSet) -> [Candidate] {
     guard !states.isEmpty else { return [] }
     return [
       Candidate(
@@ -43,7 +43,7 @@ extension Candidates {
     }
     guard write.details.to != 0 else { return guards(for: write, of: operation, in: action) }
     let item = design.item(of: write.cell)
-    let legal = item.predecessors(of: StateSet(states: [write.details.to]))
+    let legal = item.predecessors(of: write.details.to)
       .intersection(witness.outdatedTest?.states ?? write.details.from ?? .any)
     // A retry has to get past its own write if further steps follow.
     return [legal, legal.union(StateSet(states: [write.details.to]))].flatMap {

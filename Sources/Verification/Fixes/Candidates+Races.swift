@@ -40,7 +40,10 @@ extension Candidates {
           edits: [design.edit(operation: operation, step: step, "update", to: "increment")]))
     }
     if group.property == .invariant, group.constrainedCells == 1 {
-      if item.isUnique, !item.isBounded,
+      // Both requests update the same row, which a unique index allows.
+      if write.allocates(item) {
+        candidates += condition(on: write, of: operation, states: write.acceptedStates)
+      } else if item.isUnique, !item.isBounded,
         store.isRelational || store.offersUniqueIndex && write.kind == .insert
       {
         offer(

@@ -382,6 +382,9 @@ extension Inference {
       let name = design.items[index].name(ofState: state)
       return
         "Code outside the spec is assumed to set \(item(index)) to `\(name)`; describe it as an operation with `to`."
+    case .allocation(let index):
+      return
+        "No operation inserts \(item(index)), so its uniqueness is assumed to mean that only one request may take a row."
     case .sharedByEntities(let index, let entity):
       return
         "Two rows of \(item(entity)) are assumed to share a row of \(item(index)); if they do not, declare that data as `fields` of \(item(entity))."

@@ -129,7 +129,7 @@ struct Narrator {
     case .operation(let index, _):
       participant(design.operations[index].name + suffix(occurrence), .operation)
     case .stream: participant("change stream", .operation)
-    case .owner(let cell), .transition(let cell, _): store(of: cell)
+    case .owner(let cell), .transition(let cell, _, _): store(of: cell)
     }
   }
 
