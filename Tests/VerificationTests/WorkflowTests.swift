@@ -328,4 +328,22 @@ struct WorkflowTests {
     let edits = report.causes(of: report.violations).compactMap(\.fix).flatMap(\.edits)
     #expect(edits.map(\.key) == (expected == .holds ? [] : ["from"]))
   }
+
+  @Test func `a webhook does not wait for a call that can only follow it`() throws {
+    let body = """
+      services: {bank: {external: true}, post: {external: true, idempotency_keys: false}}
+      stores: {db: {product: postgresql}}
+      data: {bill: {store: db, class: money, states: {due: [paid], paid: [refunded]}}}
+      operations:
+        hook:
+          called_by: bank
+          steps:
+            - {do: check, reads: {bill: {state: due}}}
+            - {do: ship, calls: post, idempotent: false}
+            - {do: note, writes: {bill: {from: due, to: paid}}}
+        refund: {steps: [{do: note, writes: {bill: {from: paid, to: refunded}}}, {do: repay, calls: bank}]}
+      """
+    #expect(try result(.atMostOnce, "hook", in: body) == .stated)
+    #expect(try verify(spec(body)).gaps.isEmpty)
+  }
 }

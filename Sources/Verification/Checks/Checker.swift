@@ -182,11 +182,12 @@ struct Checker: Sendable {
 
   private func inferences(of witness: Witness) -> [Inference] {
     let group = witness.group
-    var transitions: [Inference] = []
+    // The last transition of a row implies the earlier ones.
+    var transitions: [Int: Inference] = [:]
     for case .transition(let cell, _, let state) in witness.roles {
-      transitions.append(.transition(item: design.cells[cell].item, to: state))
+      transitions[cell] = .transition(item: design.cells[cell].item, to: state)
     }
-    return group.inferences + transitions
+    return group.inferences + group.cells.compactMap { transitions[$0] }
       + witness.plans.flatMap(\.inferences).uniqued().filter { inference in
         switch inference {
         case .unlistedRead(let reader, let item) where group.property == .readYourWrites:

@@ -43,7 +43,7 @@ extension Planner {
     let completing = Set(checks.flatMap { $0.completes.filter(\.value).keys })
     let passing = Set(checks.filter { $0.result == .holds }.flatMap(\.completes.keys))
     report(passing.subtracting(completing).sorted().map { design.operations[$0].name }) {
-      "The work of \($0): no run in the model passes all of its state tests."
+      "The work of \($0): in the model, every run is stopped by a state test or never starts."
     }
     let locks = design.locks.filter { $0.isForCorrectness && lacks(.mutualExclusion, $0.name) }
     report(locks.filter { $0.holders.isEmpty }.map(\.name)) {

@@ -189,6 +189,23 @@ extension Linker {
     guard action.instruction.opcode == .call, let service = action.service else { return false }
     return enabled.trigger == .webhook(sender: service)
       && design.operations[index].trigger != enabled.trigger
+      && !isTooLate(design.operations[index].steps.prefix(action.step ?? 0), for: enabled)
+  }
+
+  /// Whether the steps leave the row past every state that the webhook accepts. A call after them,
+  /// such as a refund, is not the one that the webhook answers.
+  private func isTooLate(_ steps: ArraySlice<Design.Step>, for webhook: Design.Operation) -> Bool {
+    guard let first = webhook.steps.first(where: { !$0.testedCells.isEmpty }) else { return false }
+    let cell = first.testedCells[0]
+    let (item, accepted) = (design.item(of: cell), first.tests(of: cell)[0].states)
+    let current = steps.reduce(StateSet.any) { states, step in
+      let to = step.details(of: cell).to
+      return to != 0
+        ? StateSet(states: [to]) : step.tests(of: cell).last(where: \.isSelective)?.states ?? states
+    }
+    return !item.states.isEmpty && !current.has(0)
+      && current.isDisjoint(
+        with: item.states { !item.reachable(from: $0).isDisjoint(with: accepted) })
   }
 
   func programs(where isIncluded: (Int) -> Bool) -> UInt16 {
