@@ -79,7 +79,8 @@ struct RemedyStage {
   /// Returns all findings, with a fix attached wherever one was found. Searches are cached across
   /// calls, which does not affect the result.
   mutating func withRemedies(_ findings: [Finding], options: AnalysisOptions) -> [Finding] {
-    let selected = worthTrying(findings, options: options)
+    let (leading, others) = worthTrying(findings, options: options)
+    let selected = leading + others
     guard !selected.isEmpty else { return findings }
     var byStore: [String: DesignVariants] = [:]
     func attempts(for finding: Finding) -> [Attempt] {
@@ -96,7 +97,8 @@ struct RemedyStage {
     let pending = selected.map {
       completed[Key(findings[$0])] == nil ? attempts(for: findings[$0]) : nil
     }
-    Self.runAhead(pending.compactMap(\.self))
+    // The budget may not reach the other findings.
+    Self.runAhead(pending.prefix(leading.count).compactMap(\.self))
     var findings = findings
     var budget = Self.budget
     for (index, pending) in zip(selected, pending) {
@@ -143,7 +145,9 @@ struct RemedyStage {
   /// Returns the indices of the findings for which to search for a fix, most important first. For
   /// each rule that settings can affect, these are the first few findings that are not accepted, any
   /// findings that an unrecognized setting might invalidate, and then one finding for each other store.
-  private func worthTrying(_ findings: [Finding], options: AnalysisOptions) -> [Int] {
+  private func worthTrying(_ findings: [Finding], options: AnalysisOptions) -> (
+    leading: [Int], others: [Int]
+  ) {
     let coversAllStores =
       options.remediesPerRule > 0 && facts.file.bytes.count <= Analyzer.largeSpec
     var count: [String: Int] = [:]
@@ -163,7 +167,8 @@ struct RemedyStage {
         others.append(index)
       }
     }
-    return (leading + others).filter { SettingSearch.readsSettable(findings[$0].rule) }
+    func isSettable(_ index: Int) -> Bool { SettingSearch.readsSettable(findings[index].rule) }
+    return (leading.filter(isSettable), others.filter(isSettable))
   }
 
   /// Returns the first fix that the attempts find, or `nil` if nothing resolves the finding or the

@@ -12,9 +12,11 @@ struct SettingSearch {
   }
 
   /// Returns the amount of the search budget that one trial uses. The cost reflects that an
-  /// operation's guarantees are computed for each of its data items in each of its stores.
+  /// operation's guarantees are computed for each of its data items in each of its stores. About
+  /// 10,000 such pairs take as long as the rest of a trial.
   static func cost(for operations: [OperationNode]) -> Int {
-    1 + (operations.map { $0.stores.count * ($0.reads.count + $0.writes.count) }.max() ?? 0) / 1024
+    1 + (operations.map { $0.stores.count * ($0.reads.count + $0.writes.count) }.max() ?? 0)
+      / 10_000
   }
 
   let finding: Finding
@@ -60,10 +62,11 @@ struct SettingSearch {
   }
 
   func smallest(on target: RemedyTarget, budget: inout Int) -> Outcome {
+    guard budget > 0 else { return Outcome() }
     let choices = variants.choices(of: target.store)
     var trades: [SettingTradeOff] = []
     var isWithheld = false
-    for step in Step.allCases {
+    for step in Step.allCases where budget > 0 {
       // Trying three settings at once is slow, so do it only if another product would otherwise be
       // recommended.
       if step == .triples, finding.rule.severity < .high || !dependsOnGuarantees { continue }
