@@ -160,7 +160,11 @@ extension Session {
 extension [ProtocolTestResult] {
   /// The results of the protocols of one spec.
   package func text(width: Int) -> String {
-    map { "\($0.report.file.source.name)\n\($0.text(width: width))" }.joined(separator: "\n")
+    map { result in
+      let name = result.report.file.source.name
+      let hint = "\nTo see this file, add --print --use \(name.prefix { $0 != "." })\n"
+      return "\(name)\n\(result.text(width: width))" + (result.passes ? "" : hint)
+    }.joined(separator: "\n")
   }
 
   package var json: String {

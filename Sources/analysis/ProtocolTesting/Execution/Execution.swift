@@ -99,7 +99,8 @@ final class Execution {
     case .expect(let query):
       if try sandbox.rows(of: query)?.rows.isEmpty != false {
         throw Violation(
-          "expect \(query.text)", at: query.span, because: "The query returns no row.")
+          "expect \(query.text)", at: query.span,
+          because: "An expectation must return a row, and this one returns none.")
       }
     }
     return nil
