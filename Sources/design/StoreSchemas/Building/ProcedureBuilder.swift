@@ -186,7 +186,12 @@ struct ProcedureBuilder {
     }
     var actions = step.reads.filter { $0.primary !== store }.map { sentence("Read", $0) }
     for read in step.reads where read.primary === store {
-      guard let accesses = accesses(to: read.item) else { continue }
+      guard let accesses = accesses(to: read.item) else {
+        if model.uses.contains(where: { $0.entries["data", read.item.name] != nil }) {
+          actions.append(.missing("The query on the tables of \(Names.word(read.item.name))."))
+        }
+        continue
+      }
       guard case .poll(let item, let cursor) = plan.trigger, item === read.item else {
         actions.append(accesses.read(read, in: step))
         continue
@@ -215,6 +220,12 @@ struct ProcedureBuilder {
     let local = step.writes.filter { $0.stores.contains(identical: store) }
     for write in local.filter({ !$0.states.isEmpty }) + local.filter(\.states.isEmpty) {
       actions += accesses(to: write.item)?.write(write, in: step, failure: failure) ?? []
+    }
+    for write in local {
+      actions += model.uses.compactMap {
+        $0.procedure(for: operation.name, writing: write.item.name)
+      }
+      .map(Procedure.Action.include)
     }
     actions += step.publishes.flatMap { publication($0, isWithWrite: !local.isEmpty) }
     return actions + remote.filter { !$0.item.isBlob }.map { sentence(verb($0), $0) }

@@ -1,3 +1,4 @@
+import Blueprints
 import Design
 import SystemGraph
 import SystemModel
@@ -14,6 +15,7 @@ struct StoreModel {
   private(set) var consumers: [String: [String]] = [:]
   /// The operations whose unfinished work another operation completes.
   let repaired: Set<String>
+  let uses: [BlueprintInstance]
   private var itemTables: Set<String> = []
 
   var outbox: Outbox { Outbox(name: unusedTableName("outbox")) }
@@ -22,6 +24,7 @@ struct StoreModel {
   init(_ store: StoreNode, in graph: Graph, choices: [TargetDesign.Choice]) {
     self.store = store
     repaired = Set(graph.operations.flatMap(\.value.repairs.values))
+    uses = graph.description.instances
     var names = Names()
     // A blueprint has its own tables and statements.
     let blueprints = graph.description.blueprints

@@ -22,6 +22,8 @@ struct Procedure {
   enum Action {
     case run(Statement)
     case call(Call)
+    /// A blueprint's procedure, which joins the transaction.
+    case include(String)
     /// Work that is done outside the store, as a sentence.
     case elsewhere(String)
     /// A statement that the spec does not determine, with a sentence that says what is missing.
@@ -29,6 +31,8 @@ struct Procedure {
 
     var statement: Statement? { if case .run(let statement) = self { statement } else { nil } }
     var call: Call? { if case .call(let call) = self { call } else { nil } }
+    var isInclude: Bool { if case .include = self { true } else { false } }
+    var isInStore: Bool { statement != nil || isInclude }
   }
 
   struct Step {
@@ -48,7 +52,7 @@ struct Procedure {
     /// The ranges of actions that each form one transaction.
     var transactions: [ClosedRange<Int>] {
       var ranges: [ClosedRange<Int>] = []
-      for index in actions.indices where actions[index].statement != nil {
+      for index in actions.indices where actions[index].isInStore {
         if let last = ranges.last, isAtomic || last.upperBound == index - 1 {
           ranges[ranges.count - 1] = last.lowerBound...index
         } else {
@@ -61,13 +65,13 @@ struct Procedure {
     /// Puts a statement at the start of the transaction that follows the step's calls.
     mutating func lead(with statement: Statement) {
       let afterCalls = actions.lastIndex { $0.call != nil }.map { $0 + 1 } ?? 0
-      let start = actions[afterCalls...].firstIndex { $0.statement != nil } ?? actions.count
+      let start = actions[afterCalls...].firstIndex(where: \.isInStore) ?? actions.count
       actions.insert(.run(statement), at: start)
     }
 
     /// Puts a statement at the end of the step's last transaction.
     mutating func close(with statement: Statement) {
-      let end = actions.lastIndex { $0.statement != nil || $0.call != nil }
+      let end = actions.lastIndex { $0.isInStore || $0.call != nil }
       actions.insert(.run(statement), at: end.map { $0 + 1 } ?? actions.count)
     }
   }
@@ -84,7 +88,7 @@ struct Procedure {
   /// Whether the procedure has something to say about the store.
   var isRelevant: Bool {
     steps.flatMap(\.actions).contains {
-      if case .missing = $0 { true } else { $0.statement != nil }
+      if case .missing = $0 { true } else { $0.isInStore }
     }
   }
 

@@ -65,7 +65,7 @@ struct SQLScript {
     ]
     let transactions = step.transactions.filter { range in
       let statements = step.actions[range].compactMap(\.statement)
-      return procedure.isolation != nil
+      return procedure.isolation != nil || step.actions[range].contains(where: \.isInclude)
         || statements.count > 1 && statements.contains { $0.kind != .select || $0.lock != nil }
     }
     var names: Set<String> = []
@@ -92,6 +92,7 @@ struct SQLScript {
           "-- \(call.kind.rawValue): \(Names.word(call.service))"
             + (subject.isEmpty
               ? "" : ", \(call.isKeyed ? "with idempotency key" : "for") \(subject)"))
+      case .include(let name): lines.append("-- Run the procedure \(name) here.")
       case .elsewhere(let sentence): lines.append("-- \(sentence)")
       case .missing(let sentence): lines.append(String(comment(["Missing:", sentence]).dropLast()))
       }

@@ -23,6 +23,8 @@ package final class BlueprintInstance: Expansion {
   /// The operations that a client waits for.
   package let requests: [String]
   let events: [Event]
+  /// The procedure that the operations under `after` run in their transactions.
+  private let entryProcedure: String?
   private let inputs: [String: Figure]
 
   /// An operation with one of these keys is not a client's request.
@@ -38,6 +40,7 @@ package final class BlueprintInstance: Expansion {
     self.defaults = defaults
     self.trigger = trigger
     var load = try Self.load(sheet)
+    entryProcedure = sheet["entry"]?.text
     var additions = load.take("adds") ?? [:]
     if let entry = load.take("entry") {
       for operation in trigger.operations { additions["operations", operation] = entry }
@@ -62,6 +65,12 @@ package final class BlueprintInstance: Expansion {
     }
     entries = Self.applying(use.common, to: load, requests: requests)
     self.additions = additions
+  }
+
+  /// The procedure that makes the write of one of the user's operations to an item of this use.
+  package func procedure(for operation: String, writing item: String) -> String? {
+    guard additions["operations", operation, "writes", item] != nil else { return nil }
+    return entryProcedure.map { "\(name).\($0)" }
   }
 
   /// The name of the PostgreSQL schema that holds the tables of a use.

@@ -209,7 +209,7 @@ package struct BuildSteps {
     return Step(
       "Write the \(known.count == graph.operations.count ? "" : "other ")transactions",
       [diagram?.stepMarkdown(in: target.analysis, isForPage: isForPage)]
-        + operations.map { ProtocolText(operation: $0).markdown })
+        + operations.map { ProtocolText(operation: $0, blueprints: target.blueprints).markdown })
   }
 
   /// What the model checker has shown about the operations that have their steps.

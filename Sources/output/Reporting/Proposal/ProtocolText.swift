@@ -6,6 +6,7 @@ import SystemModel
 /// An operation's transactions and calls in order, and what it does if a call fails.
 struct ProtocolText {
   let operation: OperationNode
+  let blueprints: [BlueprintDesign]
 
   private var plan: OperationPlan { operation.plan }
 
@@ -122,6 +123,11 @@ struct ProtocolText {
   }
 
   private func write(_ write: OperationPlan.ItemAccess) -> String {
+    if let design = blueprints.owning(write.item.name, in: "data"), design.fit != .outline,
+      let procedure = design.instance.procedure(for: operation.name, writing: write.item.name)
+    {
+      return "run \(code(procedure))"
+    }
     let item = code(write.item.name)
     if let state = write.newState, write.update.value != .append {
       return write.states.isEmpty
