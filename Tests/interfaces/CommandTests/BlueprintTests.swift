@@ -207,6 +207,34 @@ import Testing
       report.contains("inside the transaction of `sign-up`") && report.contains("`jobs.failed`"))
   }
 
+  @Test func `an operation that starts a use runs its procedure before it commits`() throws {
+    let spec =
+      Self.jobs + """
+          credit: {blueprint: ledger, rate: 10/s, after: [sign-up]}
+        data: {users: {class: identity}}
+        operations:
+          sign-up: {writes: {users: {update: insert}}, rate: 1/s}
+          count-jobs: {reads: [jobs], rate: 1/s}
+        """
+    #expect(try proposal(spec).contains("insert a row into `users` and run `credit.credit`"))
+    let script = try Tool.run("design", "-", "--format", "sql", input: spec).output
+    #expect(script.contains("-- Run the procedure credit.credit here.\nCOMMIT;"))
+    #expect(script.contains("-- Missing: The query on the tables of jobs."))
+  }
+
+  @Test(arguments: [("loss", true), ("duplicate", false)])
+  func `the failure table lists the messages that are not sent again`(
+    tolerates: String, isLost: Bool
+  ) throws {
+    let report = try proposal(
+      Self.head + """
+        services: {sms: {external: true, idempotency_keys: false}}
+        uses: {texts: {blueprint: messages, by: sms, rate: 5/s, tolerates: \(tolerates)}}
+        """)
+    #expect(report.contains("| Each claimed message that was not yet sent |") == isLost)
+    #expect(report.contains("or whose call times out without effect |") == isLost)
+  }
+
   @Test(arguments: [
     ("  other: {blueprint: bookng}", "did you mean 'booking'?"),
     ("  other: {blueprint: handover, rate: 1/s}", "needs `duration`"),

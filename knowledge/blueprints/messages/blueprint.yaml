@@ -62,7 +62,6 @@ figures:
   test_lead: time(otherwise(before, 86400.0))
   send_rate: rate(min(peak, throughput))
   outlasted_by_night: before == null && give_up_after < 43200.0
-  is_bare: "!route.keys && !route.lookup"
 checks:
   - if: before != null && source != null && source.events.exists(e, e.current == null)
     at: before

@@ -45,6 +45,7 @@ figures:
   endpoint_rate: rate(about(min(cap / mean_time, to.quota)))
   backlog: otherwise(burst, trigger.burst)
   drain: "tidy(backlog == null ? null : backlog / endpoint_rate)"
+  burst_expires: backlog != null && drain > give_up_after
   first_attempt: time(otherwise(deadline, system.deadline))
   outlasts_deadline: first_attempt != null && store.failover > first_attempt
   is_large: endpoint_count > 20000.0 || delivery_rate > 1000.0

@@ -17,6 +17,8 @@ package struct BlueprintText: Sendable {
   package let operations: [String: String]
   /// For each operation that calls a service: what happens while that service is down.
   package let outages: [String: String]
+  /// For each such operation that can lose work meanwhile: what it loses.
+  package let losses: [String: String]
   /// The failures of the use's own processes and devices.
   package let failures: [(part: String, detection: String, effect: String, loss: String)]
 
@@ -66,6 +68,7 @@ package struct BlueprintText: Sendable {
     needs = table("needs")
     operations = table("operations")
     outages = table("outages")
+    losses = table("losses")
     failures = items("failures").map { $0.split(separator: " | ").map(String.init) }.filter {
       $0.count == 4
     }

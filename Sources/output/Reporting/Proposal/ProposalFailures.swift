@@ -198,10 +198,16 @@ struct ProposalFailures {
         target.blueprints.owning($0.name) != nil && $0.calls.count > 1
           ? service.value.timeout : $0.value.callTimeout?.value.duration.inSeconds
       }.max()
+      let losses = service.callers.compactMap { caller in
+        target.blueprints.owning(caller.name).flatMap {
+          $0.entry(in: $0.text.losses, for: caller.name)
+        }
+      }
       return Row(
         failure: "\(MarkdownText.code(service.name)) hangs or is down",
         detection: timeout.map { "the timeout of \(timeText($0))" } ?? "timeouts",
-        effect: effects.joined(separator: ". "), loss: "none")
+        effect: effects.joined(separator: ". "),
+        loss: losses.isEmpty ? "none" : unique(losses).joined(separator: ". "))
     }
     let stores = graph.stores.filter {
       !$0.isSourceOfTruth && $0.role != .coordination && !$0.isLocal

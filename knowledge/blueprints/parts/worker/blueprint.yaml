@@ -45,6 +45,9 @@ figures:
   # Without keys, only time shows that an earlier attempt is no longer on its way.
   waits_for_quiet: is_careful && routes.exists(r, r.lookup && !r.keys)
   can_be_unknown: is_careful && routes.exists(r, !r.lookup)
+  # After an unknown outcome, such a call is not repeated.
+  is_bare: is_careful && routes.exists(r, !r.lookup && !r.keys)
+  drops_unknown: is_bare && may_drop
   without_lookup: routes.filter(r, !r.lookup && !r.is_repeat).map(r, r.name)
   lease: "tidy(is_local ? 60.0 : waits_for_quiet ? quiet : max(30.0, 2.0 * call_timeout + 10.0))"
   can_expire: give_up != null || most_attempts != null && may_repeat
