@@ -43,7 +43,8 @@ extension ScoreComparison {
         }
         return list(stores, separator: ", ")
       },
-      row("Requirements", \.requirementCounts),
+      isSameSpec && old.verdict != nil && new.verdict != nil
+        ? row("Needs", \.needCounts) : row("Requirements", \.requirementCounts),
     ]
     let missed = (old.requirements + new.requirements).filter { $0.status == .missed }
     let statuses = unique(missed.map(\.key)).map { key in
@@ -93,6 +94,15 @@ extension ScoreComparison {
 }
 
 extension ScoredDesign {
+  /// The counts in the proposal's headline.
+  fileprivate var needCounts: String {
+    let counts = Answer.Status.allCases.compactMap { status -> String? in
+      let count = verdict?.count(status) ?? 0
+      return count == 0 ? nil : "\(count) \(status.rawValue.replacing("-", with: " "))"
+    }
+    return counts.isEmpty ? "none" : counts.joined(separator: ", ")
+  }
+
   fileprivate var requirementCounts: String {
     let counts = [Requirement.Status.met, .unconfirmed, .missed].compactMap { status -> String? in
       let count = requirements.count { $0.status == status }

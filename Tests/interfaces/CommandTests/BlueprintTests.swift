@@ -73,6 +73,13 @@ import Testing
     #expect(review.contains("**It misses** `deadline`") && !review.contains("**Approve.**"))
   }
 
+  @Test func `a comparison counts the needs that a blueprint misses`() throws {
+    let spec = Self.jobs.replacing("rate: 5/s", with: "rate: 50/s")
+    let summary = try Tool.run("design", "-", "--without", "rds", input: spec).errors
+    #expect(summary.contains("| `deadline` | **missed** for `jobs` | **missed** for `jobs` |"))
+    #expect(summary.contains(/\| Needs \| \d+ met, \d+ missed \|/))
+  }
+
   @Test func `refunds leave the provider's quota to the payments`() throws {
     let report = try Tool.run("analyze", "-", "--evidence", "none", input: Self.receipts).output
     #expect(report.contains("start at most 60/s of the 100/s"))

@@ -21,24 +21,29 @@ package struct ScoredDesign: Sendable {
   package let score: Score
   package let isProposal: Bool
   package let requirements: [Requirement]
+  /// `nil` unless the design was proposed in this run.
+  package let verdict: ProposalVerdict?
 
   /// The design that a spec describes.
   package init(_ analysis: Analysis, isProposal: Bool = false) {
-    self.init(
-      analysis, score: Score(analysis), source: isProposal ? nil : analysis, isProposal: isProposal)
+    var target = TargetDesign(analysis: analysis)
+    target.blueprints = (try? BlueprintDesign.all(in: analysis)) ?? []
+    target.isProposal = isProposal
+    self.init(target, of: isProposal ? nil : analysis)
   }
 
   /// The target design of a spec.
-  package init(_ target: TargetDesign, of source: Analysis) {
-    self.init(target.analysis, score: target.score, source: source, isProposal: target.isProposal)
-  }
-
-  private init(_ analysis: Analysis, score: Score, source: Analysis?, isProposal: Bool) {
-    self.analysis = analysis
-    self.score = score
+  package init(_ target: TargetDesign, of source: Analysis?) {
+    analysis = target.analysis
+    score = target.score
     self.source = source
-    self.isProposal = isProposal
-    requirements = Self.requirements(of: analysis, misses: score.misses)
+    isProposal = target.isProposal
+    verdict = target.verdict
+    requirements =
+      Self.requirements(of: target.analysis, misses: target.score.misses)
+      + target.missedUseNeeds.map {
+        Requirement(subject: $0.need.path[1], key: $0.need.key, status: .missed)
+      }
   }
 
   /// Whether a spec has no architecture to score.

@@ -42,12 +42,19 @@ extension NeedsTable {
 }
 
 extension TargetDesign {
-  /// The needs that the blueprints of an existing system miss, as Markdown. No rule can report these.
+  /// The needs under `uses` that are missed. Neither a rule nor the score knows these.
+  var missedUseNeeds: [ProposalVerdict.Row] {
+    guard !blueprints.isEmpty else { return [] }
+    return NeedsTable(target: self, findings: []).rows.filter {
+      $0.answer.status == .missed && $0.need.path[0] == "uses"
+    }
+  }
+
+  /// Those needs as Markdown, for an existing system.
   package var blueprintMisses: [String] {
-    guard !blueprints.isEmpty, !isProposal else { return [] }
-    return NeedsTable(target: self, findings: []).rows.compactMap { row in
-      guard row.answer.status == .missed, row.need.path[0] == "uses" else { return nil }
-      return "**It misses** \(code(row.need.key)) for \(code(row.need.path[1])). \(row.answer.how)"
+    guard !isProposal else { return [] }
+    return missedUseNeeds.map {
+      "**It misses** \(code($0.need.key)) for \(code($0.need.path[1])). \($0.answer.how)"
     }
   }
 }
