@@ -129,6 +129,11 @@
       - stores: {c: {product: cosmosdb, settings: {consistency_level: Strong, enableMultipleWriteLocations: "true"}}}
       - stores: {leases: {product: kubernetes-lease, role: coordination, settings: {leaseDuration: 10s, renewDeadline: 15s}}}
       - stores: {q: {product: rabbitmq, role: broker, version: "4.1", settings: {ha-mode: all}}}
+      - topology: {regions: {r: {zones: [a, b]}}}
+        stores:
+          source: {product: postgresql, version: "16", replicas: [r/a, r/b]}
+          other: {product: postgresql, version: "17"}
+          connector: {product: debezium, settings: {slot.failover: "true"}, depends_on: [source]}
       - topology: {regions: {r: {zones: [a, b, c]}}}
         stores: {db: {product: mongodb, version: "7.0", settings: {readPreference: secondaryPreferred}, replicas: [r/a, r/b, r/c]}}
         data: {stock: {store: db}, order: {store: db}}

@@ -635,6 +635,7 @@
       - >-
         operation.reads.exists(d, d.is_original && !d.only_follows && !d.is_log && d.writers.exists(w,
         known(w.service.name) && w.service.name == operation.service.name && size(w.consumes) == 0 && !known(w.every)))
+  refuted_by: read-your-writes
   when:
     - size(operation.requirements.session) == 0
     - "'read-your-writes' in operation.needs.session || shows_what_is_saved"
@@ -697,6 +698,9 @@
         stores: {db: {product: custom, replicas: [r/a, r/b], guarantees: {reads: linearizable, writes: linearizable, replication: async}}}
         data: {settings: {store: db, class: preferences}}
         operations: {load-settings: {reads: [settings], reads_from: leader, session_by: none}, save: {writes: [settings]}}
+      - stores: {db: {product: postgresql}, cache: {product: redis, role: cache, cache: {ttl: 60s, invalidation: before-ack}}}
+        data: {settings: {stores: [db, cache], class: preferences}}
+        operations: {load-settings: {follows: save, reads: settings, reads_from: cache, session_by: none}, save: {writes: settings}}
 
 - id: causal-order-missed
   title: "Causality violation: an effect can be seen before its cause"

@@ -72,8 +72,11 @@ profiles:
 refuses:
   - when:
       - store.settings['slot.failover'] == 'true'
-      - system.stores.exists(s, s.product == 'postgresql' && s.feed_lost_at_failover)
-      - system.stores.all(s, s.product != 'postgresql' || !version_at_least(s.version, '17'))
+      - system.stores.exists(s, s.product == 'postgresql' && s.feed_lost_at_failover && !version_at_least(s.version, '17'))
+      # A newer database can be the source only if the connector depends on it, or its writers publish events.
+      - >-
+        !system.stores.exists(s, s.product == 'postgresql' && version_at_least(s.version, '17') &&
+        (s.name in store.depends_on || size(store.depends_on) == 0 && s.writers.exists(o, size(o.publishes) > 0)))
     what: >-
       slot.failover has no effect before PostgreSQL 17, so a promoted standby does not have the slot and changes are
       missed
