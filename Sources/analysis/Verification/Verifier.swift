@@ -156,13 +156,19 @@ package struct VerificationReport: Sendable {
   package var unmodeled: [String] { checker.design.unmodeled }
 
   /// The violations. Those that pass the reporting threshold come first, then the stated ones,
-  /// and the remaining order is by weight.
+  /// and the remaining order is by weight. One cause can break an invariant or the convergence of
+  /// several items. Those follow their names, so that the order of the spec does not decide which is reported.
   package var violations: [PropertyViolation] {
     let all = checks.flatMap(\.violations)
-    let ranked = all.enumerated().map {
-      ($1.isReported ? 0 : 1, $1.basis == .stated ? 0 : 1, -$1.weight, $0)
+    let starts = Dictionary(zip(all.map(\.check.property), all.indices), uniquingKeysWith: min)
+      .filter { [.invariant, .convergence].contains($0.key) }
+    let ranked = all.enumerated().map { index, violation in
+      (
+        violation.isReported ? 0 : 1, violation.basis == .stated ? 0 : 1, -violation.weight,
+        starts[violation.check.property] ?? index, violation.check.subject, index
+      )
     }
-    return ranked.sorted(by: <).map { all[$0.3] }
+    return ranked.sorted(by: <).map { all[$0.5] }
   }
 
   package func explain(_ violation: PropertyViolation) -> Explanation {

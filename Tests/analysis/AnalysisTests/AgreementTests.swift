@@ -224,4 +224,22 @@ extension ProjectKnowledge {
     #expect(analysis.operations[0].subject.record["refused_when_cut"] == .texts(["eu–us"]))
     #expect(analysis.findings.contains { $0.rule.id == "refuses-where-it-must-go-on" })
   }
+
+  @Test(arguments: [("checking", "savings"), ("savings", "checking")])
+  func `a violation of two items is reported on the same one in either order`(
+    one: String, other: String
+  ) throws {
+    let analysis = try analyze(
+      """
+      stores: {db: {product: postgresql, settings: {default_transaction_isolation: repeatable read}}}
+      data:
+        \(one): {store: db, class: money, invariants: [non-negative]}
+        \(other): {store: db, class: money, invariants: [non-negative]}
+      operations:
+        from-\(one): {reads: [checking, savings], writes: \(one), guard: none}
+        from-\(other): {reads: [checking, savings], writes: \(other), guard: none}
+      """, with: ProjectKnowledge.base)
+    #expect(
+      analysis.findings.filter { $0.rule.id == "invariant" }.map(\.subject.name) == ["checking"])
+  }
 }
