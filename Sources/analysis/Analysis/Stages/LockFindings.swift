@@ -9,8 +9,6 @@ struct LockFindings {
   private static let twoHolders = "lock-without-fencing"
   /// A lease that outlasts the usual pauses and network partitions.
   private static let longLease = Duration.seconds(300)
-  /// The lowest weight in `weights.yaml` at which incorrect data of a class is a serious problem.
-  private static let seriousStake = 4
 
   /// Lowers to medium the findings about a lock that protects little, or that seldom fails.
   func rated(_ found: FindingFilter.Found) -> FindingFilter.Found {
@@ -37,7 +35,7 @@ struct LockFindings {
           && holder.writes.allSatisfy { item in
             item.value.invariants.isEmpty
               && item.value.dataClass.map { weights.stake[$0.value.rawValue] ?? 0 } ?? .max
-                < Self.seriousStake
+                < FindingWeights.seriousStake
           }
       }
   }

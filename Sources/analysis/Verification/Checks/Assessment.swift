@@ -12,8 +12,6 @@ struct Assessment {
   /// The stale write that gets the blame instead of the culprit.
   var blamed: Witness.StaleWrite?
 
-  /// The lowest weight in `weights.yaml` at which incorrect data of a class is a serious problem.
-  private static let seriousStake = 4
   /// The weight of money, orders and other business records.
   private static let businessStake = 6
 
@@ -183,9 +181,9 @@ struct Assessment {
     let isLowValue = Self.negligibleClasses.contains(stake) || canBeRebuilt
     let repeatsCountedCall = stake == .counter && property == .atMostOnce && isAboutCall
     // The data says little about what a call does, unless it is a business record.
-    let seriousWeight = isAboutCall ? Self.businessStake : Self.seriousStake
+    let seriousWeight = isAboutCall ? Self.businessStake : FindingWeights.seriousStake
     return Impact(
-      stake: stake, weight: weight, matters: isRequired || weight >= Self.seriousStake,
+      stake: stake, weight: weight, matters: isRequired || weight >= FindingWeights.seriousStake,
       isSerious: isRequired || weight >= seriousWeight,
       isNegligible: isLowValue && !isRequired && !repeatsCountedCall)
   }
