@@ -79,6 +79,7 @@ struct Planner: Sendable {
       case .noOrphan: orphanGroups(item: subject)
       case .reconciliation: reconciliationGroups(item: subject)
       }
+    guard !planned.isEmpty else { return nil }
     let own = planned.filter { !$0.operations.contains(where: design.blueprintOperations.contains) }
     let groups = (own + aloneGroups(for: own, subject: subject)).flatMap(withEachDelivery).flatMap(
       withUnlistedTransitions)

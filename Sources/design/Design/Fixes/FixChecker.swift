@@ -37,15 +37,24 @@ package struct FixChecker: Sendable {
     return editor.value.applying(fixes.edits.filter(own.contains), of: fixes)
   }
 
+  private func budget(minimumAnalyses: Int) -> Int {
+    max(
+      Self.workLimit / max(analysis.facts.file.bytes.count, 1),
+      minimumAnalyses * (Self.analysisCost + 1))
+  }
+
+  /// Whether the work limit allows at least one analysis of this spec.
+  func canCheck(minimumAnalyses: Int) -> Bool {
+    budget(minimumAnalyses: minimumAnalyses) > Self.analysisCost
+  }
+
   /// Checks the alternatives of each finding in turn, until one passes or the work limit is reached.
   ///
   /// - Parameter minimumAnalyses: The work that is allowed however large the spec is.
   /// - Returns: By fingerprint, the fix that passed, or else the last one that was tried.
   package func check(_ alternatives: [[SpecFix]], minimumAnalyses: Int = 0) -> [String: CheckedFix]
   {
-    var budget = max(
-      Self.workLimit / max(analysis.facts.file.bytes.count, 1),
-      minimumAnalyses * (Self.analysisCost + 1))
+    var budget = budget(minimumAnalyses: minimumAnalyses)
     var states = minimumAnalyses > 0 ? Int.max : Self.stateLimit
     var results: [String: CheckedFix] = [:]
     var open = alternatives.filter { !$0.isEmpty }

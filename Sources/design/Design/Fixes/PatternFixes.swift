@@ -8,6 +8,7 @@ extension FixChecker {
   package func checkFixes(of findings: [Finding], minimumAnalyses: Int = 0) -> [String: CheckedFix]
   {
     var results = check(findings.map(analysis.proposedFixes), minimumAnalyses: minimumAnalyses)
+    guard canCheck(minimumAnalyses: minimumAnalyses) else { return results }
     let open = findings.filter { finding in
       results[finding.fingerprint].map { ![nil, .notChecked].contains($0.failure) } != false
     }
