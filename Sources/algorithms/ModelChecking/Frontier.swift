@@ -98,7 +98,7 @@ package struct Frontier: ~Copyable {
     let successor =
       successors.count < stateLimit
       ? successors.insert(scratch, origin: 0) : successors.index(of: scratch)
-    // So many states will fill the table too, but the search can still find a violation before that.
+    // The deferred states would fill the table too, but the search can still find a violation first.
     guard let successor else { return }
     while deferred.count <= level { deferred.append([]) }
     deferred[level].append(
