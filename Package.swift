@@ -18,7 +18,7 @@ let hotModules: Set = [
 ]
 /// These only arrange the results of other modules, so release builds do not optimize them.
 let coldModules: Set = [
-  "Checklist", "Design", "StoreSchemas", "ReportDiff", "DesignReview", "HTMLPages", "HandbookPages",
+  "Checklist", "StoreSchemas", "ReportDiff", "DesignReview", "HTMLPages", "HandbookPages",
   "DSDesignKit", "Calculators", "AgentServer", "dsdesign", "ProtocolReports",
 ]
 

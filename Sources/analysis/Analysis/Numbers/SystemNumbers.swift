@@ -119,7 +119,11 @@ public struct OperationNumbers: Sendable {
   /// Whether `availability` is only an upper bound, because the operation that handles one of the
   /// calls is unknown.
   package var isAvailabilityBound: Bool {
-    numbers.route.omitsComponents || numbers.survival.single.contains(where: \.outcome.needsRestart)
+    numbers.route.omitsComponents || needsRestart
+  }
+  /// Whether some single failure stops the operation until a component is restarted.
+  package var needsRestart: Bool {
+    numbers.survival.single.contains(where: \.outcome.needsRestart)
   }
   /// Whether `availability` is `nil` because the dependencies are too interconnected to evaluate.
   public var isAvailabilityLeftOut: Bool { numbers.isAvailabilityLeftOut }

@@ -61,10 +61,10 @@ package struct RequirementVerdicts: Sendable {
       .map(\.record.path)
     return analysis.operations[index].verdicts.map { verdict in
       let found = paths.filter { verdict.kind != .dataLoss || !onlyRead.contains($0) }
-        .flatMap { threats[Key(path: $0, kind: verdict.kind)] ?? [] }
+        .compactMap { threats[Key(path: $0, kind: verdict.kind)] }
       guard !found.isEmpty, verdict.status != .notMet else { return verdict }
       var verdict = verdict
-      verdict.threat = found.first { !$0.isPresumed }
+      verdict.threat = found.joined().first { !$0.isPresumed }
       verdict.status = verdict.hasGap && verdict.threat != nil ? .notMet : .atRisk
       return verdict
     }

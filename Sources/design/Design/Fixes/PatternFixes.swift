@@ -1,5 +1,6 @@
 import Analysis
 import Knowledge
+import Parallel
 import SystemModel
 
 extension FixChecker {
@@ -7,7 +8,8 @@ extension FixChecker {
   /// finding's rule under `fixes`, and those are returned only if they pass.
   package func checkFixes(of findings: [Finding], minimumAnalyses: Int = 0) -> [String: CheckedFix]
   {
-    var results = check(findings.map(analysis.proposedFixes), minimumAnalyses: minimumAnalyses)
+    let proposed = Chunks.map(findings) { $0.map(analysis.proposedFixes) }.flatMap(\.self)
+    var results = check(proposed, minimumAnalyses: minimumAnalyses)
     guard canCheck(minimumAnalyses: minimumAnalyses) else { return results }
     let open = findings.filter { finding in
       results[finding.fingerprint].map { ![nil, .notChecked].contains($0.failure) } != false

@@ -143,6 +143,14 @@ extension Brief {
   func placements(of archetype: Archetype, in layout: StoreLayout, named product: String? = nil)
     -> [Placement]
   {
+    knownPlacements.value(for: [archetype.id, layout.id, product]) {
+      rankedPlacements(of: archetype, in: layout, named: product)
+    }
+  }
+
+  private func rankedPlacements(
+    of archetype: Archetype, in layout: StoreLayout, named product: String?
+  ) -> [Placement] {
     let ranked = archetype.products.indices.compactMap { position -> (Placement, [Int])? in
       let placement = Placement(archetype: archetype, position: position, layout: layout)
       let offering = placement.offering

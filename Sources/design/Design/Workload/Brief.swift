@@ -1,5 +1,6 @@
 import Analysis
 import Knowledge
+import Parallel
 import SystemGraph
 import SystemModel
 import YAMLDocument
@@ -24,6 +25,8 @@ struct Brief: Sendable {
 
   /// The options that may not be used for a subject, because what they added failed the analysis.
   var withheld: Set<[String]> = []
+  /// The results of `placements`, which every candidate asks for.
+  let knownPlacements = Memo<[String?], [Placement]>()
 
   /// The region that is assumed if the spec has none.
   static let defaultRegion = "main"

@@ -18,6 +18,8 @@ public final class Product: Sendable {
   public let managed: Hosting
   public let location: SourceLocation
   let links: ProductLinks
+  /// The product's names, normalized for comparison.
+  let keys: [String]
   /// The product that this one inherits from and overrides.
   package let base: Product?
   package let engines: [Product]
@@ -50,6 +52,7 @@ public final class Product: Sendable {
     self.managed = managed
     self.location = location
     self.links = links
+    keys = ([id, name] + otherNames).map(Self.key)
     base = nil
     engines = []
     known = details
@@ -65,6 +68,7 @@ public final class Product: Sendable {
     managed = own.managed
     location = own.location
     links = own.links
+    keys = own.keys
     self.base = base
     self.engines = engines + (base?.engines ?? [])
     known =
@@ -75,9 +79,6 @@ public final class Product: Sendable {
 
   /// Whether `name` matches the product's ID, its display name or an alias.
   public func isCalled(_ name: String) -> Bool { keys.contains(Self.key(name)) }
-
-  /// The product's names, normalized for comparison.
-  var keys: [String] { ([id, name] + otherNames).map(Self.key) }
 
   /// Normalizes a name by dropping case, spaces and punctuation.
   static func key(_ name: String) -> String {

@@ -3,12 +3,13 @@ import JSONDocument
 import Markup
 
 /// The members of a finding in the JSON report that describe its fix.
-struct FixJSON {
+final class FixJSON: Sendable {
   private let report: Report
   private let presenter: FindingPresenter
 
   init(_ report: Report) {
-    (self.report, presenter) = (report, FindingPresenter(report))
+    self.report = report
+    presenter = FindingPresenter(report)
     // Checking the fixes uses every core, so it must not start while findings are being rendered.
     for finding in report.analysis.findings { _ = report.checkedFix(for: finding) }
   }

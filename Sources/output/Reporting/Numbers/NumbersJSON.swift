@@ -3,8 +3,10 @@ import JSONDocument
 import Knowledge
 
 /// A report's estimates as JSON. Keys include their units.
-struct NumbersJSON {
-  let analysis: Analysis
+final class NumbersJSON: Sendable {
+  private let analysis: Analysis
+
+  init(analysis: Analysis) { self.analysis = analysis }
 
   private var numbers: SystemNumbers { analysis.numbers }
 
@@ -74,20 +76,20 @@ struct NumbersJSON {
 
   var system: JSONSection {
     let details = numbers.details
-    let retries = JSONSection(details.retries) {
+    let retries = JSONSection(details.retries) { [self] in
       [
         "operation": .string($0.operation), "chain": texts($0.chain),
         "worst_factor": time($0.worstFactor),
       ]
     }
-    let timeouts = JSONSection(details.timeouts) {
+    let timeouts = JSONSection(details.timeouts) { [self] in
       [
         "operation": .string($0.operation), "timeout_ms": time($0.timeoutMilliseconds),
         "callee": .string($0.callee), "p99_ms": time($0.p99Milliseconds),
         "stated": .bool($0.isStated), "late_share": share($0.lateShare),
       ]
     }
-    let fartherCopies = JSONSection(details.fartherCopies) {
+    let fartherCopies = JSONSection(details.fartherCopies) { [self] in
       [
         "store": .string($0.store), "without": texts($0.near), "waits_for": .string($0.next),
         "now_ms": time($0.nowMilliseconds), "then_ms": time($0.thenMilliseconds),

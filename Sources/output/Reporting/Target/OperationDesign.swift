@@ -136,7 +136,7 @@ struct OperationDesign {
     let isStrong = model.availability == .unavailable
     let hasLeader = stores.contains(where: \.scheme.hasLeader)
     let waiting =
-      numbers.losses.contains(where: \.outcome.needsRestart)
+      numbers.needsRestart
       ? "down until restarted" : hasLeader ? "waits for failover" : "rejects requests"
     let worst = numbers.cutOff.count > 1 ? numbers.cutOff.map(\.outcome.state).max() : nil
     switch worst {
