@@ -136,6 +136,7 @@ public struct Analyzer: Sendable {
   private let knowledge: KnowledgeBase
   private var earlier: VerificationReport?
   private var targets: Set<Check.ID>?
+  var simulations: QuorumSimulation.Cache?
 
   /// - Parameter knowledge: The knowledge base, which must have loaded without errors.
   public init(knowledge: KnowledgeBase) { self.knowledge = knowledge }
@@ -147,6 +148,7 @@ public struct Analyzer: Sendable {
     targets = findings?.violatedChecks
     knowledge = analysis.knowledge
     earlier = analysis.verification
+    simulations = analysis.facts.simulations
   }
 
   /// Builds only the facts and requirements, for queries.
@@ -159,7 +161,9 @@ public struct Analyzer: Sendable {
     facts: FactBase, needs: [Needs]
   ) {
     let description = description.namingProducts(by: knowledge)
-    let (facts, _) = FactBuilder(description, file: file, knowledge: knowledge).build()
+    let (facts, _) = FactBuilder(
+      description, file: file, knowledge: knowledge, simulations: simulations
+    ).build()
     return (facts, fillNeeds(facts).0.map(\.needs))
   }
 
@@ -174,7 +178,9 @@ public struct Analyzer: Sendable {
     _ description: SystemDescription, in file: SourceFile, options: AnalysisOptions = .init()
   ) -> Analysis {
     let description = description.namingProducts(by: knowledge)
-    let (facts, numbers) = FactBuilder(description, file: file, knowledge: knowledge).build()
+    let (facts, numbers) = FactBuilder(
+      description, file: file, knowledge: knowledge, simulations: simulations
+    ).build()
     let graph = facts.graph
     let (operations, dataNeeds) = fillNeeds(facts)
     let (decided, decisionQuestions) = options.isQuick ? ([], []) : decide(facts)

@@ -214,6 +214,32 @@ import Testing
     #expect(staleness.freshAtOnce == 0)
   }
 
+  @Test func `an edit reuses only the simulations of the quorums that it leaves unchanged`() throws
+  {
+    func analysis(reading level: String) throws -> Analysis {
+      try analyze(
+        """
+        topology: {regions: {us: {zones: [a, b, c, d, e]}}}
+        stores:
+          db:
+            product: cassandra
+            replicas: [us/a, us/b, us/c, us/d, us/e]
+            settings: {replication_factor: 5, write_consistency: ONE, read_consistency: \(level)}
+        data: {x: {store: db}}
+        operations: {put: {writes: [x]}, view: {reads: [x]}}
+        """, with: ProjectKnowledge.base)
+    }
+    let original = try analysis(reading: "ONE")
+    let alone = try analysis(reading: "QUORUM")
+    let edited = Analyzer(following: original).analyze(alone.description, in: alone.facts.file)
+    #expect(edited.facts.simulations === original.facts.simulations)
+    #expect(alone.facts.simulations !== original.facts.simulations)
+    #expect(try numbers(original, "view").staleness?.quorum?.read == 1)
+    let staleness = try #require(try numbers(edited, "view").staleness)
+    #expect(staleness.quorum?.read == 3)
+    #expect(try staleness.freshAtOnce == numbers(alone, "view").staleness?.freshAtOnce)
+  }
+
   static let fiveRegions = """
     topology:
       regions:

@@ -13,7 +13,8 @@ extension FactBase: SpecFacts {
     of edited: SystemDescription, in file: SourceFile, knowledge: KnowledgeBase,
     withRequirements: Bool
   ) -> any SpecFacts {
-    let analyzer = Analyzer(knowledge: knowledge)
+    var analyzer = Analyzer(knowledge: knowledge)
+    analyzer.simulations = simulations
     return withRequirements
       ? analyzer.facts(of: edited, in: file) : analyzer.guarantees(of: edited, in: file)
   }

@@ -36,9 +36,11 @@ public final class FactBase: @unchecked Sendable {
   var marginPresumptions: [ObjectIdentifier: Presumption] = [:]
   /// The estimates of each operation, in spec order.
   var estimates: [OperationNumbers] = []
+  let simulations: QuorumSimulation.Cache
 
-  init(file: SourceFile, graph: Graph) {
+  init(file: SourceFile, graph: Graph, simulations: QuorumSimulation.Cache) {
     self.file = file
+    self.simulations = simulations
     self.graph = graph
   }
 

@@ -18,14 +18,18 @@ struct FactBuilder: @unchecked Sendable {
   private let base: FactBase
   let graph: Graph
   private let assumed: AssumedValues
-  init(_ description: SystemDescription, file: SourceFile, knowledge: KnowledgeBase) {
+
+  init(
+    _ description: SystemDescription, file: SourceFile, knowledge: KnowledgeBase,
+    simulations: QuorumSimulation.Cache? = nil
+  ) {
     self.description = description
     self.knowledge = knowledge
     assumed = AssumedValues(knowledge)
     graph = Graph(
       description,
       distances: Distances(description, known: knowledge.regions, defaults: assumed.distances))
-    base = FactBase(file: file, graph: graph)
+    base = FactBase(file: file, graph: graph, simulations: simulations ?? .init())
   }
 
   /// - Parameter overrides: The settings that replace those in the spec, keyed by store name.
@@ -33,7 +37,8 @@ struct FactBuilder: @unchecked Sendable {
     let (system, products) = fillComponents(overrides: overrides)
     // The budgets read no facts or estimates, so another core computes them meanwhile.
     let budgets = Background { BudgetSheet(graph, knowledge: knowledge) }
-    let numbers = NumbersBuilder(graph: graph, assumed: assumed).build()
+    let numbers = NumbersBuilder(graph: graph, assumed: assumed, simulations: base.simulations)
+      .build()
     base.estimates = numbers.operations
     fillOperations(products, numbers)
     base.budgets = budgets.take()

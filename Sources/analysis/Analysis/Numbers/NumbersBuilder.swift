@@ -8,6 +8,7 @@ import SystemGraph
 struct NumbersBuilder {
   let graph: Graph
   let assumed: AssumedValues
+  var simulations = QuorumSimulation.Cache()
 
   func build() -> SystemNumbers {
     let parts = AccessLatency(
@@ -112,7 +113,7 @@ struct NumbersBuilder {
         ).estimate()
       },
       staleness: StalenessModelBuilder(
-        route: route, shapes: latency.shapes, latency: latency.parts
+        route: route, shapes: latency.shapes, latency: latency.parts, simulations: simulations
       ).estimate())
   }
 

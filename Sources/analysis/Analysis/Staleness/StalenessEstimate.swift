@@ -112,16 +112,18 @@ struct StalenessModelBuilder {
   let route: Route
   let shapes: [ComponentShape]
   let latency: AccessLatency
-  /// The number of simulated trials, which is enough for two significant digits of the 99.9th
-  /// percentile.
-  static let trials = 10_000
+  let simulations: QuorumSimulation.Cache
   /// The region of the instance being estimated, if the store is deployed per region.
   private var site: String?
 
-  init(route: Route, shapes: [ComponentShape], latency: AccessLatency) {
+  init(
+    route: Route, shapes: [ComponentShape], latency: AccessLatency,
+    simulations: QuorumSimulation.Cache
+  ) {
     self.route = route
     self.shapes = shapes
     self.latency = latency
+    self.simulations = simulations
   }
 
   private var distances: Distances { latency.distances }
@@ -345,31 +347,13 @@ struct StalenessModelBuilder {
           $0 == near ? 0 : distances.expected(near, $0).milliseconds / 2
         })
     }
-    let every = (1...copies).flatMap { read in
-      (1...copies).map { StalenessModel.Choice(read: read, write: $0) }
-    }
-    let wanted = copies <= 5 ? every : [StalenessModel.Choice(read: read, write: write)]
     guard
       let model = try? StalenessModel(
         replicas: copies, delays: .linkedInSSD, writers: writers.map(origin),
-        readers: readers.map(origin)),
-      let results = try? model.simulate(wanted, trials: Self.trials, seed: 1),
-      let own = results.first(where: { $0.choice.read == read && $0.choice.write == write })
+        readers: readers.map(origin))
     else { return .none }
-    let choices = results.map {
-      StalenessEstimate.Choice(
-        read: $0.choice.read, write: $0.choice.write,
-        freshAtOnce: $0.probabilityFresh(afterMilliseconds: 0),
-        freshAfterMilliseconds: $0.millisecondsUntilFresh(probability: 0.999),
-        readMilliseconds: $0.readLatency.milliseconds(atQuantile: 0.999),
-        writeMilliseconds: $0.writeLatency.milliseconds(atQuantile: 0.999))
-    }
-    return StalenessEstimate(
-      cause: .partialQuorum, freshAtOnce: own.probabilityFresh(afterMilliseconds: 0),
-      freshAfterMilliseconds: own.millisecondsUntilFresh(probability: 0.999),
-      quorum: .init(
-        read: read, write: write, copies: copies, copiesInRegion: writing.inRegion),
-      choices: choices, keys: AssumedKeySet()
-    ) { own.probabilityFresh(afterMilliseconds: $0) }
+    let simulation = QuorumSimulation(
+      model: model, read: read, write: write, copiesInRegion: writing.inRegion)
+    return simulations.value(for: simulation, simulation.run)
   }
 }

@@ -28,7 +28,7 @@ final class Workload: Sendable {
     }
     guard let (spec, file) = tree.read(for: brief) else { return nil }
     self.brief = brief
-    (facts, allNeeds) = Analyzer(knowledge: brief.knowledge).requirements(of: spec, in: file)
+    (facts, allNeeds) = Analyzer(following: brief.analysis).requirements(of: spec, in: file)
   }
 
   func needs(of operation: OperationNode) -> Needs {
