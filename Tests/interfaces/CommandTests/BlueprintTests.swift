@@ -180,6 +180,8 @@ import Testing
       contentsOf: Self.folder.appending(path: "saga/examples/onboarding.yaml"), encoding: .utf8)
     let report = try proposal(saga + "operations: {tenants.run: {requirements: {deadline: 45m}}}")
     #expect(report.contains("| `deadline: 45m` for `tenants.run` | Not designed |"))
+    let opening = report.components(separatedBy: "\n## ")[0]
+    #expect(opening.contains("- **Not designed:** `deadline: 45m` for `tenants.run`."))
   }
 
   @Test func `all data of a use stays in the tenant's home`() throws {

@@ -29,7 +29,8 @@ package struct ProposalReport {
       return view
     }
     let tradeOffs = DesignTradeOffs(report, sections)
-    view["shortfalls"] = TargetSections.list(tradeOffs.shortfalls)
+    let undesigned = target.verdict.map { VerdictText($0).undesigned } ?? []
+    view["shortfalls"] = TargetSections.list(tradeOffs.shortfalls + undesigned)
     view["context"] = context
     view["blueprints"] = BlueprintSections(sections).approach
     view["blueprintTradeOffs"] = BlueprintSections(sections).tradeOffs

@@ -85,9 +85,14 @@ package struct VerdictText {
   }
 
   /// A line for each answer that is a miss.
-  package var misses: [String] {
-    groups.filter { $0[0].answer.status == .missed }.map {
-      "**It misses** \(Self.needs($0)). \($0[0].answer.how)"
+  package var misses: [String] { lines(.missed, after: "**It misses**") }
+
+  /// A line for each reason why needs are not designed.
+  var undesigned: [String] { lines(.notDesigned, after: "**Not designed:**") }
+
+  private func lines(_ status: Answer.Status, after lead: String) -> [String] {
+    groups.filter { $0[0].answer.status == status }.map {
+      "\(lead) \(Self.needs($0)). \($0[0].answer.how)"
     }
   }
 
