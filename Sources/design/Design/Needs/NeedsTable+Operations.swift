@@ -118,13 +118,13 @@ extension NeedsTable {
     if key == .availability, let names = codes(unrated.map(\.name)) {
       let own =
         numbers.availability.map {
-          " At an assumed 99.9%, the estimate is \(Self.percent($0.availability))."
+          " At an assumed 99.9%, the estimate is \(NumberText.percent($0.availability))."
         } ?? ""
       return .notDesigned("It depends on \(names), whose `availability` the spec omits.\(own)")
     }
     if key == .availability, let estimate = numbers.availability {
       return .notDesigned(
-        "The estimate of \(Self.percent(estimate.availability)) is too rough to decide it.")
+        "The estimate of \(NumberText.percent(estimate.availability)) is too rough to decide it.")
     }
     return .notDesigned("The analysis cannot compute it from the spec.")
   }
@@ -144,7 +144,7 @@ extension NeedsTable {
     switch key {
     case .availability:
       return numbers.availability.map {
-        .met("Estimated at \(Self.percent($0.availability)).", figure: 1 - $0.availability)
+        .met("Estimated at \(NumberText.percent($0.availability)).", figure: 1 - $0.availability)
       }
     case .latency:
       guard let estimate = numbers.latency, let last = required.latency?.value.entries.last else {
@@ -209,10 +209,6 @@ extension NeedsTable {
     case .deadline: return budget(.deadline, of: [operation])
     default: return nil
     }
-  }
-
-  private static func percent(_ availability: Double) -> String {
-    NumberText.percent(1 - rounded(1 - availability, .up))
   }
 
   /// The callees that the outline of an operation calls after the response.

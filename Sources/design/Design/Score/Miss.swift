@@ -195,7 +195,9 @@ extension Miss {
     case .availability:
       let target = required.availability?.value.fraction ?? 0
       let estimate = numbers.availability?.availability ?? 0
-      attained = NumberText.percent(1 - rounded(1 - estimate, .up))
+      attained = NumberText.percent(estimate)
+      // A narrow miss must not round to its target.
+      if attained == stated { attained = NumberText.percent(1 - rounded(1 - estimate, .up)) }
       reason = "the estimate is \(attained), against \(stated)"
       size = Self.atRisk * doublings((1 - estimate) / (1 - target))
     default: break
