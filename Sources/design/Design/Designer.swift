@@ -83,6 +83,7 @@ package enum Designer {
   private static func complete(_ brief: Brief) -> TargetDesign {
     var search = Search(brief)
     search.searchSubsystems()
+    search.mergeStores()
     var finalists: [(design: TargetDesign, candidate: Candidate)] = []
     for candidate in search.ranking.prefix(finalistLimit).map({ search.candidates[$0] }) {
       // A candidate cannot get better by being checked.

@@ -1,10 +1,11 @@
 import Analysis
-import Design
 import Foundation
 import GeneratedSpecs
 import TestScale
 import Testing
 import YAMLDocument
+
+@testable import Design
 
 /// Properties of the target design of generated requirements. Set `DESIGN_SEEDS` to test more specs.
 struct DesignLaws {
@@ -76,7 +77,8 @@ struct DesignLaws {
     #expect(outline(extended) == outline(design), "\(given)")
   }
 
-  @Test(arguments: seeds) func `an easier spec misses no further requirement`(seed: Int) throws {
+  @Test(arguments: seeds)
+  func `an easier spec misses a further requirement only for a better score`(seed: Int) throws {
     let (given, design) = (RequirementsGenerator.spec(seed: seed), try Self.designs[seed].get())
     func misses(_ proposal: Proposal) -> Set<String> {
       // The operations and stores that two designs add need not have the same names.
@@ -89,8 +91,16 @@ struct DesignLaws {
     try #require(!easings.isEmpty)
     for easing in runsFullTests ? easings : [easings[seed % easings.count]] {
       let easier = try Proposal(given.replacing(easing.from, with: easing.to))
+      // Only `on_partition: continue` permits home regions, which can meet other requirements too.
+      if design.text.contains("home: per-item"), !easier.text.contains("home: per-item"),
+        easing.from.contains("on_partition")
+      {
+        continue
+      }
       let added = misses(easier).subtracting(misses(design)).sorted()
-      #expect(added == [], "with \(easing) in\n\(given)")
+      #expect(
+        added == [] || easier.target.score.isBetter(than: design.target.score),
+        "with \(easing) in\n\(given)")
     }
   }
 

@@ -84,6 +84,17 @@ struct PlacementLaws {
     #expect(try rules(split).contains("each-place-decides-alone"), "\(design.text)")
   }
 
+  @Test(arguments: seeds) func `a quorum orders the claims of three or more regions`(seed: Int)
+    throws
+  {
+    guard RegionalGenerator(seed: seed).regions.count >= 3 else { return }
+    let design = try Self.designs[seed].get()
+    let store = try #require(design.target.analysis.facts.graph.item("handles")?.home)
+    #expect(store.commitsAcrossRegions, "\(design.text)")
+    #expect(
+      !design.target.analysis.findings.contains { $0.rule.id == "invariant" }, "\(design.text)")
+  }
+
   @Test(arguments: seeds) func `copies that are written apart meet by a named path`(seed: Int)
     throws
   {
@@ -99,8 +110,8 @@ struct PlacementLaws {
   @Test(arguments: seeds) func `few events need no broker`(seed: Int) throws {
     let design = try Self.designs[seed].get()
     let graph = design.target.analysis.facts.graph
-    // Objects have no table that could serve as their outbox.
-    guard graph.item("records")?.isBlob == false else { return }
+    // Consumers can poll an outbox only in a store with transactions.
+    guard try #require(graph.item("records")?.home).provided.has(.transactions) else { return }
     #expect(!graph.stores.contains { $0.role == .broker }, "\(design.text)")
   }
 

@@ -34,7 +34,8 @@ struct Search {
   private static let workLimit = 300_000
   /// The number of best candidates whose alternatives are tried while something is wrong with them.
   private static let beamWidth = 3
-  /// The most subsystems that are searched alone, and the limit on the analyses that combine them.
+  /// The most subsystems that are searched alone, and the limit on the analyses that combine
+  /// subsystems or stores.
   private static let (subsystemLimit, combinationLimit) = (3, 16)
 
   /// - Parameter start: The choices of the first candidate.
@@ -46,7 +47,7 @@ struct Search {
     var expanded: Set<Int> = []
     while let index = next(besides: expanded) {
       expanded.insert(index)
-      let selections = neighbors(of: candidates[index])
+      let selections = neighbors(of: candidates[index], by: candidates[index].sketch.moves)
       isExhausted = selections.count > budget && index == ranking[0]
       evaluate(Array(selections.prefix(budget)))
       if budget == 0 { break }
@@ -90,11 +91,23 @@ struct Search {
     while budget > 0, let index = ranking.first(where: { $0 >= known }),
       expanded.insert(index).inserted
     {
-      let selections = neighbors(of: candidates[index]) {
+      let moves = candidates[index].sketch.moves.filter {
         $0.changes.keys.allSatisfy { movable.contains($0.subject) }
       }
-      evaluate(Array(selections.prefix(budget)))
+      evaluate(Array(neighbors(of: candidates[index], by: moves).prefix(budget)))
     }
+  }
+
+  /// Tries a single store in place of several, if the best candidate has a flaw or misses a requirement.
+  ///
+  /// An operation reads all its stores in the same way. A product can therefore suit two groups of data
+  /// together, although moving either group alone makes the design worse.
+  mutating func mergeStores() {
+    guard let best = ranking.first.map({ candidates[$0] }),
+      !best.score.flaws.isEmpty || best.score.misses.contains(where: { $0.size > 0 })
+    else { return }
+    budget = Self.budget(for: brief, within: Self.combinationLimit)
+    evaluate(Array(neighbors(of: best, by: best.sketch.merges).prefix(budget)))
   }
 
   /// The indices of the candidates, best first.
@@ -107,10 +120,7 @@ struct Search {
   }
 
   /// The untried selections that differ from a candidate by one move. Remedies come first.
-  private func neighbors(of candidate: Candidate, where isAllowed: (Move) -> Bool = { _ in true })
-    -> [Selection]
-  {
-    let moves = candidate.sketch.moves.filter(isAllowed)
+  private func neighbors(of candidate: Candidate, by moves: [Move]) -> [Selection] {
     let troubled = candidate.score.troubled
     let ordered =
       moves.filter { $0.remedies?.contains(where: troubled.contains) == true }

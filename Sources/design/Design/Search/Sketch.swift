@@ -23,6 +23,8 @@ struct Sketch: Sendable {
   /// The regions that the data of a store must not leave. The list is empty if there is no such limit.
   var permittedRegions: [String: [String]] = [:]
   var moves: [Move] = []
+  /// The moves that replace several stores with a new one.
+  var merges: [Move] = []
   /// The constraints that the sketch ignores, to find out what they cost.
   var broken: [String] = []
   /// Why the sketch cannot be completed.

@@ -50,8 +50,11 @@ struct StoreChoice {
         ?? placements(
           kinds, needs, layouts, product, isDivisible: group.isDivisible,
           prefersPostgreSQL: isTables)
-      let local = known[key]!.filter { $0.layout.has(.localWrites) }
-      return group.isWrittenEverywhere(brief) && !local.isEmpty ? local : known[key]!
+      let all = known[key]!
+      guard group.isWrittenEverywhere(brief) else { return all }
+      // If the regions cannot write independently, a quorum can accept and order their writes.
+      let local = all.filter { $0.layout.has(.localWrites) }
+      return [local, all.filter { $0.layout.id == "quorum" }].first { !$0.isEmpty } ?? all
     }
   }
 
@@ -172,6 +175,7 @@ struct StoreChoice {
         continue
       }
       offerMoves(from: value, members[value]!, store: store, others: unique(values), to: &sketch)
+      offerMerges(of: members[value]!, store: store, to: &sketch)
     }
   }
 
@@ -240,19 +244,14 @@ struct StoreChoice {
   private func offerMoves(
     from value: String, _ members: [Int], store: String, others: [String], to sketch: inout Sketch
   ) {
-    func subjects(_ indices: [Int]) -> [String] {
-      [store, ""] + indices.flatMap { groups[$0].items.map(\.name) + groups[$0].users.map(\.name) }
-    }
     func offer(_ indices: [Int], _ target: String, remedies: [String]?) {
       let moving = indices.filter { fits($0, target) }
       guard target != value, !moving.isEmpty else { return }
-      let changes = Dictionary(
-        uniqueKeysWithValues: moving.map { ("store \(groups[$0].name)", target) })
-      sketch.moves.append(Move(changes: changes, remedies: remedies))
+      sketch.moves.append(move(moving, to: target, remedies: remedies))
     }
     let current = placement(value, for: members[0])
     let declared = members.lazy.compactMap { groups[$0].store }.first.map { "#\($0.name)" } ?? ""
-    let all = subjects(members)
+    let all = subjects(of: members, in: store)
     // The whole store joins another one, or changes its product or layout.
     for other in others { offer(members, other, remedies: nil) }
     var ids: Set<String> = []
@@ -269,7 +268,7 @@ struct StoreChoice {
     }
     // One group leaves for a store of its own.
     for index in members where members.count > 1 && groups[index].store == nil {
-      let own = subjects([index])
+      let own = subjects(of: [index], in: store)
       for other in others { offer([index], other, remedies: own) }
       var kinds: Set<String> = []
       for placement in eligible[index]
@@ -279,6 +278,30 @@ struct StoreChoice {
         offer([index], "\(placement.id)#\(groups[index].name)", remedies: own)
       }
     }
+  }
+
+  /// Offers each store that could hold the groups together with the other data of their operations.
+  private func offerMerges(of members: [Int], store: String, to sketch: inout Sketch) {
+    let users = members.flatMap { groups[$0].users }
+    let related = groups.indices.filter { index in
+      !members.contains(index) && groups[index].users.contains(where: users.contains(identical:))
+    }
+    for placement in eligible[members[0]] where placement.archetype.isGeneral {
+      let joining = related.filter { fits($0, placement.id) }
+      guard !joining.isEmpty, members.allSatisfy({ fits($0, placement.id) }) else { continue }
+      sketch.merges.append(
+        move(members + joining, to: placement.id, remedies: subjects(of: members, in: store)))
+    }
+  }
+
+  private func move(_ indices: [Int], to target: String, remedies: [String]?) -> Move {
+    let changes = indices.map { ("store \(groups[$0].name)", target) }
+    return Move(changes: Dictionary(uniqueKeysWithValues: changes), remedies: remedies)
+  }
+
+  /// The names of everything whose problems another store for the groups could solve.
+  private func subjects(of indices: [Int], in store: String) -> [String] {
+    [store, ""] + indices.flatMap { groups[$0].items.map(\.name) + groups[$0].users.map(\.name) }
   }
 
   private func obstacle(for group: DataGroup) -> String {
