@@ -60,7 +60,11 @@ struct DesignCatalogTests {
     let url = Proposal.fixtures.appending(path: "designs/\(name)")
     let proposal = try Proposal(String(contentsOf: url, encoding: .utf8))
     #expect(!proposal.target.stores.isEmpty)
-    #expect(proposal.target.score.flaws.map(\.text) == [])
+    // A design never changes the steps that the spec gives, so their flaws are only reported.
+    let flaws = proposal.target.score.flaws.filter {
+      proposal.given["operations", $0.subject]?["steps"] == nil
+    }
+    #expect(flaws.map(\.text) == [])
     #expect(proposal.target.obstacles == [])
   }
 }

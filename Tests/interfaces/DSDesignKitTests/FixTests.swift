@@ -45,8 +45,10 @@ import Testing
     return try fix(text, .named(fixable.map(\.fingerprint)))
   }
 
-  private func expectSound(_ result: FixResult, of original: String, _ label: Comment) {
-    #expect(result.unfixed.map(\.fingerprint) == [], label)
+  private func expectSound(
+    _ result: FixResult, of original: String, refusing refused: [String] = [], _ label: Comment
+  ) {
+    #expect(result.unfixed.map(\.fingerprint) == refused, label)
     let before = Set(result.before.findings.map(\.fingerprint))
     let after = Set(result.after.findings.map(\.fingerprint))
     let worst = result.before.findings.filter { !after.contains($0.fingerprint) }
@@ -168,7 +170,11 @@ import Testing
   @Test(arguments: BuiltIn.starters.map(\.name).filter { runsFullTests || $0 == "social-feed" })
   func `all fixes of a starter resolve their findings`(name: String) throws {
     let text = try #require(BuiltIn.starters.first { $0.name == name }).text
-    expectSound(try fixEverything(text), of: text, "\(name)")
+    // An ordered read of the ledger would miss a latency SLO.
+    let refused = [
+      "settlement-network": ["current-read-from-unconfirmed-copy@operations.show-balance"]
+    ]
+    expectSound(try fixEverything(text), of: text, refusing: refused[name] ?? [], "\(name)")
   }
 
   @Test(arguments: UInt64(0)..<(runsFullTests ? 60 : 3))
