@@ -172,8 +172,11 @@ package struct FixChecker: Sendable {
     // Suppressed findings count, so that a fix cannot introduce one unnoticed.
     let after = edited.findings + edited.suppressed
     let before = Dictionary(grouping: analysis.findings + analysis.suppressed, by: \.fingerprint)
+    let known = Dictionary(
+      analysis.verification.checks.map { ($0.id, Dictionary(grouping: $0.violations, by: \.key)) }
+    ) { first, _ in first }
     let added = after.filter { new in
-      !wasViolated(new)
+      !new.repeats(new.violation.flatMap { known[$0.checks[0]]?[$0.key]?.first })
         && !before[new.fingerprint, default: []].contains { old in
           old.rule.severity >= new.rule.severity
             && (new.isPresumed || old.presumption?.ignoredSettings.isEmpty != true)
@@ -181,26 +184,24 @@ package struct FixChecker: Sendable {
     }
     let remaining = Set(after.map(\.fingerprint))
     // A finding is not closed if the model checker now reports the same violation by itself.
-    let violations = after.filter { $0.rule.isSearched && !$0.isPresumed }.compactMap(\.violation)
+    let violations = Set(
+      after.filter { $0.rule.isSearched && !$0.isPresumed }.compactMap(\.violation?.key))
     // Nor is it closed if the search merely ends before it finds the violation.
     let unfinished = Set(edited.verification.checks.filter { !$0.isComplete }.map(\.id))
     let closed = analysis.findings.filter { old in
       !remaining.contains(old.fingerprint)
         && unfinished.isDisjoint(with: old.violation?.checks ?? [])
-        && !violations.contains {
-          $0.key == old.violation?.key
-        }
+        && old.violation.map { violations.contains($0.key) } != true
     }
     return (closed, added, Loss.all(from: (analysis, score.value), to: (edited, Score(edited))))
   }
+}
 
-  /// Whether the original spec has this violation too. Its report may list it under another cause.
-  private func wasViolated(_ finding: Finding) -> Bool {
-    guard finding.rule.isSearched, let new = finding.violation else { return false }
-    let old = analysis.verification.checks.first { $0.id == new.checks[0] }?.violations.first {
-      $0.key == new.key
-    }
-    guard let old, old.isReported else { return false }
-    return old.severity >= finding.rule.severity && (finding.isPresumed || old.basis == .stated)
+extension Finding {
+  /// Whether the finding only repeats a violation of the original spec, whose report may list it under
+  /// another cause.
+  fileprivate func repeats(_ old: PropertyViolation?) -> Bool {
+    guard rule.isSearched, let old, old.isReported else { return false }
+    return old.severity >= rule.severity && (isPresumed || old.basis == .stated)
   }
 }

@@ -137,6 +137,7 @@ struct StoreProfile {
       peak.writeUnits += rows * Double(whole((size ?? 0) / unit))
       return share * rows * Double(whole((size ?? 0) / unit))
     }
+    var indexCounts: [String: Int] = [:]
     for operation in unique(store.writers) where !store.isCache {
       guard let rate = facts.budgets.rates[operation.name] else { continue }
       let writes = operation.plan.writes.filter { $0.stores.contains(identical: store) }
@@ -149,7 +150,9 @@ struct StoreProfile {
       for access in writes {
         let rows = access.rows.value.map { Double($0) * rate.runs } ?? rate.items
         let written = write(rows, of: access.item, by: operation)
-        traffic.indexUnits += written * Double(TableLayout(access.item, choices: []).indexes.count)
+        let indexes = indexCounts[access.item.name] ?? TableLayout(access.item).indexes.count
+        indexCounts[access.item.name] = indexes
+        traffic.indexUnits += written * Double(indexes)
         units += written
       }
       if writes.count + own > 1 {
@@ -158,13 +161,11 @@ struct StoreProfile {
         traffic.writeUnits += units
       }
     }
+    let payload = store.messaging.flatMap(\.writes).first { $0.value.itemSize != nil && !$0.isBlob }
     for operation in unique(store.messaging) where store.role == .broker {
       let rate =
         Double(operation.publishes.count { $0.store === store })
         * (facts.budgets.rates[operation.name]?.items ?? 0)
-      let payload = store.messaging.flatMap(\.writes).first {
-        $0.value.itemSize != nil && !$0.isBlob
-      }
       traffic.writeUnits += write(rate, of: payload, by: operation)
       load[.writes] = peak.writeUnits
     }

@@ -17,6 +17,8 @@ package struct FindingPresenter: Sendable {
   private static let changeLimit = 3
   /// The maximum number of subjects that one change patches.
   private static let fixLimit = 6
+  /// The most findings whose fixes are compared with each other.
+  private static let selectionLimit = 100
 
   /// - Complexity: O(subjects), so create one presenter for many findings.
   package init(_ report: Report, isBrief: Bool = false) {
@@ -163,7 +165,12 @@ package struct FindingPresenter: Sendable {
   /// The selected fixes and advice. Those that read alike share a part.
   private func parts(of findings: [Finding]) -> [Part] {
     var parts: [Part] = []
-    for part in FixSelection(findings, checkedFix: report.checkedFix).parts {
+    // A selection compares each finding with all others, so a long list is divided.
+    let selections = stride(from: 0, to: findings.count, by: Self.selectionLimit).map {
+      FixSelection(
+        Array(findings[$0...].prefix(Self.selectionLimit)), checkedFix: report.checkedFix)
+    }
+    for part in selections.flatMap(\.parts) {
       let (first, fixes) = (part.findings[0], part.fix.map { [$0] } ?? [])
       if let index = parts.firstIndex(where: {
         ($0.fixes.first?.fix.text ?? $0.findings[0].instead).isWritten(
