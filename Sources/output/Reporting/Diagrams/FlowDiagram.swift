@@ -59,7 +59,7 @@ package struct FlowDiagram {
       return "  n\(edge.from) \(arrow)\(label) n\(edge.to)"
     }
     // Between rows of tall boxes, the default spacing leaves too little room for slanted edges.
-    let isTall = boxes.contains { $0.details.joined().count > 80 }
+    let isTall = boxes.contains { $0.details.joined().count > 64 }
     let spacing = isTall ? [#"  %%{init: {"flowchart": {"rankSpacing": 110}}}%%"#] : []
     return (["flowchart TD"] + spacing + shapes + arrows).joined(separator: "\n")
   }
