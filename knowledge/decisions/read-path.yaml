@@ -51,6 +51,9 @@ options:
       - if: size(session) > 0
         why: "{operation.name} needs {names(session)}, but the nearest replica may not have the client's last write."
         sources: [{cite: terry94}]
+      - if: operation.reads.exists(d, d.writers.exists(w, w.name in operation.follows))
+        why: "{operation.name} follows the same user's write, which the nearest replica may not have yet."
+        sources: [{cite: terry94}]
       - if: operation.requirements.staleness == duration('0s')
         why: Reads must return the latest value.
         sources: [{cite: terry13}]
@@ -384,6 +387,12 @@ examples:
       data: {profile: {store: db, class: preferences}}
       operations: {show: {reads: [profile], from: [us, eu]}, edit: {writes: [profile]}}
     chooses: {show: near-with-position}
+  - system:
+      topology: {regions: {us: {zones: [a, b]}}}
+      stores: {db: {product: mysql, replicas: [us/a, us/b]}}
+      data: {article: {store: db, class: content}}
+      operations: {show: {reads: [article], from: [us], reads_from: nearest, follows: [edit]}, edit: {writes: [article]}}
+    chooses: {show: leader}
   - system:
       topology: {regions: {us: {zones: [a, b]}, eu: {zones: [a]}}}
       stores: {db: {product: postgresql, replicas: [us/a, us/b, eu/a]}}
