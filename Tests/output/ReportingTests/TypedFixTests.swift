@@ -22,7 +22,10 @@ struct TypedFixTests {
       let fixes = serious.flatMap(\.changes).flatMap(\.fixes).map(\.fix)
       guard let batch = report.fixChecker.scopes.value.batches(fixes).first else {
         // Only the user can relax a requirement.
-        let relaxed = ["more-available-than-its-callee", "multi-leader-loses-unsent-writes"]
+        let relaxed = [
+          "more-available-than-its-callee", "multi-leader-loses-unsent-writes",
+          "uniqueness-does-not-merge",
+        ]
         #expect(serious.map { $0.rules[0] }.filter { !relaxed.contains($0) } == [])
         return
       }

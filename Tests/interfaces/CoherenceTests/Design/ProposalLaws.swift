@@ -37,7 +37,8 @@ struct ProposalLaws {
     let json = JSONReport(Report(given.result.analysis).describingTarget(), withFixes: false).value[
       at: "target"]
     let (report, needs) = (try proposal(on: given.text), json[at: "needs"].list)
-    #expect(report.contains("Of \(needs.count) needs, "), "\(report)")
+    let count = needs.count == 1 ? "Its one need " : "Of \(needs.count) needs, "
+    #expect(report.contains(count), "\(report)")
     let missed = needs.count { $0[at: "status"].word == "missed" }
     #expect(report.contains("**It misses \(missed) need") == (missed > 0))
     #expect(report.contains("| **Missed** |") == (missed > 0))
