@@ -24,9 +24,9 @@ export SWIFT DEBUG_FLAGS
 debug test golden: export DSDESIGN_OPTIMIZE_HOT_MODULES = $(if $(DEBUG_FLAGS),1)
 build bench-search seeds fuzzer speed: export DSDESIGN_OPTIMIZE_HOT_MODULES = 1
 
-.PHONY: bench-search demo debug build test test-design test-all test-optimized test-search test-mutations test-packages \
-  api dependencies lint format golden incidents bench lab lab-sql seeds fuzz fuzzer \
-  growth sanitize speed man screenshot install uninstall dist
+.PHONY: bench-search demo debug build test test-design test-all test-optimized test-optimized-designer \
+  test-search test-mutations test-packages api dependencies lint format golden incidents bench lab lab-sql \
+  seeds fuzz fuzzer growth sanitize speed man screenshot install uninstall dist
 
 # One run does not repay any optimization. A separate directory keeps the other builds valid.
 demo: dependencies
@@ -48,11 +48,14 @@ test-design: dependencies
 	  $(SWIFT) test --scratch-path .build/design -Xswiftc -gnone $(TEST_OPTIONS)
 
 # Adds the slow checks. Each part also runs alone.
-test-all: test test-optimized test-search test-mutations api test-packages
+test-all: test test-optimized test-optimized-designer test-search test-mutations api test-packages
 
-# Runs the tests at full size, in an optimized build.
+# These two run the tests at full size, and share an optimized build.
 test-optimized: dependencies
 	scripts/test.sh full
+
+test-optimized-designer: dependencies
+	scripts/test.sh designer
 
 # Searches the schedules of each blueprint's examples, or of some: make test-search BLUEPRINTS='booking saga'.
 test-search: build

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Builds dsdesign and runs its tests and checks. The Makefile sets SWIFT and DEBUG_FLAGS.
-#   scripts/test.sh quick   the debug build, with few seeds and specs (make test)
-#   scripts/test.sh full    an optimized build, with all seeds and specs (make test-optimized)
+#   scripts/test.sh quick      the debug build, with few seeds and specs (make test)
+#   scripts/test.sh full       an optimized build, with all seeds and specs (make test-optimized)
+#   scripts/test.sh designer   the designer's tests, which `full` leaves out (make test-optimized-designer)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source scripts/test-tools.sh
@@ -15,14 +16,14 @@ quick)
   bin=.build/debug
   specs=(templates/systems/order-platform.yaml)
   ;;
-full)
+full | designer)
   export FULL_TESTS=1
   flags=(-c release --scratch-path .build/full -Xswiftc -gnone -Xswiftc -enable-testing)
   bin=.build/full/release
   specs=(templates/systems/*.yaml)
   ;;
 *)
-  echo "usage: scripts/test.sh quick|full" >&2
+  echo "usage: scripts/test.sh quick|full|designer" >&2
   exit 2
   ;;
 esac
@@ -43,7 +44,15 @@ digests() {
 
 stage build "$swift" build --build-tests "${flags[@]}"
 [ ${#failed[@]} = 0 ] || exit 1
+case $1 in
+full) flags+=(--skip '^DesignTests\.') ;;
+designer) flags+=(--filter '^DesignTests\.') ;;
+esac
 stage tests "$swift" test --skip-build "${flags[@]}"
+if [ "$1" = designer ]; then
+  summarize
+  exit
+fi
 stage "output formats" scripts/check-outputs.sh "$dsdesign" "${specs[@]}"
 stage diagrams scripts/check-mermaid.sh "$dsdesign" "${specs[@]}" "$proposal"
 if [ "$1" = quick ]; then
