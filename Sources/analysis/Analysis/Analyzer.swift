@@ -37,96 +37,6 @@ public struct AnalysisOptions: Sendable {
   }
 }
 
-/// The results of analyzing one spec.
-public struct Analysis: Sendable {
-  /// The spec that was analyzed.
-  public let description: SystemDescription
-  /// The facts about the spec, including those that were added after the first analysis stage.
-  public let facts: FactBase
-  public let knowledge: KnowledgeBase
-  public let options: AnalysisOptions
-  /// One entry per operation, in spec order.
-  public let operations: [OperationAnalysis]
-  /// The requirements of each data item, indexed like `facts.all(.data)`.
-  public let dataNeeds: [Needs]
-  /// For each topic and each subject that it applies to, the option that the arguments favor. The
-  /// designer tries that option first, and reports show the option that the target design uses.
-  public internal(set) var decisions: [Decision]
-  /// Sorted by importance, with accepted risks last.
-  public internal(set) var findings: [Finding]
-  /// The findings that `options.rules` or an ignore comment removed from `findings`.
-  public let suppressed: [Finding]
-  /// Ignore comments that are malformed or suppress nothing.
-  package let commentWarnings: [Diagnostic]
-  /// Requirements that contradict each other.
-  public var conflicts: [Conflict] { lazyConflicts.value }
-  /// Questions about unspecified facts that could change the results, most important first.
-  public var questions: [Question] { lazyQuestions.value }
-  /// The defaults that the results depend on.
-  public var assumptions: [Assumption] { lazyAssumptions.value }
-  /// The implementation steps, in order.
-  public var steps: [PlannedStep] { lazySteps.value }
-  /// Estimates of latency, fault tolerance, availability and staleness.
-  public let numbers: SystemNumbers
-  /// Sets of requirements that no design can meet on this topology, per operation.
-  public internal(set) var clashes: [FeasibilityConflict]
-  /// The model checker's results.
-  package let verification: VerificationReport
-  /// The capacity budgets.
-  package var budgets: BudgetSheet { facts.budgets }
-  var graph: Graph { facts.graph }
-
-  // These results are computed on first use, because most output formats omit them.
-  var lazyConflicts = Once { [Conflict]() }
-  var lazyQuestions = Once { [Question]() }
-  var lazyAssumptions = Once { [Assumption]() }
-  var lazySteps = Once { [PlannedStep]() }
-}
-
-/// The guarantees that one operation requires and the guarantees that are provided to it.
-public final class OperationAnalysis: Sendable {
-  public let subject: Subject
-  public let needs: Needs
-  /// The IDs of the consistency models provided to the operation, or `nil` if a store's guarantees
-  /// are unknown.
-  public let provided: [String]?
-  /// The IDs of the required consistency models that the operation's stores do not provide.
-  public let missing: [String]
-  /// An example of an anomaly that can occur because a required consistency model is missing, or
-  /// `nil` if no model is missing.
-  public let violation: Violation?
-  /// The consistency models that are provided but not required, with the cost of each.
-  public let excess: [ExcessGuarantee]
-  /// The lower bound on latency from round trips alone, or `nil` if the distances are unknown.
-  public let floor: Duration?
-  /// The p99 latency target, or `nil` if none is specified.
-  public let budget: Duration?
-  /// The availability target as a fraction, or `nil` if none is specified.
-  public let availabilityTarget: Double?
-  /// The staleness bound, or `nil` if none is specified or any staleness is acceptable.
-  public let stalenessMilliseconds: Double?
-  /// The verdicts before any finding is taken into account.
-  package let verdicts: [RequirementVerdict]
-
-  init(
-    subject: Subject, needs: Needs, provided: [String]?, missing: [String], violation: Violation?,
-    excess: [ExcessGuarantee], floor: Duration?, budget: Duration?, availabilityTarget: Double?,
-    stalenessMilliseconds: Double?, verdicts: [RequirementVerdict]
-  ) {
-    self.verdicts = verdicts
-    self.subject = subject
-    self.needs = needs
-    self.provided = provided
-    self.missing = missing
-    self.violation = violation
-    self.excess = excess
-    self.floor = floor
-    self.budget = budget
-    self.availabilityTarget = availabilityTarget
-    self.stalenessMilliseconds = stalenessMilliseconds
-  }
-}
-
 /// Runs the four analysis stages. The analyzer never reads files, the clock or a source of
 /// randomness.
 public struct Analyzer: Sendable {
@@ -219,12 +129,13 @@ public struct Analyzer: Sendable {
         to: merged.compactMap { rule, finding in
           screen(finding).map { (rule: rule, finding: $0) }
         })
-      return Analysis(
+      let results = Analysis.Results(
         description: description, facts: facts, knowledge: knowledge, options: options,
         operations: operations, dataNeeds: dataNeeds, decisions: [],
         findings: locks.merged(order.sorted(reported)), suppressed: suppressed,
         commentWarnings: commentWarnings,
         numbers: numbers, clashes: clashes, verification: verification)
+      return Analysis(results)
     }
     var remedies = RemedyStage(
       knowledge: knowledge, facts: facts, operations: operations,
@@ -232,7 +143,7 @@ public struct Analyzer: Sendable {
     let (reported, suppressed, commentWarnings) = filter.applied(
       to: merged)
     let findings = remedies.withRemedies(locks.merged(order.sorted(reported)), options: options)
-    return Analysis(
+    let results = Analysis.Results(
       description: description, facts: facts, knowledge: knowledge, options: options,
       operations: operations, dataNeeds: dataNeeds, decisions: decisions, findings: findings,
       suppressed: suppressed, commentWarnings: commentWarnings, numbers: numbers, clashes: clashes,
@@ -258,6 +169,7 @@ public struct Analyzer: Sendable {
         PlanStage(facts: facts, knowledge: knowledge)
           .steps(findings: findings, decisions: decisions)
       })
+    return Analysis(results)
   }
 
   func fillNeeds(_ facts: FactBase) -> ([OperationAnalysis], [Needs]) {

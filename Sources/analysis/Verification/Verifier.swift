@@ -79,7 +79,7 @@ package struct LeaseTiming: Sendable {
 }
 
 /// The results of all checks of one spec.
-package struct VerificationReport: Sendable {
+package final class VerificationReport: Sendable {
   /// Why a violation occurs, and what it depends on.
   package struct Explanation: Sendable {
     /// The problem in one sentence.

@@ -60,7 +60,7 @@ extension Review {
 }
 
 /// State shared by the sections of a review: the report, text formatters, footnotes and short IDs.
-struct ReviewBuilder {
+final class ReviewBuilder {
   let report: Report
   let prose: Prose
   let notes: Footnotes

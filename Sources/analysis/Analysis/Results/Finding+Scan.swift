@@ -35,8 +35,8 @@ extension Finding {
 extension Analysis {
   /// The analysis of a scan with a selection of its findings, in the given order.
   package func reporting(_ findings: [Finding]) -> Analysis {
-    var copy = self
-    copy.findings = findings
-    return copy
+    var results = storage.results
+    results.findings = findings
+    return Analysis(results)
   }
 }

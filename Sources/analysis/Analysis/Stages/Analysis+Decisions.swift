@@ -24,7 +24,7 @@ extension Analysis {
   ///
   /// - Parameter missed: The keys of the requirements of an operation that the design misses.
   package func settlingClashes(missed: (_ operation: String) -> [String]) -> Analysis {
-    var result = self
+    var result = storage.results
     result.clashes = clashes.map { clash in
       let keys = missed(clash.subject)
       let way = clash.relaxations.firstIndex { $0.gives.allSatisfy(keys.contains) }
@@ -33,7 +33,7 @@ extension Analysis {
         because: clash.because, relaxations: clash.relaxations, settled: way,
         settledBy: way.map { _ in "target" }, isDecided: way != nil)
     }
-    return result
+    return Analysis(result)
   }
 
   /// Returns the analysis with only the given decisions, and with the plan steps that they call for.
@@ -41,7 +41,7 @@ extension Analysis {
   /// - Parameter choice: The option for a decision, or `nil` to drop the decision.
   package func choosing(_ choice: (Decision) -> Int?) -> Analysis {
     let followUp = FollowUpStage(facts: facts, knowledge: knowledge)
-    var result = self
+    var result = storage.results
     result.decisions = decisions.compactMap { decision in
       choice(decision).map { option in
         option == decision.choice
@@ -55,6 +55,6 @@ extension Analysis {
     result.lazySteps = Once { [facts, knowledge, findings, decisions = result.decisions] in
       PlanStage(facts: facts, knowledge: knowledge).steps(findings: findings, decisions: decisions)
     }
-    return result
+    return Analysis(result)
   }
 }

@@ -7,22 +7,15 @@ import Diagnostics
 public struct Named<Value: Sendable>: Sendable {
   public let name: String
   public let nameSpan: SourceSpan
-  @inlinable public var value: Value { _read { yield box.value } }
+  @inlinable public var value: Value { _read { yield stored.wrappedValue } }
   public let span: SourceSpan
 
-  /// The value is behind a reference, because an operation takes about 2 KB and is often copied.
-  @usableFromInline let box: Box
-
-  @usableFromInline final class Box: Sendable {
-    @usableFromInline let value: Value
-
-    init(_ value: Value) { self.value = value }
-  }
+  @usableFromInline let stored: Indirect<Value>
 
   public init(_ name: String, at nameSpan: SourceSpan, _ value: Value, at span: SourceSpan) {
     self.name = name
     self.nameSpan = nameSpan
-    box = Box(value)
+    stored = Indirect(wrappedValue: value)
     self.span = span
   }
 

@@ -6,12 +6,12 @@
 /// Anything that the spec omits is unknown, not false.
 public struct SystemDescription: Record {
   public var formatVersion: Stated<FormatVersion> = .missing(.current)
-  public var system: Stated<SystemInfo> = .missing(SystemInfo())
-  public var team: Stated<Team>?
+  @Indirect public var system: Stated<SystemInfo> = .missing(SystemInfo())
+  @Indirect public var team: Stated<Team>?
   public var priorities: StatedList<Priority> = .init()
-  public var constraints: Stated<Constraints>?
-  public var requirements: Stated<Requirements>?
-  public var topology: Stated<Topology>?
+  @Indirect public var constraints: Stated<Constraints>?
+  @Indirect public var requirements: Stated<Requirements>?
+  @Indirect public var topology: Stated<Topology>?
   public var services: NamedMap<Service> = .init()
   public var stores: NamedMap<Store> = .init()
   package var uses: NamedMap<BlueprintUse> = .init()
@@ -23,7 +23,7 @@ public struct SystemDescription: Record {
   public var failureDetection: NamedMap<FailureDetection> = .init()
   public var changes: NamedMap<Change> = .init()
   public var automation: NamedMap<Automation> = .init()
-  public var practices: Stated<Practices>?
+  @Indirect public var practices: Stated<Practices>?
   public var acceptedRisks: StatedList<AcceptedRisk> = .init()
   package var unconfirmed: NamedMap<String> = .init()
 
