@@ -1,6 +1,7 @@
 import Diagnostics
 import Knowledge
 import Parallel
+import Synchronization
 import SystemModel
 
 /// Derives a model from a spec, and searches its interleavings for violations.
@@ -58,9 +59,8 @@ package struct Verifier: Sendable {
       checks = checker.checks()
     }
     return VerificationReport(
-      checks: checks, spec: spec, checker: checker,
-      knowledge: knowledge,
-      facts: facts)
+      checks: checks, spec: spec, checker: checker, knowledge: knowledge, facts: facts,
+      failedSearches: earlier?.failedSearches.withLock { $0 } ?? [:])
   }
 }
 
@@ -101,12 +101,15 @@ package final class VerificationReport: Sendable {
   let checker: Checker
   package let knowledge: KnowledgeBase
   package let facts: any SpecFacts
+  /// The large searches that found no fix, for this spec or for the one that it is an edit of.
+  let failedSearches: Mutex<[FindingKey: SearchCost]>
 
   fileprivate init(
     checks: [Check], spec: SystemDescription, checker: Checker, knowledge: KnowledgeBase,
-    facts: any SpecFacts
+    facts: any SpecFacts, failedSearches: [FindingKey: SearchCost]
   ) {
     self.checks = checks
+    self.failedSearches = Mutex(failedSearches)
     searches = checker.cache.count
     self.spec = spec
     self.checker = checker

@@ -1,3 +1,4 @@
+import Synchronization
 import Testing
 
 @testable import Verification
@@ -55,5 +56,25 @@ struct StateBudgetTests {
     }
     #expect(checks.filter(\.isComplete).map(\.subject) == ["e"])
     #expect(checks.reduce(0) { $0 + $1.states } <= StateBudget.defaultTotal)
+  }
+
+  @Test func `a large search that found no fix is not repeated for an edited spec`() throws {
+    let earlier = try verify(
+      spec(
+        """
+        stores: {db: {product: postgresql}}
+        data: {stock: {store: db, class: inventory}}
+        operations: {buy: {reads: [stock], writes: [stock], guard: none}}
+        """))
+    func hasFix() -> Bool {
+      let edited = Verifier(knowledge: knowledge).verify(
+        earlier.spec, facts: earlier.facts, reusing: earlier)
+      return edited.causes(of: edited.violations).contains { $0.fix != nil }
+    }
+    #expect(hasFix())
+    for violation in earlier.violations {
+      earlier.failedSearches.withLock { $0[violation.key] = .init(attempts: 1, states: 800_000) }
+    }
+    #expect(!hasFix())
   }
 }

@@ -27,6 +27,15 @@ extension VerificationReport {
   private static let bytesForFixes = 1_000_000
   private static let statesForFixes = 5_000_000
   private static let statesPerFix = 800_000
+  /// A search of this many states that finds no fix is not repeated after the spec is edited. Smaller
+  /// ones are, because the edits may have removed their obstacle.
+  private static let statesOfLargeSearch = 100_000
+
+  /// What the search for one fix has spent.
+  struct SearchCost: Sendable {
+    let attempts: Int
+    let states: Int
+  }
 
   /// Fixes each violation in turn, and groups it with the other violations that disappear. Causes
   /// are in the order of their first violation.
@@ -65,6 +74,13 @@ extension VerificationReport {
         add(cause)
         continue
       }
+      if let failed = failedSearches.withLock({ $0[first.key] }) {
+        // It is charged again, so that its budget is not spent on further searches instead.
+        attempts -= failed.attempts
+        states -= failed.states
+        add(cause)
+        continue
+      }
       let budget = min(attempts, Self.attemptsPerFix)
       let allowance = min(states, Self.statesPerFix)
       var search = FixSearch(
@@ -73,8 +89,10 @@ extension VerificationReport {
       let related = relatedCauses(of: first, among: causes)
       let earlier = related.flatMap { causes[$0].fix?.edits ?? [] }.uniqued()
       let result = search.fix(cause.violations[0], after: earlier)
-      attempts -= max(budget - search.budget, 1)
-      states -= allowance - search.states
+      let spent = SearchCost(
+        attempts: max(budget - search.budget, 1), states: allowance - search.states)
+      attempts -= spent.attempts
+      states -= spent.states
       switch result {
       case .consequence(let searched)?:
         let index = blamed(for: first, among: related, in: causes)
@@ -92,7 +110,9 @@ extension VerificationReport {
         cause.violations += others.flatMap { byKey[$0] ?? [] }
         cause.fix = fix.edits.contains { $0.isReserved(in: spec) } ? nil : fix
         cause.advice = fix.summary
-      case nil: break
+      case nil:
+        guard spent.states >= Self.statesOfLargeSearch else { break }
+        failedSearches.withLock { $0[first.key] = spent }
       }
       add(cause)
     }
