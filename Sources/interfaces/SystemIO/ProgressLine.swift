@@ -49,10 +49,12 @@ package struct ProgressLine {
   /// Erases the line, so that other output can be written.
   ///
   /// - Parameter isFinal: Whether to stop showing the line permanently.
-  static func erase(isFinal: Bool) {
+  /// - Parameter write: Runs before the line can be drawn again.
+  static func erase(isFinal: Bool, then write: () -> Void = {}) {
     state.withLock { state in
       if isFinal { state.isRunning = false }
       if state.shown > 0 { draw("", &state) }
+      write()
     }
   }
 

@@ -91,10 +91,29 @@ package enum Terminal {
     ProgressLine.start(sanitized(arguments.first { !$0.hasPrefix("-") } ?? "dsdesign"))
   }
 
+  private nonisolated(unsafe) static var streaming: (isOn: Bool, outlivesReader: Bool) = (
+    false, false
+  )
+
+  /// Turns off paging, for a command that prints whole lines while it works. Its progress is still
+  /// shown between them.
+  ///
+  /// - Parameter outlivingReader: Whether to continue if the reader closes the pipe, because the
+  ///   command also writes a file.
+  package static func stream(outlivingReader: Bool) {
+    streaming = (true, outlivingReader)
+    if outlivingReader { signal(SIGPIPE, SIG_IGN) }
+    release()
+  }
+
   /// Prints the output so far, and turns off progress and paging. Call it before interacting with
   /// the user.
   package static func flush() {
     ProgressLine.erase(isFinal: true)
+    release()
+  }
+
+  private static func release() {
     let output = held ?? []
     held = nil
     for (descriptor, bytes) in output { write(bytes, to: descriptor) }
@@ -119,10 +138,14 @@ package enum Terminal {
       held?.append((descriptor, bytes))
       return
     }
-    // Erase the status line. After the first write to standard output, it stays hidden because
-    // another program, such as a pager, may be drawing on the terminal.
-    ProgressLine.erase(isFinal: descriptor == 1)
-    if Files.writeAll(bytes, to: descriptor) { return }
+    // Erase the status line. After a write to a pipe, it stays hidden because another program, such
+    // as a pager, may be drawing on the terminal. A file can seek, and a pipe cannot.
+    let keepsProgress = streaming.isOn && (isatty(1) == 1 || lseek(1, 0, SEEK_CUR) >= 0)
+    var isWritten = false
+    ProgressLine.erase(isFinal: descriptor == 1 && !keepsProgress) {
+      isWritten = Files.writeAll(bytes, to: descriptor)
+    }
+    if isWritten || errno == EPIPE && streaming.outlivesReader { return }
     if errno == EPIPE { endProcess(0) }
     if descriptor == 1 {
       printError("dsdesign: error: cannot write the output: \(errorText())\n")

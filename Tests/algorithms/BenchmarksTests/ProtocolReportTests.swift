@@ -1,5 +1,4 @@
 import JSONDocument
-import TestScale
 import Testing
 
 @testable import Benchmarks
@@ -22,6 +21,7 @@ import Testing
     let raft = try #require(report.results[0].sizes.first)
     let shares = try #require(raft.partition).places.map { $0.during ?? -1 }
     #expect(shares[0] < 0.2 && shares[1] > 0.8 && shares[2] > 0.8, "\(shares)")
+    #expect(ProtocolReport.tables(of: report.results[0]).count == 2)
     #expect(raft.partition?.places.allSatisfy { $0.after == 1 } == true)
     #expect(raft.partition?.violations.allSatisfy { $0.count == 0 } == true)
     let gap = try #require(raft.leaderLoss?.medianGap)
@@ -34,16 +34,27 @@ import Testing
     #expect(rates.count == 2 && rates[0] < rates[1] && rates[0] > 100, "\(rates)")
   }
 
-  @Test(.enabled(if: runsFullTests, "runs in make test-all"))
-  func `unsupported group sizes are skipped`() {
-    let report = Self.report([.pbft], sizes: [3, 4])
-    #expect(report.results[0].sizes.map(\.nodes) == [4])
-    #expect(report.tables.count == 2)
+  @Test(arguments: ProtocolKind.allCases)
+  func `a short run has each protocol at the smallest size of a full run`(kind: ProtocolKind) {
+    var plan = ProtocolBenchmarks.Plan.threeZones
+    #expect(
+      ProtocolBenchmarks(plan).sizes(of: kind) == (kind.isByzantine ? [] : [3]) + [4, 5, 7, 9])
+    plan.runsEverySize = false
+    #expect(ProtocolBenchmarks(plan).sizes(of: kind) == [kind.isByzantine ? 4 : 3])
+  }
+
+  @Test func `results are reported one by one, in the order of the protocols`() {
+    var plan = ProtocolBenchmarks.Plan.threeZones
+    (plan.sizes, plan.losses) = ([3, 4], 1)
+    var reported: [ProtocolResult] = []
+    let results = ProtocolBenchmarks(plan).run([.swim, .heartbeat]) { reported.append($0) }
+    #expect(reported == results && results.map(\.kind) == [.swim, .heartbeat])
+    #expect(results.allSatisfy { $0.sizes.map(\.nodes) == [3, 4] })
   }
 
   @Test func `a failure detector has a single table`() throws {
     let report = Self.report([.heartbeat])
-    #expect(report.tables.count == 1)
+    #expect(ProtocolReport.tables(of: report.results[0]).count == 1)
     let detection = try #require(report.results[0].sizes[0].detection)
     let noticed = try #require(detection.times.quantile(0.5))
     #expect((2_000_000_000...5_000_000_000).contains(noticed))

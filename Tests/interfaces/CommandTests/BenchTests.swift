@@ -1,4 +1,5 @@
 import Foundation
+import TestScale
 import Testing
 
 /// End-to-end tests of `bench`. They use the minimum number of rounds, because timings from a debug
@@ -163,5 +164,27 @@ import Testing
     #expect(first.code == 0 && first.output.contains("heartbeat: member crash"), "\(first.errors)")
     let second = try bench("heartbeat", "--baseline", kept)
     #expect(second.output.contains("results match the baseline."))
+  }
+
+  @Test func `results are saved even if the reader stops early`() throws {
+    let folder = try TemporaryFolder()
+    let kept = folder.url.appending(path: "run.json").path
+    let pipeline = Process()
+    pipeline.executableURL = URL(fileURLWithPath: "/bin/sh")
+    pipeline.arguments = [
+      "-c", #""$0" bench heartbeat --save "$1" | true"#, Tool.executable.path, kept,
+    ]
+    try pipeline.run()
+    pipeline.waitUntilExit()
+    #expect(try String(contentsOfFile: kept, encoding: .utf8).contains(#""heartbeat""#))
+  }
+
+  @Test(.enabled(if: runsFullTests, "runs in make test-all"))
+  func `without names, every algorithm has a table and progress goes to standard error`() throws {
+    let outcome = try bench()
+    let names = try bench("--list").output.matches(of: /\n  (\S+)/).map(\.1)
+    try #require(outcome.code == 0 && names.count > 40)
+    #expect(names.filter { !outcome.output.contains("\n\($0)") } == [])
+    #expect(outcome.errors.hasPrefix("bench: measuring operations\nbench: simulating raft\n"))
   }
 }

@@ -8,6 +8,8 @@ import Simulation
 package struct ProtocolBenchmarks: Sendable {
   package struct Plan: Sendable {
     package var sizes = [3, 4, 5, 7, 9]
+    /// If it is `false`, a protocol runs only at the smallest size that it supports.
+    package var runsEverySize = true
     /// Builds the deployment for a group size. Partitions isolate the first site's zone or region.
     package var site: @Sendable (_ nodes: Int) -> ProtocolDeployment
     /// A description of the topology for the report.
@@ -68,23 +70,26 @@ package struct ProtocolBenchmarks: Sendable {
 
   package init(_ plan: Plan) { self.plan = plan }
 
-  /// Runs each protocol on its store's nodes, or else at every size in the plan that it supports.
+  /// Runs each protocol on its store's nodes, or else at the sizes in the plan that it supports.
   ///
-  /// - Parameter progress: Receives the completed fraction, from 0 to 1.
-  package func run(_ kinds: [ProtocolKind], progress: (Double) -> Void = { _ in })
+  /// - Parameter report: Receives each result in order, as soon as it is ready.
+  package func run(_ kinds: [ProtocolKind], report: (ProtocolResult) -> Void = { _ in })
     -> [ProtocolResult]
   {
-    var results: [ProtocolResult] = []
-    for (index, kind) in kinds.enumerated() {
-      let wanted = plan.described[kind].map { [$0.deployment.nodes.count] } ?? plan.sizes
-      let sizes = wanted.filter { plain(kind, $0).validationError == nil }
-      let measured = Chunks.map(sizes, count: sizes.count, smallest: 2) { part in
-        part.map { measure(kind, nodes: $0) }
-      }
-      results.append(ProtocolResult(kind: kind, sizes: measured.flatMap { $0 }))
-      progress(Double(index + 1) / Double(kinds.count))
+    let measurements = kinds.map { kind in
+      sizes(of: kind).map { nodes in Background { measure(kind, nodes: nodes) } }
     }
-    return results
+    return zip(kinds, measurements).map { kind, measurements in
+      let result = ProtocolResult(kind: kind, sizes: measurements.map { $0.take() })
+      report(result)
+      return result
+    }
+  }
+
+  func sizes(of kind: ProtocolKind) -> [Int] {
+    let wanted = plan.described[kind].map { [$0.deployment.nodes.count] } ?? plan.sizes
+    let supported = wanted.filter { plain(kind, $0).validationError == nil }
+    return plan.runsEverySize ? supported : Array(supported.prefix(1))
   }
 
   private func plain(_ kind: ProtocolKind, _ nodes: Int) -> ProtocolRun {

@@ -10,75 +10,10 @@ package struct ProtocolReport: Sendable {
     self.results = results
   }
 
-  /// The introductory text, which describes the setup that produced the results.
-  package var preamble: [String] {
-    let families = Set(results.map(\.kind.family))
-    let origin =
-      "Simulated on \(plan.siteDescription). The results do not depend on this machine and are "
-      + "reproducible with seed \(plan.seed)."
-    return [origin] + (families == [.detection] ? [detectorSettings] : clientSettings)
-      + describedSettings
-  }
-
-  /// One sentence for each store in the spec, naming the protocols that use the store's parameters.
-  private var describedSettings: [String] {
-    let ran = results.map(\.kind)
-    var stores: [String] = []
-    for kind in ran {
-      guard let store = plan.described[kind]?.store, !stores.contains(store) else { continue }
-      stores.append(store)
-    }
-    return stores.compactMap { store in
-      let kinds = ran.filter { plan.described[$0]?.store == store }
-      guard let first = kinds.first, let own = plan.described[first] else { return nil }
-      let nodes = own.deployment.nodes.map { own.deployment.places[$0].name }
-      let names = kinds.map(\.rawValue).joined(separator: ", ")
-      let verb = kinds.count == 1 ? "uses" : "use"
-      return "\(names) instead \(verb) the sites, clients and settings of store '\(store)'. "
-        + "For \(first.rawValue): nodes in \(nodes.joined(separator: ", ")); "
-        + "\(own.words.joined(separator: ", ")) (medians)."
-    }
-  }
-
-  private var detectorSettings: String {
-    "Heartbeats or probes are sent every \(Self.time(plan.settings.interval)). In each of "
-      + "\(plan.losses) runs, one member crashes for \(Self.time(ProtocolBenchmarks.outageDuration)). "
-      + "Messages and bytes are per member per second, with no failures."
-  }
-
-  private var clientSettings: [String] {
-    let settings = plan.settings
-    let cpu = plan.processing
-    return [
-      "Heartbeat interval: \(Self.time(settings.heartbeat)). Election timeout: "
-        + "\(Self.time(settings.electionTimeout.lowerBound)) to "
-        + "\(Self.time(settings.electionTimeout.upperBound)). Primary failover timeout: "
-        + "\(Self.time(settings.failoverTimeout)). Lease duration: \(Self.time(settings.term)). "
-        + "Failure detector interval: \(Self.time(settings.interval)). Messages, bytes "
-        + "(excluding payload) and flushes are the additional cost of one operation. Latencies "
-        + "are for writes or whole operations, without faults.",
-      "Leader crash: in each of \(plan.losses) runs, the leader crashes for "
-        + "\(Self.time(ProtocolBenchmarks.outageDuration)) after half a second of 100 writes per second "
-        + "from each site. The gap is the longest time in which no client gets a response. "
-        + "Network partition: one zone or region is isolated for "
-        + "\(Self.time(ProtocolBenchmarks.partitionLength)) while clients at every site keep "
-        + "sending requests, half of them reads.",
-      "Saturation: the maximum operations per second, found by adding closed-loop clients until "
-        + "throughput stops rising. A > means that the search ended earlier, at "
-        + "\(BenchmarkNumber.grouped(Int(ProtocolBenchmarks.throughputCap))) per second or at the "
-        + "largest number of clients tried. A node spends "
-        + "\(Self.time(cpu.perInput)) on each message received and \(Self.time(cpu.perSend)) on "
-        + "each message sent.",
-    ]
-  }
-
-  /// The result tables: two for each protocol and one for each failure detector.
-  package var tables: [BenchmarkTable] {
-    results.flatMap { result -> [BenchmarkTable] in
-      guard !result.sizes.isEmpty else { return [] }
-      if result.kind.family == .detection { return [Self.detection(result)] }
-      return [Self.costs(result), Self.faults(result)]
-    }
+  /// Two tables for a protocol, or one for a failure detector.
+  package static func tables(of result: ProtocolResult) -> [BenchmarkTable] {
+    guard !result.sizes.isEmpty else { return [] }
+    return result.kind.family == .detection ? [detection(result)] : [costs(result), faults(result)]
   }
 
   private static func costs(_ result: ProtocolResult) -> BenchmarkTable {

@@ -22,8 +22,9 @@ struct Bench: ParsableCommand {
       partition, and the load at saturation. Their results depend only on the seed.
 
       A name selects every benchmark that starts with it: 'bench raft', 'bench vector-clock \
-      or-set', 'bench primary-backup'. With no names, all benchmarks run, which takes a minute or \
-      two.
+      or-set', 'bench primary-backup'. With no names and no --only, every algorithm runs, and each \
+      protocol only at its smallest size. That takes about a minute on two cores. --full adds the \
+      other sizes.
 
       With --system and no names, bench runs the comparisons behind that spec's design, and \
       reproduces the figures in its reports.
@@ -48,6 +49,9 @@ struct Bench: ParsableCommand {
 
   @Option(help: "Run only one kind of benchmark: operations or protocols.")
   var only: BenchKind?
+
+  @Flag(help: "Run every protocol at all sizes, as a name or --only does.")
+  var full = false
 
   @Option(
     help: ArgumentHelp(
@@ -93,21 +97,29 @@ struct Bench: ParsableCommand {
       .map { EvidenceSource(Report($0.analysis)) }
     var output = BenchOutput(earlier: try baseline.map { try BenchFile($0) })
     if let save { try Files.checkWritable(save) }
-    if let spec, algorithms.isEmpty, only == nil {
-      output.comparisons = try compare(spec)
-    }
+    var printer = BenchPrinter(format: format, earlier: output.earlier)
+    if let spec, selectsAll { output.comparisons = try compare(spec) }
     if output.comparisons == nil {
       let plan = try plan(for: spec?.design)
-      if !chosen.operations.isEmpty { output.operations = measure(chosen.operations, settings) }
-      if !chosen.protocols.isEmpty { output.protocols = simulate(chosen.protocols, plan) }
+      if format != .json { Terminal.stream(outlivingReader: save != nil) }
+      if !chosen.operations.isEmpty {
+        let operations = measure(chosen.operations, settings)
+        printer.show(operations)
+        output.operations = operations
+      }
+      if !chosen.protocols.isEmpty { output.protocols = simulate(chosen.protocols, plan, &printer) }
     }
     if let save { try Files.write(output.json(withComparison: false), to: save) }
-    switch format {
-    case .text:
-      Terminal.printText(Terminal.sanitized(output.text(width: Terminal.width(default: 100))))
-    case .markdown: Terminal.printMarkdown(Terminal.sanitized(output.markdown))
-    case .json: Terminal.print(output.json(withComparison: true))
-    }
+    if let comparisons = output.comparisons { printer.show(comparisons) }
+    if format == .json { Terminal.print(output.json(withComparison: true)) }
+  }
+
+  private var selectsAll: Bool { algorithms.isEmpty && only == nil }
+
+  /// Starts a step. A run without names is long, so a log also gets a line for each step.
+  private func progress(_ label: String) -> ProgressLine {
+    if algorithms.isEmpty, !Terminal.isTTY(2) { Terminal.printError("bench: \(label)\n") }
+    return ProgressLine(label)
   }
 
   private func settings() throws(DiagnosticError) -> OperationHarness.Settings {
@@ -134,7 +146,7 @@ struct Bench: ParsableCommand {
     let harness = OperationHarness(
       settings: settings, clock: BenchMachine.nanoseconds, heapBytes: BenchMachine.heapBytes)
     let before = BenchMachine.reading()
-    let progress = ProgressLine("measuring operations")
+    let progress = progress("measuring operations")
     let results = harness.run([OperationBenchmarks.harness] + chosen) { progress.show($0) }
     progress.clear()
     let after = BenchMachine.reading()
@@ -170,16 +182,28 @@ struct Bench: ParsableCommand {
       plan.described = RunBuilder(analysis).described
     }
     plan.seed = seed
+    plan.runsEverySize = full || !selectsAll
     return plan
   }
 
   private func simulate(
-    _ kinds: [ProtocolKind], _ plan: ProtocolBenchmarks.Plan
+    _ kinds: [ProtocolKind], _ plan: ProtocolBenchmarks.Plan, _ printer: inout BenchPrinter
   ) -> ProtocolReport {
-    let progress = ProgressLine("simulating protocols")
-    let results = ProtocolBenchmarks(plan).run(kinds) { progress.show($0) }
-    progress.clear()
-    return ProtocolReport(plan: plan, results: results)
+    printer.begin(BenchKind.protocols.heading, plan.preamble(for: kinds))
+    var done = 0
+    func announceNext() {
+      guard done < kinds.count else { return ProgressLine("").clear() }
+      progress("simulating \(kinds[done].rawValue)").show(Double(done) / Double(kinds.count))
+    }
+    announceNext()
+    let results = ProtocolBenchmarks(plan).run(kinds) { result in
+      printer.show(ProtocolReport.tables(of: result))
+      done += 1
+      announceNext()
+    }
+    let report = ProtocolReport(plan: plan, results: results)
+    printer.end(report)
+    return report
   }
 }
 
