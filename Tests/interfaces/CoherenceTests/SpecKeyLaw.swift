@@ -25,6 +25,7 @@ struct SpecKeyLaw {
 
   private let root = URL(fileURLWithPath: #filePath + "/../../../..").standardized.path
   private let knowledge: KnowledgeBase
+  private let blueprints = Session().blueprints
 
   init() throws { knowledge = try Session().knowledge(withExamples: true) }
 
@@ -86,7 +87,7 @@ struct SpecKeyLaw {
     let complete = ExampleRunner.addingRequiredKeys(node)
     guard
       let spec = SystemDescription.decode(
-        complete, in: file, uses: .expanding(Session().blueprints)
+        complete, in: file, uses: .expanding(blueprints)
       ).0
     else { return nil }
     var options = AnalysisOptions(today: "2026-01-01")

@@ -75,11 +75,6 @@ import Testing
     #expect(text.contains("If `look-up` only reads") && !text.contains("retries: 0"))
   }
 
-  @Test func `a serializable fix covers every writer of the invariant`() throws {
-    let text = try Tool.run("analyze", "templates/systems/payments-ledger.yaml").output
-    #expect(text.contains("Do the same for `pay-out-merchant`, which also writes"))
-  }
-
   @Test(arguments: [("sqlserver", true), ("rds-sqlserver", false)])
   func `only self-managed replicas need their own logins`(_ product: String, _ shown: Bool) throws {
     let page = try Tool.run("products", "show", product, "--nodes", "2").output

@@ -40,11 +40,12 @@ struct FailureSummaryTests {
   }
 
   @Test func `a partition loses conflicting writes only if both sides accept them`() throws {
-    let editor = try Sample.short(Sample.starter("collaborative-editor"))
-    let row = try #require(editor.split(separator: "\n").first { $0.hasPrefix("| network part") })
-    #expect(row.contains("| conflicting writes to `folder-tree`"))
-    #expect(!row.contains("`document-text`") && !row.contains("`permission`"))
+    func contended(_ starter: String) throws -> [String] {
+      NumbersSections(analysis: try Sample.starter(starter).analysis).contendedData.map(\.name)
+        .sorted()
+    }
+    #expect(try contended("collaborative-editor") == ["folder-tree", "seats-used"])
     // The only service that writes `cart` runs in one region.
-    #expect(try !Sample.short(Sample.starter("order-platform")).contains("conflicting writes to"))
+    #expect(try contended("order-platform") == [])
   }
 }

@@ -2,6 +2,7 @@ import Analysis
 import Diagnostics
 import SystemModel
 import Testing
+import Verification
 
 @testable import Reporting
 
@@ -10,6 +11,14 @@ struct FixAgreementTests {
   private static func findings(_ body: String) throws -> [PresentedFinding] {
     let file = SourceFile(name: "system.yaml", text: "dsdesign: 1\nsystem: {name: Shop}\n" + body)
     return FindingPresenter(try Sample.verified(file)).all()
+  }
+
+  @Test func `a serializable fix covers every writer of the invariant`() throws {
+    let report = try Sample.starter("payments-ledger")
+    let serialized = report.analysis.findings.compactMap(report.checkedFix).map {
+      $0.fix.edits.filter { $0.keys.last == "isolation" }.operations
+    }
+    #expect(serialized.contains(["authorise-card", "pay-out-merchant"]))
   }
 
   @Test func `a session lock behind a pooler is replaced once, with the product's call`() throws {

@@ -30,9 +30,8 @@ import Testing
   }
 
   @Test func `setting changes come before code changes`() throws {
-    let next = try Self.sections(Sample.starter("order-platform")).next
-    let firstStep = try #require(next.first { $0.hasPrefix("- First") })
-    #expect(firstStep.contains("Set `acks` to `all` on `events`"))
+    let first = try #require(NextSteps.worstFirst(Sample.starter("order-platform").analysis).first)
+    #expect(first.changes.contains { ($0.store, $0.setting, $0.to) == ("events", "acks", "all") })
   }
 
   @Test func `a finding that the first step fixes is not repeated`() throws {

@@ -1,3 +1,4 @@
+import Knowledge
 import Testing
 
 @testable import Reporting
@@ -94,12 +95,14 @@ import Testing
     #expect(text.contains("| `pay` | CP |"))
   }
 
-  @Test func `inferred requirements are listed apart from stated ones`() throws {
-    let rows = OperationRows(analysis: try Sample.starter("order-platform").analysis).rows
-    let needs = Dictionary(uniqueKeysWithValues: rows.map { ($0.name, $0.needs) })
-    #expect(needs["add-to-cart"] == "AP, RPO 0; inferred: mergeable writes")
-    #expect(needs["view-orders"] == "AP, staleness ≤ 30 s")
-    #expect(needs["place-order"]?.hasPrefix("CP, linearizable per item, atomic, RPO 0") == true)
-    #expect(needs["return-goods"]?.hasPrefix("atomic, RPO 0; inferred: CP, linearizable") == true)
+  @Test func `inferred requirements are kept apart from stated ones`() throws {
+    let operations = try Sample.starter("order-platform").analysis.operations
+    let needs = Dictionary(uniqueKeysWithValues: operations.map { ($0.subject.name, $0.needs) })
+    let cart = try #require(needs["add-to-cart"])
+    let stated = cart.because.filter { $0.rule == nil }.map(\.need)
+    #expect(stated.contains(.durability) && cart.convergence && !stated.contains(.convergence))
+    #expect(cart.partition == .continue && cart.isPartitionStated)
+    let returns = try #require(needs["return-goods"])
+    #expect(returns.partition == .refuse && !returns.isPartitionStated)
   }
 }

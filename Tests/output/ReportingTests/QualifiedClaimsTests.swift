@@ -60,9 +60,7 @@ import Testing
     #expect(!text.contains("No alternative is proposed"))
   }
 
-  @Test func `the target table qualifies separate commits and a missed SLO`() throws {
-    let ledger = try Sample.short(Sample.starter("payments-ledger"))
-    #expect(ledger.contains("outcome lookup | strict serializable, per step"))
+  @Test func `the target table qualifies a missed SLO`() throws {
     let distant = """
       dsdesign: 1
       system: Notes

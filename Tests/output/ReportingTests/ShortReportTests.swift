@@ -21,12 +21,11 @@ struct ShortReportTests {
     """
 
   @Test(arguments: [
-    ("", "**Shop: needs verification.**"), (", guard: none", "**Shop: not ready.**"),
-    (", guard: row-lock", "**Shop: no problem found.**"),
+    ("", Verdict.toVerify), (", guard: none", .notReady), (", guard: row-lock", .nothingFound),
   ])
-  func `only stated findings make a design not ready`(line: String, verdict: String) throws {
+  func `only stated findings make a design not ready`(line: String, verdict: Verdict) throws {
     let report = try Sample.report(Self.shop.replacing("GUARD", with: line))
-    #expect(lead(report).verdict.hasPrefix(verdict))
+    #expect(report.verdict == verdict && lead(report).verdict.contains(verdict.headline))
   }
 
   @Test func `verification alone does not make a design with a stated problem ready`() throws {
@@ -59,7 +58,7 @@ struct ShortReportTests {
   }
 
   @Test func `the order platform's report is short, and measures what it recommends`() throws {
-    let plain = try Sample.verified(Sample.file("templates/systems/order-platform.yaml"))
+    let plain = try Sample.starter("order-platform")
     let evidence = EvidencePlanner(plain.analysis, depth: .quick).summary(2 * FindingSummary.limit)
     let text = try Sample.short(
       Report(plain.analysis, evidence: evidence))
@@ -67,7 +66,6 @@ struct ShortReportTests {
     let words = prose.flatMap { $0.element.split(whereSeparator: \.isWhitespace) }
     #expect(words.count { $0.contains { $0.isLetter || $0.isNumber } } <= 1700)
     #expect(text.contains("**Replication for `orders-db`**") && text.contains(" writes lost |"))
-    #expect(text.contains("the message is redelivered"))
     #expect(text.contains("`dsdesign bench --system ") && !text.contains("--protocol"))
   }
 

@@ -6,10 +6,6 @@ import Testing
 
 /// How the reports on the starter specs describe the current design and the recommended changes.
 @Suite struct StarterReportTests {
-  private static func short(_ starter: String) throws -> String {
-    try Sample.short(Sample.starter(starter))
-  }
-
   @Test
   func `each of three regions is partitioned, and those with the same outcome share a column`()
     throws
@@ -33,7 +29,9 @@ import Testing
   }
 
   @Test func `consumers get no new messages while their broker rejects writes`() throws {
-    #expect(try Self.short("iot-telemetry").contains("`raise-alarm`: no new messages"))
+    let analysis = try Sample.starter("iot-telemetry").analysis
+    let index = try #require(analysis.operations.firstIndex { $0.subject.name == "raise-alarm" })
+    #expect(analysis.numbers.operations[index].losses.contains { $0.outcome.isStarved })
     let text = try Rendered.markdown("iot-telemetry")
     #expect(text.contains(" and `raise-alarm` | **no new messages** | down for 9 s |"))
     #expect(text.contains("`readings-log` and `readings` acknowledge writes before flushing them"))

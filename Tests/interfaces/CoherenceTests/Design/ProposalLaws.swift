@@ -9,20 +9,32 @@ import Testing
 
 /// The reports on generated requirements agree with those on their targets.
 struct ProposalLaws {
+  private struct Proposal {
+    let given: Sample
+    let design: TargetDesign
+    let target: Sample
+    let json: JSONValue
+    let markdown: String
+  }
+
   private static let seeds = 0..<scaled(80, quick: 8)
   private static let designs = seeds.map { seed in
     SharedFixture {
       let generate = seed % 4 == 0 ? RequirementsGenerator.spec : WorkflowGenerator.spec
       let sample = try Sample(generate(seed))
-      let design = try #require(Designer.target(of: sample.result.analysis))
-      return (given: sample, design: design, target: try Sample(design.files[0]))
+      let report = Report(sample.result.analysis).describingTarget()
+      let design = try #require(report.target)
+      return Proposal(
+        given: sample, design: design, target: try Sample(design.files[0]),
+        json: JSONReport(report, withFixes: false).value, markdown: try proposal(of: sample))
     }
   }
 
   @Test(arguments: seeds) func `analyze, diff and design on a target agree with its proposal`(
     seed: Int
   ) throws {
-    let (_, design, target) = try Self.designs[seed].get()
+    let proposal = try Self.designs[seed].get()
+    let (design, target) = (proposal.design, proposal.target)
     #expect(target.result.warnings.isEmpty, "\(target.text)")
     #expect(
       target.result.findings.map(\.fingerprint) == design.analysis.findings.map(\.fingerprint))
@@ -33,10 +45,9 @@ struct ProposalLaws {
   @Test(arguments: seeds) func `the headline, the table and the JSON have one verdict`(seed: Int)
     throws
   {
-    let given = try Self.designs[seed].get().given
-    let json = JSONReport(Report(given.result.analysis).describingTarget(), withFixes: false).value[
-      at: "target"]
-    let (report, needs) = (try proposal(on: given.text), json[at: "needs"].list)
+    let proposal = try Self.designs[seed].get()
+    let json = proposal.json[at: "target"]
+    let (report, needs) = (proposal.markdown, json[at: "needs"].list)
     let count = needs.count == 1 ? "Its one need " : "Of \(needs.count) needs, "
     #expect(report.contains(count), "\(report)")
     let missed = needs.count { $0[at: "status"].word == "missed" }
@@ -52,8 +63,8 @@ struct ProposalLaws {
   )
     throws
   {
-    let (given, design, target) = try Self.designs[seed].get()
-    let report = try proposal(on: given.text)
+    let proposal = try Self.designs[seed].get()
+    let (design, target, report) = (proposal.design, proposal.target, proposal.markdown)
     let serious = target.result.findings.filter {
       $0.rule.severity >= .high && !design.choices.cover($0)
     }
@@ -66,9 +77,9 @@ struct ProposalLaws {
   }
 
   @Test(arguments: seeds) func `every decision in JSON is that of the target`(seed: Int) throws {
-    let (given, design, target) = try Self.designs[seed].get()
-    let report = JSONReport(Report(given.result.analysis).describingTarget(), withFixes: false)
-      .value
+    let proposal = try Self.designs[seed].get()
+    let (given, design, target) = (proposal.given, proposal.design, proposal.target)
+    let report = proposal.json
     let decisions = report[at: "decisions"].list
     #expect(!decisions.isEmpty)
     for decision in decisions {
@@ -109,8 +120,10 @@ struct ProposalLaws {
 }
 
 /// The default report, without simulations.
-func proposal(on text: String) throws -> String {
+func proposal(on text: String) throws -> String { try proposal(of: Sample(text)) }
+
+private func proposal(of sample: Sample) throws -> String {
   var options = ReportOptions()
   options.evidence = .none
-  return try Sample(text).result.report(options: options)
+  return try sample.result.report(options: options)
 }

@@ -130,13 +130,11 @@ import Testing
     #expect(verdicts["`view-orders`"] == "staleness bound not enforced")
   }
 
-  @Test func `a conflict lists its resolutions once and names the recommended one`() throws {
-    let report = try Sample.starter("social-feed")
-    let conflict = try #require(Review(report).context.conflicts.first)
-    #expect(conflict.text.contains("(a) "))
-    #expect(conflict.text.contains("The analysis recommends option (b)."))
-    #expect(!conflict.text.contains("Your priorities favor"))
-    #expect(conflict.text.components(separatedBy: "each region accepts writes").count <= 3)
+  @Test func `a conflict has distinct resolutions and a recommended one`() throws {
+    let clashes = try Sample.starter("social-feed").analysis.clashes
+    let clash = try #require(clashes.first { $0.subject == "claim-handle" })
+    #expect(clash.relaxations.map(\.gives) == [["consistency"], ["on_partition"]])
+    #expect(clash.settled == 1 && clash.isDecided)
   }
 
   @Test func `a store is not listed as a strength if its lock has a finding`() throws {
