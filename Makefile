@@ -6,27 +6,30 @@ PREFIX ?= /usr/local
 
 DEBUG := .build/debug/dsdesign
 RELEASE := .build/release/dsdesign
+# Every build omits the debug information, and LLVM's check of the code that the compiler generates.
+LEAN_FLAGS := -Xswiftc -gnone -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify
 # These flags shorten a clean build, mainly by compiling each module in one job without optimization.
 # To use a debugger or to recompile single files, set DEBUG_FLAGS=. The index store cannot be disabled
 # entirely, because SwiftPM reads it to discover tests on Linux.
-DEBUG_FLAGS ?= -Xswiftc -gnone -Xswiftc -index-ignore-system-modules \
+DEBUG_FLAGS ?= $(LEAN_FLAGS) -Xswiftc -index-ignore-system-modules -Xswiftc -no-emit-module-separately-wmo \
   -Xswiftc -whole-module-optimization -Xswiftc -disable-batch-mode -Xswiftc -num-threads -Xswiftc 2
 # On Linux, link the Swift runtime statically so that the installed binary does not need a toolchain.
-RELEASE_FLAGS ?= -Xswiftc -gnone $(if $(filter Linux,$(shell uname)),--static-swift-stdlib -Xlinker -s)
+RELEASE_FLAGS ?= $(LEAN_FLAGS) $(if $(filter Linux,$(shell uname)),--static-swift-stdlib -Xlinker -s)
 BUILD_RELEASE := $(SWIFT) build -c release $(RELEASE_FLAGS)
 # The commits whose public API must keep working. DSDesignKit did not exist at the first one.
-API_CHECKS := api-a42f787c api-4963f449 api-ee7e495f api-4594b5ab
+API_CHECKS := api-a42f787c api-4963f449 api-ee7e495f api-4594b5ab api-8207c9f4
 SWIFT_FILES := Sources Tests Plugins $(wildcard Examples/*/Sources Examples/*/Package.swift) Package.swift
 
 export SWIFT DEBUG_FLAGS
 # Package.swift lists the modules that this optimizes in a debug build, and those that it leaves
 # unoptimized in a release build.
-debug test golden: export DSDESIGN_OPTIMIZE_HOT_MODULES = $(if $(DEBUG_FLAGS),1)
+debug test test-integration golden: export DSDESIGN_OPTIMIZE_HOT_MODULES = $(if $(DEBUG_FLAGS),1)
 build bench-search seeds fuzzer speed: export DSDESIGN_OPTIMIZE_HOT_MODULES = 1
 
-.PHONY: bench-search demo debug build test test-design test-all test-optimized test-optimized-designer \
-  test-search test-mutations test-packages api dependencies lint format golden incidents bench lab lab-sql \
-  seeds fuzz fuzzer growth sanitize speed man screenshot install uninstall dist
+.PHONY: bench-search demo debug build test test-integration test-module test-all test-optimized \
+  test-optimized-designer test-search test-mutations test-packages api dependencies unit-tools \
+  integration-tools lint format golden incidents bench lab lab-sql seeds fuzz fuzzer growth sanitize speed \
+  man screenshot install uninstall dist
 
 # One run does not repay any optimization. A separate directory keeps the other builds valid.
 demo: dependencies
@@ -39,19 +42,26 @@ debug: dependencies
 build: dependencies
 	@$(BUILD_RELEASE) --product dsdesign >&2
 
-test: dependencies
-	@scripts/test.sh quick
+test: unit-tools
+	@scripts/test.sh unit
 
-# Builds only the designer and its tests, file by file: make test-design TEST_OPTIONS='--filter DesignCaseTests'.
-test-design: dependencies
-	DSDESIGN_TESTS=Design DSDESIGN_OPTIMIZE_HOT_MODULES=1 DSDESIGN_OPTIMIZE=SystemModel,Knowledge,SystemGraph,Analysis \
-	  $(SWIFT) test --scratch-path .build/design -Xswiftc -gnone $(TEST_OPTIONS)
+test-integration: integration-tools
+	@scripts/test.sh integration
+
+unit-tools integration-tools: dependencies
+	@scripts/install-test-tools.sh $(@:-tools=)
+
+# Builds one module and its tests, file by file: make test-module MODULE=Design FILTER=DesignCaseTests.
+test-module: dependencies
+	@[ -n "$(MODULE)" ] || { echo "test-module: set MODULE to a name in tests(...) of Package.swift" >&2; exit 2; }
+	DSDESIGN_TESTS=$(MODULE) DSDESIGN_OPTIMIZE_HOT_MODULES=1 \
+	  $(SWIFT) test --scratch-path .build/module $(LEAN_FLAGS) $(if $(FILTER),--filter '$(FILTER)')
 
 # Adds the slow checks. Each part also runs alone.
-test-all: test test-optimized test-optimized-designer test-search test-mutations api test-packages
+test-all: test test-integration test-optimized test-optimized-designer test-search test-mutations api test-packages
 
 # These two run the tests at full size, and share an optimized build.
-test-optimized: dependencies
+test-optimized: unit-tools integration-tools
 	scripts/test.sh full
 
 test-optimized-designer: dependencies

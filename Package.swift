@@ -7,41 +7,14 @@ let argumentParser = Target.Dependency.product(
   name: "ArgumentParser", package: "swift-argument-parser")
 let mustache = Target.Dependency.product(name: "Mustache", package: "swift-mustache")
 
-// Optimizing a module takes several times as long as compiling it, so the Makefile optimizes only
-// where the time is spent. This is opt-in, because it makes the hot modules hard to debug and because
-// SwiftPM can reject a dependency that sets compiler flags.
-let optimizesSelectively = Context.environment["DSDESIGN_OPTIMIZE_HOT_MODULES"] == "1"
-/// These dominate the run time of the tests, so debug builds optimize them too.
-let hotModules: Set = [
-  "Diagnostics", "Parallel", "YAMLDocument", "Quantities", "Expressions", "ModelChecking",
-  "Verification", "Postgres", "ProtocolModel", "ProtocolTesting",
-]
-/// These only arrange the results of other modules, so release builds do not optimize them.
-let coldModules: Set = [
-  "Checklist", "StoreSchemas", "ReportDiff", "DesignReview", "HTMLPages", "HandbookPages",
-  "DSDesignKit", "Calculators", "AgentServer", "dsdesign", "ProtocolReports",
-]
-
-/// Further modules to optimize, separated by commas. It pays for those that a contributor does not edit.
-let furtherModules = Context.environment["DSDESIGN_OPTIMIZE"]?.split(separator: ",") ?? []
-
-func settings(of name: String) -> [SwiftSetting] {
-  guard optimizesSelectively else { return common }
-  if hotModules.contains(name) || furtherModules.contains(name[...]) {
-    return common + [.unsafeFlags(["-O"])]
-  }
-  return coldModules.contains(name) ? common + [.unsafeFlags(["-Onone"])] : common
-}
-
 func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-  .target(name: name, dependencies: dependencies, swiftSettings: settings(of: name))
+  .target(name: name, dependencies: dependencies, swiftSettings: common)
 }
 
 func executable(_ name: String, _ dependencies: [Target.Dependency], in folder: String? = nil)
   -> Target
 {
-  .executableTarget(
-    name: name, dependencies: dependencies, path: folder, swiftSettings: settings(of: name))
+  .executableTarget(name: name, dependencies: dependencies, path: folder, swiftSettings: common)
 }
 
 /// The tests of a module, or with `of`, tests of another name that run on that module.
@@ -212,11 +185,52 @@ let package = Package(
 
 // `swift test` builds every target of a package. `DSDESIGN_TESTS=Design` leaves only what
 // `DesignTests` needs.
-if let names = Context.environment["DSDESIGN_TESTS"]?.split(separator: ",") {
-  var needed = Set(names.map { "\($0)Tests" } + ["EmbedFiles", "embed-files"])
+let tested = Context.environment["DSDESIGN_TESTS"]?.split(separator: ",").map(String.init) ?? []
+if !tested.isEmpty {
+  var needed = Set(tested.map { "\($0)Tests" } + ["EmbedFiles", "embed-files"])
   for target in package.targets.reversed() where needed.contains(target.name) {
     needed.formUnion(target.dependencies.compactMap(\.targetName))
   }
   package.targets.removeAll { !needed.contains($0.name) }
   package.products = []
+}
+
+/// These dominate the run time of the tests, so debug builds optimize them too.
+let hotModules: Set = [
+  "Diagnostics", "Parallel", "YAMLDocument", "JSONDocument", "Expressions", "Consistency",
+  "Quantities", "ModelChecking", "Simulation", "SystemModel", "Knowledge", "SystemGraph",
+  "FactDefinitions", "Verification", "Analysis",
+]
+/// These have few tight loops, so release builds optimize them for size, which takes less time.
+let warmModules: Set = [
+  "Markup", "Checkers", "ProtocolModel", "Blueprints", "FactDefinitions", "Budgets",
+  "ProtocolTesting", "Evidence", "Design", "Reporting",
+]
+/// These only arrange the results of other modules, so release builds do not optimize them.
+let coldModules: Set = [
+  "Checklist", "StoreSchemas", "ReportDiff", "DesignReview", "HTMLPages", "HandbookPages",
+  "CIFormats", "ProtocolReports", "SystemIO", "DSDesignKit", "Calculators", "AgentServer",
+  "dsdesign",
+]
+
+// Optimizing a module takes five times as long as compiling it, so the Makefile optimizes only where
+// the time is spent. This is opt-in, because it makes the hot modules hard to debug and because
+// SwiftPM can reject a dependency that sets compiler flags.
+if Context.environment["DSDESIGN_OPTIMIZE_HOT_MODULES"] == "1" {
+  // Most of the gain comes from specialized generics, which need none of LLVM's passes.
+  let withoutLLVM = ["-Xfrontend", "-disable-llvm-optzns"]
+  let asWhole = ["-whole-module-optimization", "-disable-batch-mode", "-num-threads", "2"]
+  for target in package.targets {
+    func add(_ flags: [String], in configuration: BuildConfiguration) {
+      target.swiftSettings?.append(.unsafeFlags(flags, .when(configuration: configuration)))
+    }
+    // Each edit of a tested module recompiles it and its dependents.
+    let isEdited = ([target.name] + target.dependencies.compactMap(\.targetName))
+      .contains(where: tested.contains)
+    if hotModules.contains(target.name), !isEdited {
+      add(["-O"] + withoutLLVM + asWhole, in: .debug)
+    }
+    if warmModules.contains(target.name) { add(["-Osize"] + withoutLLVM, in: .release) }
+    if coldModules.contains(target.name) { add(["-Onone"], in: .release) }
+  }
 }

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Builds dsdesign and runs its tests and checks. The Makefile sets SWIFT and DEBUG_FLAGS.
-#   scripts/test.sh quick      the debug build, with few seeds and specs (make test)
-#   scripts/test.sh full       an optimized build, with all seeds and specs (make test-optimized)
-#   scripts/test.sh designer   the designer's tests, which `full` leaves out (make test-optimized-designer)
+#   scripts/test.sh unit          the linters and the Swift tests, on the debug build (make test)
+#   scripts/test.sh integration   the browser, the databases, the seeds and the fuzzer (make test-integration)
+#   scripts/test.sh full          an optimized build, with all seeds and specs (make test-optimized)
+#   scripts/test.sh designer      the designer's tests, which `full` leaves out (make test-optimized-designer)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source scripts/test-tools.sh
@@ -11,7 +12,7 @@ swift=${SWIFT:-swift}
 read -ra debug_flags <<<"${DEBUG_FLAGS:-}"
 
 case ${1:-} in
-quick)
+unit | integration)
   flags=(-c debug ${debug_flags[@]+"${debug_flags[@]}"})
   bin=.build/debug
   specs=(templates/systems/order-platform.yaml)
@@ -23,18 +24,27 @@ full | designer)
   specs=(templates/systems/*.yaml)
   ;;
 *)
-  echo "usage: scripts/test.sh quick|full|designer" >&2
+  echo "usage: scripts/test.sh unit|integration|full|designer" >&2
   exit 2
   ;;
 esac
 dsdesign=$bin/dsdesign
 # A spec whose proposal has a CDN, workers, state diagrams and alternatives.
 proposal=Tests/Fixtures/designs/video-publishing.yaml
+database_tests='^ProtocolTestingTests\.'
+designer_tests='^DesignTests\.'
+
+swift_tests() { "$swift" test --skip-build "${flags[@]}" "$@"; }
 
 # run_lab MODULE OPTION...
 run_lab() {
   [ -x /usr/bin/python3 ] || { echo "lab: skipped, /usr/bin/python3 is not installed"; return; }
   /usr/bin/python3 -m "$1" "$dsdesign" "${@:2}"
+}
+
+output_stages() {
+  stage "output formats" scripts/check-outputs.sh "$dsdesign" "${specs[@]}"
+  stage diagrams scripts/check-mermaid.sh "$dsdesign" "${specs[@]}" "$proposal"
 }
 
 digests() {
@@ -45,23 +55,18 @@ digests() {
 stage build "$swift" build --build-tests "${flags[@]}"
 [ ${#failed[@]} = 0 ] || exit 1
 case $1 in
-full) flags+=(--skip '^DesignTests\.') ;;
-designer) flags+=(--filter '^DesignTests\.') ;;
-esac
-stage tests "$swift" test --skip-build "${flags[@]}"
-if [ "$1" = designer ]; then
-  summarize
-  exit
-fi
-stage "output formats" scripts/check-outputs.sh "$dsdesign" "${specs[@]}"
-stage diagrams scripts/check-mermaid.sh "$dsdesign" "${specs[@]}" "$proposal"
-if [ "$1" = quick ]; then
+unit)
   stage lint make -s lint
   stage "CI skip detection" scripts/check-stages.sh
-  stage schema scripts/check_schema.py "$dsdesign"
   stage "man pages" scripts/man.sh "$dsdesign" --check
+  stage tests swift_tests --skip "$database_tests"
+  ;;
+integration)
+  output_stages
+  stage schema scripts/check_schema.py "$dsdesign"
   stage "HTML page" scripts/check-page.py "$dsdesign" "${specs[@]}"
   stage "HTML layout" scripts/check_layout.py "$dsdesign" "${specs[@]}" "$proposal"
+  stage "protocol tester" swift_tests --filter "$database_tests"
   stage protocols scripts/check_protocols.py "$dsdesign"
   stage "blueprint scripts" scripts/check_blueprints.py "$dsdesign" scripts
   stage "real servers" run_lab lab --short
@@ -70,11 +75,16 @@ if [ "$1" = quick ]; then
   stage "blueprint SQL" run_lab lab.workflows --short --server PostgreSQL --load Tests/Fixtures/blueprints/*.yaml
   stage seeds "$bin/seeds" --quick --count 1
   stage fuzzing "$bin/fuzz" --count 500
-else
+  ;;
+full)
+  stage tests swift_tests --skip "$designer_tests"
+  output_stages
   stage "rules test command" "$dsdesign" rules test knowledge --alone
   stage "recorded server results" run_lab lab --recorded
   stage seeds "$bin/seeds" --quick
   stage fuzzing "$bin/fuzz" --count 5000
   stage "debug and release digests" digests
-fi
+  ;;
+designer) stage tests swift_tests --filter "$designer_tests" ;;
+esac
 summarize

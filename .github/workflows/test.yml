@@ -1,4 +1,4 @@
-# Runs `make test` on every push and pull request, and `make test-all` weekly and on request.
+# Runs `make test test-integration` on every push and pull request, and `make test-all` weekly and on request.
 name: test
 on:
   push:
@@ -36,4 +36,4 @@ jobs:
       - if: github.event_name == 'push' || github.event_name == 'pull_request'
         run: .ci/run
       - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: scripts/install-test-tools.sh && make test-all
+        run: make test-all
