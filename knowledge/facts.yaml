@@ -774,10 +774,8 @@ store:
     means: An operation that writes to it is specified to survive a zone outage.
     is: store.writers.exists(o, known(o.must_survive_zone) && o.must_survive_zone)
   users_must_survive_zone:
-    means: An operation that uses a store that depends on it is specified to survive a zone outage.
-    is: >-
-      size(store.needed_by) > 0 && system.stores.exists(s, s.name in store.needed_by &&
-      s.operations.exists(o, known(o.must_survive_zone) && o.must_survive_zone))
+    means: An operation that needs its quorum is specified to survive a zone outage.
+    is: store.quorum_users.exists(o, known(o.must_survive_zone) && o.must_survive_zone)
   partial_fates:
     means: The dependencies that only some of its zones share, and whose loss stops its writes.
     is: >-
@@ -813,8 +811,8 @@ store:
       - store.failover.cross_region
       - store.failover_tested <= duration('8760h')
   may_meet_liars:
-    means: Some of its nodes may be Byzantine, according to the fault model or a writer's requirements.
-    is: topology.fault_model == 'byzantine' || store.writers.exists(o, o.requirements.byzantine)
+    means: Some of its nodes may be Byzantine, according to the fault model or the requirements of an operation.
+    is: topology.fault_model == 'byzantine' || store.dependents.exists(o, o.requirements.byzantine)
   may_lag:
     means: Reads can be stale, because it has several nodes or is a cache.
     is: store.nodes > 1 || store.role == 'cache'

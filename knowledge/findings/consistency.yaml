@@ -351,7 +351,7 @@
   for: store
   when:
     - store.replication == 'bft' && topology.trust == 'single-organization'
-    - topology.fault_model != 'byzantine' && !store.operations.exists(o, o.requirements.byzantine)
+    - topology.fault_model != 'byzantine' && !store.dependents.exists(o, o.requirements.byzantine)
   message: >-
     {store.name} uses Byzantine fault-tolerant consensus, but all of its nodes belong to one organization and no
     operation requires it.

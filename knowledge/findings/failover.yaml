@@ -443,10 +443,10 @@
   for: store
   let:
     late: >-
-      store.operations.filter(o, known(o.requirements.recovery_time) && o.requirements.recovery_time <
+      store.dependents.filter(o, known(o.requirements.recovery_time) && o.requirements.recovery_time <
       store.failover.timeout)
     is_slow: known(store.failover.timeout) && store.failover.timeout >= duration('5m')
-    in_question: store.operations.filter(o, is_slow || known(o.requirements.recovery_time))
+    in_question: store.dependents.filter(o, is_slow || known(o.requirements.recovery_time))
   when:
     - store.nodes > 1
     - known(store.failover.timeout) || store.fails_over != 'majority'
@@ -476,7 +476,7 @@
   for: store
   let:
     urgent: >-
-      store.operations.filter(o, known(o.requirements.recovery_time) && o.requirements.recovery_time <
+      store.dependents.filter(o, known(o.requirements.recovery_time) && o.requirements.recovery_time <
       duration('10m'))
     has_one_leader: "!store.is_consensus && !(known(store.multi_writer) && store.multi_writer)"
   when:
@@ -484,7 +484,7 @@
     - store.nodes > 1
     - has_one_leader
     - store.promoted_by_hand || store.failover.mode == 'manual'
-    - store.operations.exists(o, o.requirements.recovery_time < duration('10m'))
+    - store.dependents.exists(o, o.requirements.recovery_time < duration('10m'))
   unless: store.automatic_failover
   message:
     - if: known(store.failover.mode)

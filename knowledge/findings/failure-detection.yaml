@@ -366,7 +366,7 @@
   for: failure_detection
   let:
     too_slow_for_a_store: >-
-      failure_detection.watched_stores.exists(s, s.operations.exists(o, known(o.requirements.recovery_time) &&
+      failure_detection.watched_stores.exists(s, s.dependents.exists(o, known(o.requirements.recovery_time) &&
       o.requirements.recovery_time <= failure_detection.detection))
     too_slow_for_a_service: >-
       failure_detection.watched_services.exists(s, s.operations.exists(o, known(o.requirements.recovery_time)

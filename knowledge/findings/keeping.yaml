@@ -88,7 +88,7 @@
   for: store
   let:
     late: >-
-      store.operations.filter(o, known(o.requirements.recovery_time) &&
+      store.dependents.filter(o, known(o.requirements.recovery_time) &&
       o.requirements.recovery_time < store.failover_time)
   when:
     - store.failover_time > duration('0s') && store.nodes > 1

@@ -138,23 +138,22 @@
       - {topology: {regions: {r: {zones: [a]}}}, stores: {calls: {product: custom, guarantees: {replication: sync, flush: each-write, fails_over: majority}, replicas: [r/a, r/a, {place: r/a, role: witness}], failover: {mode: automatic}}}, data: {call: {store: calls}}, operations: {open-call: {writes: [call]}}}
 
 - id: needed-quorum-lost-with-one-zone
-  title: "Quorum loss: one zone outage stops dependent stores"
+  title: "Quorum loss: one zone outage stops the operations that depend on a store"
   category: quorum-shared-domain
   severity: high
   for: store
   let:
-    users: system.stores.filter(s, s.name in store.needed_by)
-    stopped: >-
-      system.operations.filter(o, known(o.must_survive_zone) && o.must_survive_zone && known(o.stopped_by) &&
-      size(o.stopped_by) > 0 && o.stores.exists(s, s.name in store.needed_by))
+    stopped: store.quorum_users.filter(o, known(o.must_survive_zone) && o.must_survive_zone)
   when:
     - store.spans_zones && store.is_consensus && store.zone_loss_stops
-    - users.exists(s, s.operations.exists(o, o.must_survive_zone && size(o.stopped_by) > 0))
+    - store.users_must_survive_zone
     - "!store.writes_must_survive_zone"
-  message: >-
-    {names(users)} cannot accept writes without {store.name}, which has {store.largest_zone_voters} of its
-    {store.voters} voters in one zone. {names(stopped)} must survive a zone outage, but would stop if a zone with that
-    many voters failed.
+  message:
+    - say: >-
+        {store.name} has {store.largest_zone_voters} of its {store.voters} voters in one zone, and has no quorum without
+        that zone. {names(stopped)} must survive a zone outage, but {pick(stopped, 'depends', 'depend')} on {store.name}.
+    - if: size(store.needed_by) > 0
+      also: "{names(store.needed_by)} {pick(store.needed_by, 'has', 'have')} it as a direct dependency."
   why: >-
     {store.majority} of {store.voters} voters must respond. Even a store with well-distributed replicas stops if it
     depends on a quorum that is lost. A failover manager that cannot renew its leader key there demotes the leader.
@@ -225,14 +224,11 @@
   severity: high
   for: store
   let:
-    users: system.stores.filter(s, s.name in store.needed_by)
+    users: store.quorum_users.filter(o, known(o.must_survive_region) && o.must_survive_region)
     concerned: store.writers.filter(o, known(o.must_survive_region) && o.must_survive_region)
-    somebody_must_survive_it:
-      any:
-        - store.writers.exists(o, o.must_survive_region)
-        - users.exists(s, s.operations.exists(o, o.must_survive_region))
   when:
-    - store.is_original && store.region_count > 1 && somebody_must_survive_it
+    - store.is_original && store.region_count > 1
+    - store.quorum_users.exists(o, o.must_survive_region)
     - store.is_consensus || store.replication == 'quorum'
     - store.region_loss_stops
   harm: A single region outage can block all writes to {store.name}.
@@ -243,7 +239,9 @@
     - if: size(concerned) > 0
       also: "{names(concerned)} must survive a region outage but cannot write without that region."
     - if: size(concerned) == 0
-      also: "{names(users)} must survive a region outage but cannot work without that region."
+      also: "{names(users)} must survive a region outage but {pick(users, 'depends', 'depend')} on its quorum."
+    - if: size(concerned) == 0 && size(store.needed_by) > 0
+      also: "{names(store.needed_by)} {pick(store.needed_by, 'has', 'have')} it as a direct dependency."
   why:
     - if: store.region_count == 2
       say: >-
@@ -623,7 +621,7 @@
   for: store
   let:
     demanding: >-
-      store.writers.filter(o, known(o.requirements.tolerate_faults) &&
+      store.quorum_users.filter(o, known(o.requirements.tolerate_faults) &&
       o.requirements.tolerate_faults > store.tolerated)
   when:
     - store.is_original && store.nodes > 1 && store.is_placed_by_zone
@@ -669,9 +667,9 @@
   let:
     faults: (store.voters - 1) / 3
     more_than_one: >-
-      store.writers.exists(o, known(o.requirements.tolerate_faults) && o.requirements.tolerate_faults > 1)
+      store.quorum_users.exists(o, known(o.requirements.tolerate_faults) && o.requirements.tolerate_faults > 1)
     demanding: >-
-      store.writers.filter(o, known(o.requirements.tolerate_faults) &&
+      store.quorum_users.filter(o, known(o.requirements.tolerate_faults) &&
       o.requirements.tolerate_faults > faults)
   when:
     - store.replication == 'bft' && store.voters > 0 && !store.keeps_elsewhere

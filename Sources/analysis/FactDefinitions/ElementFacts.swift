@@ -147,7 +147,7 @@ package enum ComponentFacts {
       .init(
         "relied_on_by", .list(.string),
         "The services and stores that depend on this component, directly or indirectly."
-      ) { .texts(reach($0.node, \.neededBy).map(\.name)) },
+      ) { .texts(reach(from: $0.node as ComponentNode, \.neededBy).map(\.name)) },
       .init(
         "watched_by", .list(.record("failure_detection")),
         "The failure detectors that monitor this component."
@@ -173,25 +173,9 @@ package enum ComponentFacts {
     ]
   }
 
-  /// Every node reachable through `next`, in breadth-first order.
-  package static func reach(_ start: ComponentNode, _ next: (ComponentNode) -> [ComponentNode])
-    -> [ComponentNode]
-  {
-    var seen: Set<ObjectIdentifier> = [ObjectIdentifier(start)]
-    var found = next(start).filter { seen.insert(ObjectIdentifier($0)).inserted }
-    var index = 0
-    while index < found.count {
-      for node in next(found[index]) where seen.insert(ObjectIdentifier(node)).inserted {
-        found.append(node)
-      }
-      index += 1
-    }
-    return found
-  }
-
   private static func circular(_ node: ComponentNode) -> [String] {
     // A dependency closes a cycle only if it transitively needs this node.
-    let leading = Set(reach(node) { $0.neededBy + $0.recovers }.map(ObjectIdentifier.init))
+    let leading = Set(reach(from: node) { $0.neededBy + $0.recovers }.map(ObjectIdentifier.init))
     return unique(
       (node.recoversWith + node.dependsOn).filter {
         $0 === node || leading.contains(ObjectIdentifier($0))
@@ -202,7 +186,7 @@ package enum ComponentFacts {
     let regions = Set(node.places.map(\.region)).count
     let zones = Set(node.places).count
     guard zones > 1 else { return [] }
-    return reach(node, \.dependsOn).filter { need in
+    return node.transitiveDependencies.filter { need in
       let places = need.places
       guard let first = places.first, !need.isDeployedPerSite else { return false }
       let oneZone = need.zoneLossStops ?? places.allSatisfy { $0 == first }

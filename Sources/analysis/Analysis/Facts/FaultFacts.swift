@@ -36,7 +36,15 @@ enum FaultFacts {
   static let storeFields = [
     RecordField(
       name: "required_by", type: .list(.record("operation")),
-      meaning: "The entries of `operations` that cannot do without the store.")
+      meaning: "The entries of `operations` that cannot do without the store."),
+    RecordField(
+      name: "dependents", type: .list(.record("operation")),
+      meaning: "Its `operations`, and those that need it for a lock or through `depends_on`."),
+    RecordField(
+      name: "quorum_users", type: .list(.record("operation")),
+      meaning:
+        "The operations that need its write quorum: its writers, the holders of its locks and, if it uses consensus, those that need it through `depends_on`."
+    ),
   ]
 
   static let service: [ComputedFact<Located<ServiceNode>>] = [
@@ -62,7 +70,24 @@ enum FaultFacts {
   ]
 
   static func fill(_ graph: Graph, from matrix: FaultMatrix) {
+    let indirect = IndirectDependencies(graph)
+    var holders: [ObjectIdentifier: [OperationNode]] = [:]
+    var dependents: [ObjectIdentifier: [OperationNode]] = [:]
+    for operation in graph.operations {
+      if let store = operation.neededLockStore {
+        holders[ObjectIdentifier(store), default: []].append(operation)
+      }
+      for node in indirect.of(operation) {
+        dependents[ObjectIdentifier(node), default: []].append(operation)
+      }
+    }
     for store in graph.stores {
+      let locking = holders[ObjectIdentifier(store)] ?? []
+      let depending = dependents[ObjectIdentifier(store)] ?? []
+      let all = store.readers + store.writers + store.messaging + locking + depending
+      store.record.set("dependents", .records(unique(all).map(\.record)))
+      let needingQuorum = store.writers + locking + (store.scheme.isConsensus ? depending : [])
+      store.record.set("quorum_users", .records(unique(needingQuorum).map(\.record)))
       // Without these keys, only derived copies are optional.
       let users = unique(store.readers + store.writers + store.messaging).filter {
         store.isSourceOfTruth && $0.value.fallback == nil && !$0.value.optionalDependencies.isStated

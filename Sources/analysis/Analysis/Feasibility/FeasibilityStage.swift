@@ -102,7 +102,7 @@ struct FeasibilityStage {
     if node.value.fallback?.value.isPresent == true || node.canWait { return [] }
     var services: [ServiceNode] = node.calls
     if let own = node.service {
-      for case let service as ServiceNode in ComponentFacts.reach(own, \.dependsOn)
+      for case let service as ServiceNode in own.transitiveDependencies
       where !services.contains(identical: service) {
         services.append(service)
       }

@@ -19,12 +19,11 @@ struct CallChain {
     guard let call = caller.plan.calls.first(where: { $0.service === service }) else {
       return ([], true)
     }
-    var (handlers, isComplete) = (call.handlers.always, call.handlers.isComplete)
-    handlers.removeAll { $0.value.ack?.value == .beforeProcessing }
+    var isComplete = call.handlers.isComplete
     callers.append(caller)
     defer { callers.removeLast() }
     var found: [Found] = []
-    for handler in handlers {
+    for handler in call.handlers.awaited {
       guard budget > 0, !callers.contains(where: { $0 === handler }) else {
         isComplete = false
         continue

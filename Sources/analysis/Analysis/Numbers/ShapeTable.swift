@@ -11,7 +11,7 @@ struct ShapeTable: Sendable {
   private(set) var shapes: [ComponentShape] = []
   private var indices: [ComponentShape: Int] = [:]
   private var known: [ObjectIdentifier: Int] = [:]
-  private var dependencies: [ObjectIdentifier: [ComponentNode]] = [:]
+  private let indirect: IndirectDependencies
   /// The shapes of stores that an operation accesses in a non-default way, keyed by operation and
   /// store.
   private var overridden: [ObjectIdentifier: [ObjectIdentifier: Int]] = [:]
@@ -32,7 +32,7 @@ struct ShapeTable: Sendable {
   }
 
   init(_ graph: Graph, _ elections: ElectionModel) {
-
+    indirect = IndirectDependencies(graph)
     hasOneRegion = graph.description.topology?.regions.entries.count == 1
     var seconds: [ObjectIdentifier: Double] = [:]
     for store in graph.stores {
@@ -46,9 +46,6 @@ struct ShapeTable: Sendable {
     for service in graph.services {
       known[ObjectIdentifier(service)] = intern(.service(ServiceShape(service)))
       checked[ObjectIdentifier(service)] = HealthCheckTarget.all(of: service, in: graph)
-    }
-    for node in graph.stores as [ComponentNode] + graph.services where !node.dependsOn.isEmpty {
-      dependencies[ObjectIdentifier(node)] = ComponentFacts.reach(node, \.dependsOn)
     }
 
     let uses = Chunks.map(graph.operations) { $0.map(Self.specialUses) }.flatMap(\.self)
@@ -147,9 +144,7 @@ struct ShapeTable: Sendable {
     if !operation.calls.isEmpty {
       route.fallbackAfterMilliseconds = operation.fallbackAfterMilliseconds
     }
-    // An operation that can wait for a service does not fail with it.
-    let optional = unique(
-      operation.optionalComponents + (operation.canWait ? operation.calls as [ComponentNode] : []))
+    let optional = operation.dispensableComponents
     func isNeeded(_ node: ComponentNode) -> Bool { !optional.contains(identical: node) }
     let read = operation.readStores
     route.filled = read.filter { PathGuarantee.isDerivedCopy($0, operation) }.map(local)
@@ -167,9 +162,7 @@ struct ShapeTable: Sendable {
       !written.contains($0)
     }
     route.isPublishingAssumed = !assumed.isEmpty
-    if plan.needsLock, let store = plan.lock.value?.store, isNeeded(store) {
-      route.locks = [local(store)]
-    }
+    route.locks = operation.neededLockStore.map { [local($0)] } ?? []
     route.consumes = unique(operation.consumes.compactMap(\.store)).map(local)
     route.optional = nodes.indices.filter { !isNeeded(nodes[$0]) }
     let asked = nodes
@@ -182,21 +175,8 @@ struct ShapeTable: Sendable {
       route.probes.append(
         Route.Probe(component: index, failsOverTooSlowly: target.failsOverTooSlowly))
     }
-    // A read that any replica can serve does not depend on a coordination service that only elects
-    // the store's leader, unless a health check queries the store.
-    let changed = operation.writtenStores
-    let managers = read.filter { store in
-      !store.dependsOn.isEmpty && !changed.contains { $0 === store }
-        && !targets.contains { $0.node === store }
-        && operation.access(to: store).read.isSentToReplica
-    }.flatMap(\.dependsOn).filter { ($0 as? StoreNode)?.role == .coordination }
-    for node in asked where isNeeded(node) {
-      for need in dependencies[ObjectIdentifier(node)] ?? []
-      where !asked.contains(identical: need) && !managers.contains(identical: need) {
-        let index = local(need)
-        if !route.dependencies.contains(index) { route.dependencies.append(index) }
-      }
-    }
+    route.dependencies = indirect.of(operation, probing: targets.map(\.node))
+      .filter { !asked.contains(identical: $0) }.map(local)
     let abandoned = nodes.compactMap { $0 as? ServiceNode }
       .filter { $0.value.reconnects?.value == false }
       .flatMap { ($0 === operation.service ? asked : []) + $0.dependsOn }

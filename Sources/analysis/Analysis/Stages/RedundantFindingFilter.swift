@@ -1,5 +1,4 @@
 import SystemGraph
-import FactDefinitions
 import Expressions
 import Knowledge
 import Parallel
@@ -46,7 +45,8 @@ struct RedundantFindingFilter: Sendable {
       guard causes.isEmpty else {
         return !causes.allSatisfy { ([$0] + $0.neededBy).map(\.record).contains(where: isCovered) }
       }
-      return !parts(of: operation).map(\.record).contains(where: isCovered)
+      let callees = reach(from: operation) { $0.awaitedHandlers.map(\.operation) }
+      return !([operation] + callees).flatMap(parts).map(\.record).contains(where: isCovered)
     }
   }
 
@@ -55,10 +55,9 @@ struct RedundantFindingFilter: Sendable {
     let data = operation.reads + operation.writes
     var used: [ComponentNode] = data.flatMap(\.stores)
     used += operation.publishes.compactMap(\.store) as [ComponentNode]
-    used += operation.consumes.compactMap(\.store) as [ComponentNode]
-    used += operation.calls as [ComponentNode]
+    used += operation.dependencies.map(\.node)
     if let service = operation.service { used.append(service) }
-    let needed = used + used.flatMap { ComponentFacts.reach($0, \.dependsOn) }
+    let needed = used + used.flatMap(\.transitiveDependencies)
     return data as [SystemGraph.Node] + needed
   }
 }

@@ -10,6 +10,11 @@ package struct CallHandlers: Sendable {
   package var always: [OperationNode] = []
   /// Whether the call is known to run each operation in `always` once and do nothing else.
   package var isComplete = false
+
+  /// The entries of `always` that do their work before they respond.
+  package var awaited: [OperationNode] {
+    always.filter { $0.value.ack?.value != .beforeProcessing }
+  }
 }
 
 /// Resolves a call to a service to the operations that handle it.

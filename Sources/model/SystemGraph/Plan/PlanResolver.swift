@@ -22,6 +22,7 @@ package struct PlanResolver: Sendable {
     let plans = Chunks.map(graph.operations) { $0.map(resolver.plan) }.joined()
     for (operation, plan) in zip(graph.operations, plans) { operation.adopt(plan) }
     inferLockHolders(in: graph)
+    RequirementFlow.resolve(graph)
     Feeds.resolve(graph)
   }
 

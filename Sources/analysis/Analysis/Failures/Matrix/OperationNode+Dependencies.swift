@@ -3,63 +3,7 @@ import Knowledge
 import SystemGraph
 import SystemModel
 
-/// A store or service that an operation waits for.
-struct Dependency: Sendable {
-  let node: ComponentNode
-  let isOptional: Bool
-  /// Whether the operation uses the store only to hold a lock.
-  let isOnlyLock: Bool
-}
-
 extension OperationNode {
-  /// The direct dependencies, without the operation's own service.
-  var dependencies: [Dependency] {
-    let (used, optional) = (usedComponents, optionalComponents)
-    let lock = plan.needsLock ? plan.lock.value?.store : nil
-    let locks: [ComponentNode] = lock.map { used.contains(identical: $0) ? [] : [$0] } ?? []
-    // Process memory fails only together with the service.
-    return (used + locks).filter { ($0 as? StoreNode)?.isInProcess != true }.map {
-      Dependency(
-        node: $0, isOptional: optional.contains(identical: $0),
-        isOnlyLock: locks.contains(identical: $0))
-    }
-  }
-
-  private var usedComponents: [ComponentNode] {
-    var used: [ComponentNode] = calls
-    used += stores as [ComponentNode]
-    used += (awaitedBrokers + assumedDualWrites.map(\.store)) as [ComponentNode]
-    used += consumes.compactMap(\.store) as [ComponentNode]
-    return unique(used)
-  }
-
-  /// The dependencies that the operation can do without.
-  ///
-  /// If the spec does not list them, they are the copies whose source the operation can use instead,
-  /// and whatever a fallback covers: the calls, or else the only dependency.
-  var optionalComponents: [ComponentNode] {
-    if value.optionalDependencies.isStated {
-      let listed = value.optionalDependencies.values.map(\.text)
-      let lock: [ComponentNode] = plan.lock.value?.store.map { [$0] } ?? []
-      return unique(usedComponents + lock).filter { listed.contains($0.name) }
-    }
-    let hasFallback = value.fallback?.value.isPresent
-    var optional: [ComponentNode] = stores.filter { store in
-      guard !store.isSourceOfTruth, store.role != .broker else { return false }
-      if hasFallback == false, store.role == .cache, readStores.contains(identical: store) {
-        return false
-      }
-      return !plan.writes.contains { $0.isCopy && $0.stores.contains(identical: store) }
-        && (reads + writes).allSatisfy { item in
-          !item.stores.contains(identical: store) || item.stores.contains(where: \.isSourceOfTruth)
-        }
-    }
-    guard hasFallback == true else { return optional }
-    let used = usedComponents
-    optional += used.count == 1 && consumes.isEmpty ? used : calls as [ComponentNode]
-    return unique(optional)
-  }
-
   /// The time for which the operation waits for a dependency. It is `Duration.endless` for `none`.
   ///
   /// Heartbeats end the wait of a subscription, if they cover every service that it calls.

@@ -1,0 +1,99 @@
+import SystemModel
+
+/// A store or service that an operation waits for.
+package struct Dependency: Sendable {
+  package let node: ComponentNode
+  package let isOptional: Bool
+  /// Whether the operation uses the store only to hold a lock.
+  package let isOnlyLock: Bool
+}
+
+extension OperationNode {
+  /// The direct dependencies, without the operation's own service.
+  package var dependencies: [Dependency] {
+    let (used, optional) = (usedComponents, optionalComponents)
+    let lock = plan.needsLock ? plan.lock.value?.store : nil
+    let locks: [ComponentNode] = lock.map { used.contains(identical: $0) ? [] : [$0] } ?? []
+    // Process memory fails only together with the service.
+    return (used + locks).filter { ($0 as? StoreNode)?.isInProcess != true }.map {
+      Dependency(
+        node: $0, isOptional: optional.contains(identical: $0),
+        isOnlyLock: locks.contains(identical: $0))
+    }
+  }
+
+  private var usedComponents: [ComponentNode] {
+    var used: [ComponentNode] = calls
+    used += stores as [ComponentNode]
+    used += (awaitedBrokers + assumedDualWrites.map(\.store)) as [ComponentNode]
+    used += consumes.compactMap(\.store) as [ComponentNode]
+    return unique(used)
+  }
+
+  /// The dependencies that the operation can do without.
+  ///
+  /// If the spec does not list them, they are the copies whose source the operation can use instead,
+  /// and whatever a fallback covers: the calls, or else the only dependency.
+  package var optionalComponents: [ComponentNode] {
+    if value.optionalDependencies.isStated {
+      let listed = value.optionalDependencies.values.map(\.text)
+      let lock: [ComponentNode] = plan.lock.value?.store.map { [$0] } ?? []
+      return unique(usedComponents + lock).filter { listed.contains($0.name) }
+    }
+    let hasFallback = value.fallback?.value.isPresent
+    var optional: [ComponentNode] = stores.filter { store in
+      guard !store.isSourceOfTruth, store.role != .broker else { return false }
+      if hasFallback == false, store.role == .cache, readStores.contains(identical: store) {
+        return false
+      }
+      return !plan.writes.contains { $0.isCopy && $0.stores.contains(identical: store) }
+        && (reads + writes).allSatisfy { item in
+          !item.stores.contains(identical: store) || item.stores.contains(where: \.isSourceOfTruth)
+        }
+    }
+    guard hasFallback == true else { return optional }
+    let used = usedComponents
+    optional += used.count == 1 && consumes.isEmpty ? used : calls as [ComponentNode]
+    return unique(optional)
+  }
+
+  /// The dependencies whose outage does not fail the operation: the optional ones, and the services
+  /// that it can wait for.
+  package var dispensableComponents: [ComponentNode] {
+    unique(optionalComponents + (canWait ? calls as [ComponentNode] : []))
+  }
+
+  /// The store of its lock, if it cannot run without that store.
+  package var neededLockStore: StoreNode? {
+    guard plan.needsLock, let store = plan.lock.value?.store else { return nil }
+    return optionalComponents.contains(identical: store) ? nil : store
+  }
+
+  /// The operations that handle its required calls before it responds, each with the called service.
+  package var awaitedHandlers: [(service: ServiceNode, operation: OperationNode)] {
+    guard !calls.isEmpty else { return [] }
+    let optional = optionalComponents
+    return plan.calls.filter { !optional.contains(identical: $0.service) }.flatMap { call in
+      call.handlers.awaited.map { (call.service, $0) }
+    }
+  }
+}
+
+extension ComponentNode {
+  /// Its `depends_on`, followed transitively.
+  package var transitiveDependencies: [ComponentNode] { reach(from: self, \.dependsOn) }
+}
+
+/// Every other node that is reachable through `next`, in breadth-first order.
+package func reach<Part: Node>(from start: Part, _ next: (Part) -> [Part]) -> [Part] {
+  var seen: Set<ObjectIdentifier> = [ObjectIdentifier(start)]
+  var found = next(start).filter { seen.insert(ObjectIdentifier($0)).inserted }
+  var index = 0
+  while index < found.count {
+    for node in next(found[index]) where seen.insert(ObjectIdentifier(node)).inserted {
+      found.append(node)
+    }
+    index += 1
+  }
+  return found
+}
