@@ -149,11 +149,14 @@
     - store.users_must_survive_zone
     - "!store.writes_must_survive_zone"
   message:
-    - say: >-
-        {store.name} has {store.largest_zone_voters} of its {store.voters} voters in one zone, and has no quorum without
-        that zone. {names(stopped)} must survive a zone outage, but {pick(stopped, 'depends', 'depend')} on {store.name}.
     - if: size(store.needed_by) > 0
-      also: "{names(store.needed_by)} {pick(store.needed_by, 'has', 'have')} it as a direct dependency."
+      say: >-
+        {names(store.needed_by)} {pick(store.needed_by, 'depends', 'depend')} on {store.name}, which has
+        {store.largest_zone_voters} of its {store.voters} voters in one zone and no quorum without that zone.
+    - say: >-
+        {store.name} has {store.largest_zone_voters} of its {store.voters} voters in one zone, and no quorum without that
+        zone.
+    - also: "{names(stopped)} must survive a zone outage, but {pick(stopped, 'needs', 'need')} that quorum."
   why: >-
     {store.majority} of {store.voters} voters must respond. Even a store with well-distributed replicas stops if it
     depends on a quorum that is lost. A failover manager that cannot renew its leader key there demotes the leader.
