@@ -128,7 +128,7 @@ let testTargets: [Target] = [
     tests("ProtocolModel")),
   folder(
     "Tests/analysis",
-    tests("Analysis"),
+    tests("Analysis", ["Reporting"]),
     tests("Checklist"),
     tests("Verification", ["Analysis"]),
     tests("ProtocolTesting", ["ProtocolReports", "SystemIO"]),

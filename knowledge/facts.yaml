@@ -664,6 +664,14 @@ data:
   is_original:
     means: Each of its stores holds it as primary data, not as a derived copy.
     is: data.stores.all(s, s.role in ['source-of-truth', 'coordination'])
+  is_written_offline:
+    means: A device or site changes it while cut off, and sends the change later.
+    is: >-
+      topology.regions.exists(r, known(r.kind) && r.kind in ['device', 'site'] && r.name in data.written_in) ||
+      size(data.written_in) > 1 && known(topology.longest_outage) && topology.longest_outage > duration('0s')
+  must_accept_writes_apart:
+    means: One of its writers is specified to stay available during a partition.
+    is: data.writers.exists(o, known(o.requirements.on_partition) && o.requirements.on_partition == 'continue')
   has_one_orderer:
     means: Each of its stores has one leader, which can order the writes that clients make on their own copies.
     is: >-
@@ -904,6 +912,11 @@ store:
       It is not derived from another store, and an operation uses the store's own settings to write data that must not
       be lost.
     is: [store.is_original, store.keeps_what_must_last]
+  accepts_every_write:
+    means: The product has neither transactions nor conditional writes, so it cannot reject a duplicate or stale write.
+    is:
+      - store.known_product && store.conditional_write == ''
+      - known(store.compare_and_set) && !store.compare_and_set && known(store.transactions) && !store.transactions
   has_followers:
     means: One node accepts the writes to an item, and the others are followers.
     is: [store.nodes > 1, "!store.multi_writer"]

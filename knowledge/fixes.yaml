@@ -3,8 +3,9 @@
 #
 # edits   By kind of subject, then by rule: a template of `path: value` edits, separated by semicolons. A path that
 #         starts with a period is under the subject, and the value `~` removes a key. The edits must say what the rule's
-#         advice says, and must clear the finding on the rule's examples. They may not change a requirement or an
-#         external service.
+#         advice says, and must clear the finding on the rule's examples. They change a mechanism, and never a requirement, an
+#         external service or the business flow. An edit that only asserts an outcome has no place here.
+# needs   By kind of the edited element and by `key: value`: the precondition of that edit, whatever proposes it.
 # texts   By kind of subject, by rule and by `key: value`: the text for an edit that the rule's advice does not always
 #         describe. If no case of the text applies, the advice is used.
 # costs   By rule, by `key: value` or by `key`, in that order of precedence. For a pattern, by the ID of its option.
@@ -24,16 +25,13 @@ edits:
 
   change:
     change-reaches-all-regions-at-once:
-      - if: change.cannot_be_mixed
-        say: ".scope: instance; .mixed_versions: compatible"
-      - say: ".scope: canary"
+      - if: "!change.cannot_be_mixed"
+        say: ".scope: canary"
     change-reaches-everything-at-once:
       - if: "!change.cannot_be_mixed"
         say: ".scope: canary"
-    configuration-takes-effect-unchecked: ".validated: true"
     change-takes-the-majority: ".scope: instance"
     change-cannot-be-taken-back: ".rollback: true"
-    incompatible-versions-run-together: ".mixed_versions: compatible"
     change-reaches-devices-elsewhere: ".scope: canary"
     legacy-replaced-at-once: ".scope: canary"
 
@@ -97,18 +95,17 @@ edits:
             - data.class in ['inventory', 'booking']
             - data.writers.exists(o, known(o.requirements.on_partition) && o.requirements.on_partition == 'refuse')
         say: ".home: per-item"
-      - say: ".escrow: true; .home: per-item"
+      - say: ".escrow: true"
     concurrent-edits-rejected: ".conflict: merge"
     wall-clock-decides-last-writer:
-      - if: data.has_one_orderer
+      - if: data.has_one_orderer && !data.is_written_offline
         say: ".timestamps: server"
       - if: known(data.type) && data.type == 'graph'
         say: ".timestamps: logical"
       - if:
-          - data.stores.all(s, known(s.writer_stamps) && s.writer_stamps)
+          - data.stores.all(s, known(s.writer_stamps) && s.writer_stamps) && !data.is_written_offline
           - none: known(topology.clocks.sync) && topology.clocks.sync == 'none'
         say: ".timestamps: hybrid"
-    last-writer-after-reading: ".home: per-item"
 
   failure_detection:
     members-decide-who-owns: ".quorum_of_observers: true"
@@ -126,17 +123,6 @@ edits:
     claim-shorter-than-its-work: ".polls.lease: {operation.margins.filter(m, m.kind == 'claim')[0].value}"
     call-timeout-exceeds-deadline: ".call_timeout: {operation.margins.filter(m, m.kind == 'deadline')[0].value}"
     hung-dependency-exhausts-workers: ".call_timeout: {operation.margins.filter(m, m.kind == 'workers')[0].value}"
-    isolated-leader-serves-stale-reads: "stores.{operation.stale_when_isolated[0].name}.guarantees.local_reads: false"
-    callee-slower-than-the-target:
-      - if: size(operation.reads) > 0 && size(operation.acts_at) == 0
-        say: ".fallback: true"
-      - say: ".fallback: respond with pending"
-    more-available-than-its-callee:
-      # The spec does not say whether a call is optional, so no edit makes the operation continue without it.
-      - if:
-          - "!(known(operation.requirements.on_partition) && operation.requirements.on_partition == 'refuse')"
-          - known(operation.requirements.atomicity) && operation.requirements.atomicity == 'all-or-nothing'
-        say: ".fallback: respond with pending"
     served-from-behind-the-cut: &deploy-near-clients >-
       services.{operation.service.name}.runs_in: [{operation.service.runs_in},
       {operation.client_regions.filter(r, !(r in operation.service.regions))}]
@@ -147,11 +133,12 @@ edits:
         say: *deploy-near-clients
     event-beside-the-write:
       - if:
+          - operation.steps.all(s, size(s.publishes) == 0)
           - size(operation.publishes) == 1 && !operation.written_originals.exists(s, s.role == 'blob')
           - operation.written_originals.exists(s, known(s.transactions) && s.transactions)
         say: >-
           .publishes.{operation.publishes[0].event}.via: outbox; .publishes.{operation.publishes[0].event}.when: ~
-      - if: size(operation.publishes) == 1
+      - if: size(operation.publishes) == 1 && operation.steps.all(s, size(s.publishes) == 0)
         say: >-
           .publishes.{operation.publishes[0].event}.via: cdc; .publishes.{operation.publishes[0].event}.when: ~
     failing-message-ends-each-consumer: &dead-letter
@@ -167,15 +154,8 @@ edits:
       - if: operation.written_stores.all(s, 'timeout_commit' in s.settings) && system.largest_rtt > duration('0s')
         say: "stores.{operation.written_stores[0].name}.settings.timeout_commit: {system.largest_rtt}"
     slow-answer-repeats-the-effect:
-      - if: operation.is_short_form && size(operation.calls) == 1 && size(operation.writes) == 0
-        say: >-
-          .retries.attempts: 1; .calls: ~; .idempotent: ~; .progress: durable; .idempotency_key: request-id;
-          .steps: [{{do: call, calls: {operation.calls[0].name}, idempotent: false, on_timeout: reconcile}}]
       - if: "!known(operation.progress) || operation.progress != 'durable'"
         say: ".retries.attempts: 1"
-    refusal-without-way-back: >-
-      .steps.{operation.final_steps.filter(s, size(s.writes) > 0)[0].name}.undo:
-      undo-{operation.final_steps.filter(s, size(s.writes) > 0)[0].name}
     interval-time-without-interval-clocks: ".ordering_by: sequence"
     clocks-decide-who-was-first: ".ordering_by: sequence"
     check-then-act-unguarded:
@@ -187,7 +167,8 @@ edits:
           - operation.read_then_write.exists(d, 'unique' in d.invariants)
           - operation.written_stores.all(s, s.named_isolation != '')
         say: ".guard: unique-index"
-      - if: operation.written_stores.all(s, s.compare_and_set)
+      # With several items, the guard would not say which write needs the condition.
+      - if: size(operation.writes) == 1 && operation.written_stores.all(s, s.compare_and_set)
         say: ".guard: compare-and-set"
     invariant-needs-one-decision: ".guard: compare-and-set"
     finished-from-two-sides: ".guard: compare-and-set"
@@ -204,44 +185,39 @@ edits:
       - if: operation.requirements.consistency == 'causal' && operation.stores.exists(s, s.multi_writer)
         say: ".ordering_by: vector"
     retried-without-idempotency: &request-key
-      - if: operation.external_calls.all(c, known(c.idempotency_keys) && c.idempotency_keys)
-        say: ".idempotent: true; .idempotency_key: request-id"
+      - if: operation.effect_calls.all(c, known(c.idempotency_keys) && c.idempotency_keys)
+        say: ".idempotent: ~; .idempotency_key: request-id"
     effect-retried-without-a-key:
       - if:
           - operation.external_calls.all(c, known(c.idempotency_keys) && c.idempotency_keys)
           - operation.is_short_form || operation.steps.all(s, !known(s.idempotent) || s.idempotent)
-        say: ".idempotent: true; .idempotency_key: request-id"
+        say: ".idempotent: ~; .idempotency_key: request-id"
     people-repeat-the-effect: *request-key
     redelivery-repeats-the-effect:
-      - if: size(operation.external_calls) == 0
-        say: ".idempotent: true; .idempotency_key: message-id"
+      - if: size(operation.effect_calls) == 0
+        say: ".idempotent: ~; .idempotency_key: message-id"
     retry-may-outlast-idempotency-window:
       - if: operation.calls.all(c, !known(c.idempotency_window) || c.idempotency_window >= duration('24h'))
         say: ".retries.max_elapsed: 12h"
-    caller-sends-again: ".idempotent: true; .idempotency_key: event-id"
+    caller-sends-again: ".idempotent: ~; .idempotency_key: event-id"
     every-instance-runs-it: ".fires_on: one-instance"
-    half-done-operation-forgotten: ".progress: durable"
-    repeat-does-steps-again: ".progress: durable"
-    long-run-starts-over: ".idempotent: true; .idempotency_key: item-and-period"
+    # A resumed run would act on what it read before the crash.
+    half-done-operation-forgotten: &durable
+      - if: size(operation.reads) == 0
+        say: ".progress: durable"
+    repeat-does-steps-again: *durable
+    long-run-starts-over: ".idempotent: ~; .idempotency_key: item-and-period"
     two-phase-commit-decision-not-durable: ".progress: durable"
-    two-phase-commit-with-outsider:
-      - say: ".coordinated_by: saga-orchestration;"
-      - if: size(operation.steps_needing_undo) > 0
-        also: ".steps.{operation.steps_needing_undo[0].name}.undo: undo-{operation.steps_needing_undo[0].name};"
-      - if: size(operation.steps_needing_undo) > 1
-        also: ".steps.{operation.steps_needing_undo[1].name}.undo: undo-{operation.steps_needing_undo[1].name};"
-      - if: size(operation.steps_needing_undo) > 2
-        also: ".steps.{operation.steps_needing_undo[2].name}.undo: undo-{operation.steps_needing_undo[2].name};"
-      - if: size(operation.steps_needing_undo) > 3
-        also: ".steps.{operation.steps_needing_undo[3].name}.undo: undo-{operation.steps_needing_undo[3].name};"
-      - also: ".progress: durable"
     writes-left-outside-a-transaction: ".coordinated_by: local-transaction"
     retries-without-backoff:
       - if: operation.safe_to_repeat
         say: &backoff ".retries.backoff: exponential; .retries.jitter: true"
     retries-in-step: *backoff
     fleet-retries-together: ".retries.jitter: true; .retries.budget: 10%"
-    retries-without-end: *backoff
+    retries-without-end:
+      - if: known(operation.timeout) && known(operation.retries.by) && operation.retries.by == 'operation'
+        say: ".retries.backoff: exponential; .retries.jitter: true; .retries.max_elapsed: {operation.timeout}"
+      - say: *backoff
     retries-without-pause-or-end:
       - if: operation.awaited
         say: ".retries.attempts: 3; .retries.backoff: exponential; .retries.jitter: true"
@@ -263,20 +239,9 @@ edits:
     zone-loss-overloads-the-rest:
       - if: size(service.overloads) == 0
         say: ".capacity.headroom: {int(100.0 / double(service.zone_count) + 0.99)}%"
-    service-limit-near:
-      - if: size(service.limits) == 1 && known(service.limits[0].grows)
-        say: >-
-          .limits: [{{of: {service.limits[0].of}, at: {int(service.limits[0].now) * 2},
-          now: {int(service.limits[0].now)}, grows: {service.limits[0].grows}, monitored: true}}]
-      - if: size(service.limits) == 1
-        say: >-
-          .limits: [{{of: {service.limits[0].of}, at: {int(service.limits[0].now) * 2},
-          now: {int(service.limits[0].now)}, monitored: true}}]
 
   store:
     replication-instead-of-backup: ".backups: {{every: 1d, point_in_time: true, restore_tested: true, isolated: true}}"
-    backup-may-not-exist: ".backups.restore_tested: true; .backups.monitored: true"
-    restore-never-tested: ".backups.restore_tested: true"
     backup-within-reach: ".backups.isolated: true"
     backup-failure-unnoticed: ".backups.monitored: true"
     cache-not-shared: ".cache.invalidation: stream"
@@ -317,6 +282,37 @@ edits:
     quorum-lost-with-one-zone: *three-zones
     all-copies-in-one-zone: *three-zones
 
+needs:
+  operation:
+    "guard: single-writer":
+      any:
+        - known(operation.service) && !operation.service.has_several_processes
+        - size(operation.consumes) > 0 && operation.consumes.all(c, c.ordering in ['per-key', 'total'])
+    "session_by: leader": &has_leader "!operation.read_stores.exists(s, s.is_leaderless && s.role != 'cache')"
+    "reads_from: leader":
+      any: [*has_leader, "operation.read_stores.exists(s, s.role == 'cache')"]
+    "delivery: at-least-once": &redelivers "!operation.consumes.exists(c, known(c.from) && c.from.lacks_redelivery)"
+    "ack: after-processing": *redelivers
+    "dead_letter: true": *redelivers
+    "idempotency_key: request-id":
+      - size(operation.consumes) == 0 && !known(operation.every) && !known(operation.polls)
+      - &key_fits >-
+        !known(operation.once_per) && !operation.steps.exists(s, known(s.once_per)) &&
+        !operation.written_originals.exists(s, s.accepts_every_write)
+    "idempotency_key: message-id": *key_fits
+    "idempotency_key: event-id": *key_fits
+    "via: outbox": "!operation.written_originals.exists(s, s.lacks_outbox && s.role != 'blob')"
+    "via: cdc": "!operation.written_originals.exists(s, s.accepts_every_write)"
+    # A restart repeats the last step.
+    "progress: durable": >-
+      !operation.steps.exists(s, !(known(s.idempotent) && s.idempotent) && !('duplicate' in s.tolerates) &&
+      s.effect_calls.exists(c, c.external && c.takes_no_keys && !(known(c.status_lookup) && c.status_lookup)))
+  coordination:
+    # A third party checks no token.
+    "fencing: token": "!coordination.protected_services.exists(s, s.external)"
+  data:
+    "home: per-item": "!data.must_accept_writes_apart"
+
 texts:
   coordination:
     lock-without-fencing:
@@ -348,6 +344,10 @@ texts:
           say: >-
             After a few attempts, dead-letter the message with its error, pause {operation.name} and page on-call,
             because later messages depend on it.
+    slow-answer-repeats-the-effect:
+      "attempts: 1": >-
+        Disable automatic retries of {operation.name}. A call that times out may have taken effect, so record it as
+        unknown, and reconcile it before you send it again.
     decides-from-a-replica:
       "reads_from: leader": Have {operation.name} read the inputs to its decision from the leader, in the same transaction as the write.
   store:
@@ -370,7 +370,6 @@ costs:
   lease-judged-by-another-clock: The store must be able to expire the lease itself.
   call-timeout-exceeds-deadline: &call-cost Unusually slow calls fail.
   hung-dependency-exhausts-workers: *call-cost
-  isolated-leader-serves-stale-reads: Each read waits for a round trip to a quorum.
   startup-outlasts-liveness-check: An instance that hangs during startup is restarted later.
   no-leeway-for-clock-skew: Expired tokens are accepted for that much longer.
   idle-timeout-race: Connections are reopened more often.
@@ -381,8 +380,6 @@ costs:
   idle-after-lost-lock: Every lost lease restarts the process.
   work-continues-after-lost-lock: Every lost lease restarts the process.
   cached-copy-outlives-expiration: More reads reach the source.
-  callee-slower-than-the-target: Clients must handle a pending or partial response.
-  more-available-than-its-callee: Clients must tolerate delayed or failed requests while the dependency is down.
   served-from-behind-the-cut: You must run the service in one more region.
   latency-below-round-trips: You either operate in another region or accept a looser SLO.
   one-replica-acknowledges: Each write waits for a second replica.
@@ -429,7 +426,6 @@ costs:
   reconcile: &job-cost You must run another job, and index the rows by state and age.
   abandoned-row-sweep: *job-cost
   "progress: durable": Each step needs an extra write, and you must run a recovery worker.
-  undo: You must write and test a compensation.
   "fencing: token": Every protected write must check the token.
   "fencing: stonith": Failover waits until fencing succeeds.
   "mode: manual": Writes stop until an operator promotes a replica.
@@ -440,12 +436,12 @@ costs:
   "ordering_by: sequence": The sequencer limits throughput.
   "ordering_by: log-offset": The single log limits throughput.
   "ordering_by: vector": Every write must include dependency metadata.
+  ttl: More reads reach the source, so check its headroom. A declared `hit_ratio` no longer holds.
   max_elapsed: Work that still fails at the deadline must be reconciled.
   "attempts: 1": A failed call needs a status check before it is sent again.
   "scope: transaction": A job that commits in batches must acquire the lock for each batch.
   "scope: session": The holder must keep a connection open.
   product: You must migrate the data and change every client.
-  "coordinated_by: saga-orchestration": Other operations can see intermediate states.
   "scope: canary": Rollouts take longer.
   "scope: instance": Rollouts take longer.
   "rollback: true": Each release must stay compatible with the previous one.
@@ -453,9 +449,7 @@ costs:
   "backoff: exponential": Retried requests take longer.
   "fires_on: one-instance": A run is missed if that instance fails.
   headroom: You pay for idle capacity.
-  limits: You pay for more capacity.
   backups: Backups take up storage and need regular restore tests.
   "point_in_time: true": The archived log takes up storage.
-  "restore_tested: true": Each test takes time and a spare environment.
   "invalidation: stream": A change stream and its consumer must be operated, and the copy lags its source.
   invalidation: Every write must also reach the cache.

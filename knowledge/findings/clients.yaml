@@ -62,9 +62,7 @@
     swallowed-error: {}
   message: "{operation.name} reports success even if a write or a call fails, so nothing retries it."
   why: Retries and dead-letter queues act only on failures that are reported to them.
-  instead: >-
-    Have {operation.name} report the error, and make it idempotent so that the retry is safe. Alternatively, record the
-    failed work durably for a job that completes it.
+  instead: Have {operation.name} report the error, or record the failed work durably for a job that completes it.
   points: [operation.on_error]
   sources: [{cite: rmq-ack}]
   milestone: timeouts-and-retries

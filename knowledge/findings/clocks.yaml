@@ -111,6 +111,10 @@
     clock runs ahead, other machines cannot overwrite its values until their clocks catch up. Their updates are lost.
     Any two writes that are closer together than the clock skew are at risk, not only concurrent writes.
   instead:
+    - if: data.is_written_offline
+      say: >-
+        Send each change to {data.name} with the version that it was based on, and resolve concurrent changes by an
+        explicit rule. Arrival order does not help: an edit that was made offline arrives after newer ones.
     - if: data.has_one_orderer
       say: >-
         Have the server assign the timestamp or version of each {data.name} write when it applies the write, and ignore

@@ -102,7 +102,9 @@
   cause: decided-in-several-places
   severity: high
   for: data
-  let: {rewriters: "data.writers.filter(w, w.read_then_write.exists(d, d.name == data.name))"}
+  let:
+    rewriters: data.writers.filter(w, w.read_then_write.exists(d, d.name == data.name))
+    deleters: data.writers.filter(w, w.deleted.exists(d, d.name == data.name))
   when:
     - data.last_writer_wins
     - data.changes_apart && data.is_original && !data.every_change_counts
@@ -111,18 +113,32 @@
     - none: data.invariants.exists(i, i != 'monotonic')
   # If each replica checks conditions independently, no unspecified guard could help.
   unless: rewriters.all(w, (known(w.guard) || !data.stores.all(s, s.compares_apart)) && w.guard != 'none')
-  message: >-
-    If {data.name} is changed on two replicas concurrently, {names(rewriters)} {pick(rewriters, 'overwrites',
-    'overwrite')} the other change, and the replicas disagree about the current value.
+  message:
+    - if: size(deleters) > 0
+      say: >-
+        If {names(deleters)} {pick(deleters, 'deletes', 'delete')} an item of {data.name} between the read and the write of
+        {names(rewriters)}, that write has the later timestamp, and the deleted item comes back. A concurrent change is
+        discarded in the same way.
+    - say: >-
+        If {data.name} is changed on two replicas concurrently, {names(rewriters)} {pick(rewriters, 'overwrites',
+        'overwrite')} the other change, which is then discarded.
   why: >-
     Replicas compare timestamps, not the version that a write was based on. A write computed from a stale version has a
     newer timestamp, so it wins over a write that it never saw.
   instead:
+    - if: data.must_accept_writes_apart
+      say: >-
+        Store the independently changed parts of {data.name} separately, and have {names(rewriters)} write only the part
+        that changed. Concurrent changes to one part still keep only one.
+      remedy: both-kept
     - say: >-
         Give each {data.name} item a single owner, and write there only if the version has not changed since it was
-        read. Alternatively, write only the changed field so that fields merge independently, or keep concurrent
-        versions (detected with a version vector) and merge them.
+        read. Alternatively, write only the changed field so that fields merge independently.
       remedy: one-home
+    - if: size(deleters) > 0
+      also: >-
+        Also have {names(deleters)} write a separate deletion marker that no update touches, and have readers honor it,
+        because a partial update can recreate a deleted item too.
   points: [data.conflict]
   sources: [{cite: shapiro11r, at: "§3.2"}, {cite: parker83}]
   milestone: conflicts-and-merges

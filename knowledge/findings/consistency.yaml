@@ -140,10 +140,14 @@
     Only one decision may be made about who gets a name or a unit of stock. If two replicas each accept a write, both
     make that decision, and neither sees a conflict. Merging undoes neither decision.
   instead:
+    - if: operation.written_stores.exists(s, s.accepts_every_write)
+      say: >-
+        Keep {names(operation.writes)} in a store that has conditional writes, and check the invariant in the write.
+        {names(operation.written_stores)} cannot reject a write that is based on an old value.
     - say: >-
         Use a conditional write that a majority of replicas checks (compare-and-set or a lightweight transaction).
         Alternatively, keep the data in a store with one leader per item, or give each item a single owner.
-    - if: size(operation.bounded_writes) > 0
+    - if: size(operation.bounded_writes) > 0 && operation.written_stores.exists(s, s.region_count > 1)
       also: "Another option is escrow: give each site a share of the limit to spend without coordination."
     - if: operation.written_stores.exists(s, s.region_count > 1 && 'serial_consistency' in s.settings)
       also: >-

@@ -711,8 +711,9 @@
     most recent writes, but {names(store.durable_writers)} must not lose data.
   why: Cross-region replication is asynchronous. Until a write reaches another region, it exists in only one.
   instead:
-    - if: >-
-        store.default_writers.exists(o, known(o.requirements.on_partition) && o.requirements.on_partition == 'continue')
+    - if:
+        - store.default_writers.exists(o, known(o.requirements.on_partition) && o.requirements.on_partition == 'continue')
+        - "!store.data.exists(d, known(d.class) && d.class == 'money')"
       say: >-
         Set `data_loss` to the number of seconds of writes that you can afford to lose. A write cannot both wait for a
         second region and succeed during a partition.
@@ -783,6 +784,7 @@
 - id: one-copy-not-flushed
   title: "No fsync: writes are acknowledged before the only copy is on disk"
   category: no-durable-flush
+  cause: only-copy
   severity: high
   for: store
   when:
@@ -797,7 +799,13 @@
     - say: With a single copy, only data on disk survives a crash, and the acknowledgment does not wait for the disk.
     - if: store.flush == 'none'
       also: Writes are not flushed in order either, so the data left on disk can be corrupt.
-  instead: Flush the {store.name} log to disk on every commit. Group commit keeps throughput high.
+  instead:
+    - if: known(store.copies) && store.copies == 1 && !(known(store.nodes) && store.nodes == 1)
+      say: >-
+        Keep three replicas of each item in {store.name}, and require two of them to acknowledge each write.
+    - say: Flush the {store.name} log to disk on every commit. Group commit keeps throughput high.
+    - if: store.copies == 1 && 'replication.factor' in store.settings && !(known(store.nodes) && store.nodes == 1)
+      also: Use `replication.factor=3` and `min.insync.replicas=2`. Existing topics need a partition reassignment.
   points: [store.settings, store.guarantees.flush]
   sources: [{cite: mysql-vars}, {cite: redis-pers}]
   milestone: replication

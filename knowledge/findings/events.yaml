@@ -94,8 +94,8 @@
     - if: operation.calls_know_no_repeat
       say: >-
         Record the call to {names(operation.calls)} as `pending` before making it, and send that record's ID as a
-        reference. Without idempotency key support, a retry can apply the call twice. After a crash or timeout, look up
-        the call by its reference before resending.
+        reference. Without idempotency key support, a retry can apply the call twice. After a crash or timeout, do not resend it.
+        Look it up if the service allows that, or have a person reconcile it.
     - if: size(first_records) > 0
       say: >-
         Save the task for {names(operation.calls)} in the same transaction as the record, and have a worker retry it
@@ -103,7 +103,8 @@
         response arrives.
     - say: >-
         Record the intended call, with its own idempotency key, before calling {names(operation.calls)}. Make the call
-        with that key, then record the outcome. After a restart, look up the call by its key before retrying.
+        with that key, then record the outcome. After a restart,
+        repeat the call only with that key.
     - also: Reconcile the two systems' records regularly, and report every discrepancy.
   points: [operation.coordinated_by, operation.progress, operation.steps]
   sources: [{cite: helland07}, {cite: rich18, at: "ch. 4"}]

@@ -51,18 +51,6 @@
   points: [operation.requirements.latency]
   sources: [{cite: abadi12}, {cite: aw94}, {cite: bailis13}]
   milestone: placement
-  conflict:
-    between: [operation.requirements.latency, operation.requirements.consistency]
-    relaxations:
-      - to:
-          - if: operation.is_write
-            say: >-
-              Accept {operation.name} at the nearest replica and reconcile with the others afterward, as far as its
-              invariants allow.
-          - say: Serve {operation.name} from the nearest replica, with session guarantees and bounded staleness.
-        favours: latency
-      - {to: "Allow {operation.name} at least {operation.floor} for the farthest clients.", favours: correctness}
-      - {to: "Give each item a home region near its users, so that only users from other regions see cross-region latency.", favours: availability}
   examples:
     caught:
       - topology: {regions: {us: {zones: [a]}, eu: {zones: [a]}}, links: [{between: [us, eu], rtt: 76ms}]}
@@ -116,6 +104,24 @@
     - say: >-
         Persist the {operation.name} request, return `pending`, make the call asynchronously, and provide a way to query
         the outcome. Alternatively, relax the {operation.name} SLO to well above {slowest_call.latency['p99']}.
+  conflict:
+    title: "{operation.name} must be faster than a service that it waits for"
+    between: [operation.requirements.latency, operation.calls]
+    relaxations:
+      - if: size(operation.acts_at) > 0 || operation.is_write
+        to: Respond with `pending`, and make the call in the background.
+        favours: latency
+        how: >-
+          Persist the {operation.name} request, return `pending`, call {slowest_call.name} from a worker, and give the client
+          a way to query the outcome.
+        cost: Clients must handle a pending response.
+      - to: Relax the SLO to well above {slowest_call.latency['p99']}.
+        favours: simplicity
+        gives: [latency]
+      - if: size(operation.acts_at) == 0
+        to: Wait at most {times(target, 0.5)}, and continue without the response if it is optional (`call_timeout`, `fallback`).
+        favours: latency
+        cost: Some responses are partial.
   points: [operation.requirements.latency]
   sources: [{cite: dean13}, {cite: helland07}]
   milestone: timeouts-and-retries
@@ -274,10 +280,13 @@
   sources: [{cite: sre16}, {cite: awsstatic}]
   milestone: placement
   conflict:
+    title: "{operation.name} must be more available than its region"
     between: [operation.requirements.availability]
     relaxations:
-      - {to: "Run {operation.name} in a second region with its own replica of the data.", favours: availability}
-      - {to: "Agree on an SLO for {operation.name} that one region can meet.", favours: cost}
+      - to: Run {operation.name} in a second region, with its own replica of the data, and practice the failover.
+        favours: availability
+        cost: You run and pay for a second region.
+      - {to: Agree on an SLO that one region can meet., favours: cost, gives: [availability]}
   examples:
     caught:
       - topology: {regions: {r1: {zones: [a, b, c], availability: 99.95%}}}
@@ -345,10 +354,21 @@
   sources: [{cite: sre16, at: "ch. 3"}, {cite: dean13}]
   milestone: overload
   conflict:
+    title: "{operation.name} must be more available than a service that it waits for"
     between: [operation.requirements.availability]
     relaxations:
-      - {to: "Have {operation.name} continue without {weakest.name}.", favours: availability}
-      - {to: "Agree on an SLO for {operation.name} that {weakest.name} can meet.", favours: cost}
+      - if:
+          - size(operation.acts_at) > 0 || operation.is_write
+          - "!(known(operation.requirements.on_partition) && operation.requirements.on_partition == 'refuse')"
+        to: Record the request durably, respond with `pending`, and complete it when {weakest.name} recovers.
+        favours: availability
+        cost: Clients must handle a pending response.
+      - to: Agree on an SLO below the combined availability of {names(weaker)}.
+        favours: cost
+        gives: [availability]
+      - if: size(operation.acts_at) == 0
+        to: Continue without {weakest.name}, if its result is optional (`fallback`).
+        favours: availability
   examples:
     caught:
       - services: {api: {}, storage: {external: true, availability: 99.9%}}
@@ -639,11 +659,15 @@
   sources: [{cite: gl02}, {cite: brewer12}]
   milestone: placement
   conflict:
+    title: One partition exceeds the downtime that {operation.name} may have in a year
     between: [operation.requirements.availability, operation.requirements.on_partition]
     relaxations:
-      - {to: "Accept {operation.name} during a partition and reconcile afterward.", favours: availability, stance: ap}
-      - {to: "Lower the {operation.name} SLO for clients in other regions.", favours: correctness}
-      - {to: "Add an independent network path between the regions, at extra cost.", favours: availability}
+      - {to: Add an independent network path between the regions., favours: availability, cost: You pay for the second path.}
+      - {to: Lower the SLO for clients in other regions., favours: correctness, gives: [availability]}
+      - to: Accept requests during a partition, and reconcile afterward.
+        favours: availability
+        stance: ap
+        gives: [consistency]
   examples:
     caught:
       - topology: {regions: {r1: {zones: [a]}, r2: {zones: [a]}}, links: [{between: [r1, r2], rtt: 60ms, outage: 2h}]}
@@ -713,10 +737,25 @@
   counterexample: cut-off-read
   milestone: consistency
   conflict:
+    title: "{operation.name} cannot be both consistent and available in a partition"
     between: [operation.requirements.consistency, operation.requirements.on_partition]
     relaxations:
-      - {to: "Reject {operation.name} requests on the side without a majority.", favours: correctness, stance: cp}
-      - {to: "Serve {operation.name} with causal consistency and session guarantees, and merge afterward.", favours: availability, stance: ap}
+      - to: "Reject requests on the side without a majority (CP, `on_partition: refuse`)."
+        favours: correctness
+        stance: cp
+        gives: [on_partition]
+        how: "Reject {operation.name} requests while the leader or quorum is unreachable, and set `on_partition: refuse`."
+        cost: Clients on the other side get errors until the partition heals.
+      - to: "Stay available with causal consistency (AP, `consistency: causal`)."
+        favours: availability
+        stance: ap
+        gives: [consistency]
+        how:
+          - if: operation.is_write
+            say: "Accept {operation.name} on each side, merge the changes afterward, and set `consistency: causal`."
+          - say: "Have {operation.name} return stale data and its age on the isolated side, and set `consistency: causal`."
+            remedy: age-told
+        cost: The two sides give different answers during a partition.
   examples:
     caught:
       - data: {row: {class: content}}
@@ -782,11 +821,31 @@
   sources: [{cite: bailis15, at: "table 2"}, {cite: balegas15}, {cite: brewer12}]
   milestone: consistency
   conflict:
+    title: "{operation.name} cannot keep an invariant on both sides of a partition"
     between: [operation.requirements.on_partition]
+    explains: [invariant-not-mergeable, invariant-needs-one-decision, guard-of-one-copy-among-writers, invariant, no-lost-update]
     relaxations:
-      - {to: "Reject {operation.name} requests while the leader or quorum is unreachable.", favours: correctness, stance: cp}
-      - {to: Keep each side of a partition available within its own share or for its own keys., favours: availability, stance: ap}
-      - {to: "Accept the request, return `pending`, and confirm or apologize later.", favours: latency, stance: ap}
+      - to: "Decide each item in one place, and reject requests that cannot reach it (CP, `on_partition: refuse`)."
+        favours: correctness
+        stance: cp
+        gives: [on_partition]
+        how: >-
+          Have one leader or a majority quorum check each change to {names(operation.writes)} as it is written. Reject
+          {operation.name} requests while that is unreachable, and set `on_partition: refuse`.
+        cost: Clients on the other side get errors until the partition heals.
+      - if: size(operation.bounded_writes) > 0
+        to: "Give each side a share of the limit in advance (`escrow: true`)."
+        favours: availability
+        stance: ap
+        cost: A side rejects requests when its share runs out, even if others have some left.
+      - if: size(operation.bounded_writes) == 0
+        to: "Give each value one owning side, which alone stays available for it (`home: per-item`)."
+        favours: availability
+        stance: ap
+        cost: Requests for the other side's values fail during a partition.
+      - to: Accept each request as `pending`, and confirm or reject it when the partition heals.
+        favours: latency
+        stance: ap
   examples:
     caught:
       - data: {handle: {class: uniqueness, invariants: [unique]}}
@@ -1213,10 +1272,17 @@
   sources: [{cite: hat, at: "§5.2"}, {cite: terry13}, {cite: gl02, at: "§4"}]
   milestone: consistency
   conflict:
+    title: A partition can outlast the staleness bound of {operation.name}
     between: [operation.requirements.staleness, operation.requirements.on_partition]
     relaxations:
-      - {to: "Reject {operation.name} requests once the replica is more than {max_age} stale.", favours: correctness}
-      - {to: "Serve {operation.name} during a partition however stale the data is, and show its age.", favours: availability}
+      - to: Reject {operation.name} requests once the replica is more than {max_age} stale.
+        favours: correctness
+        gives: [on_partition]
+        stance: cp
+      - to: Serve {operation.name} during a partition however stale the data is, and show its age.
+        favours: availability
+        gives: [staleness]
+        stance: ap
   examples:
     caught:
       - topology: {regions: {r1: {zones: [a]}, r2: {zones: [a]}}, links: [{between: [r1, r2], rtt: 60ms, outage: 5m}]}
@@ -1268,10 +1334,13 @@
   sources: [{cite: abadi12}, {cite: spanner}]
   milestone: replication
   conflict:
+    title: "{operation.name} cannot wait for a second region within its latency SLO"
     between: [operation.requirements.data_loss, operation.requirements.latency]
     relaxations:
-      - {to: "Make {operation.name} wait for the other region.", favours: durability}
-      - {to: "Replicate asynchronously, and accept losing the most recent {operation.name} writes if a region is lost.", favours: latency}
+      - {to: "Make {operation.name} wait for the other region, and relax its SLO.", favours: durability, gives: [latency]}
+      - to: Replicate asynchronously, and accept losing the most recent writes if a region is lost.
+        favours: latency
+        gives: [data_loss]
       - {to: "Move the second replica to a region within {target}.", favours: cost}
   examples:
     caught:
@@ -1320,10 +1389,17 @@
   sources: [{cite: gl02}, {cite: abadi12}]
   milestone: replication
   conflict:
+    title: "{operation.name} cannot continue in an isolated region without risking its writes"
     between: [operation.requirements.data_loss, operation.requirements.on_partition]
     relaxations:
-      - {to: "Reject {operation.name} requests while no other region is reachable.", favours: durability, stance: cp}
-      - {to: "Allow {operation.name} to lose writes accepted during a partition if the region is lost before it heals.", favours: availability, stance: ap}
+      - to: Reject {operation.name} requests while no other region is reachable.
+        favours: durability
+        stance: cp
+        gives: [on_partition]
+      - to: Accept that writes made during a partition are lost if the region is lost before it heals.
+        favours: availability
+        stance: ap
+        gives: [data_loss]
   examples:
     caught:
       - data: {cart: {class: cart}}
@@ -1360,10 +1436,11 @@
   sources: [{cite: gl02}, {cite: ct96}, {cite: mad11}]
   milestone: consistency
   conflict:
+    title: "{operation.name} cannot keep a total order on both sides of a partition"
     between: [operation.requirements.ordering, operation.requirements.on_partition]
     relaxations:
-      - {to: "Reject {operation.name} requests on the side without a majority.", favours: correctness, stance: cp}
-      - {to: "Require causal order instead of total order for {operation.name}.", favours: availability}
+      - {to: "Reject {operation.name} requests on the side without a majority.", favours: correctness, stance: cp, gives: [on_partition]}
+      - {to: "Require causal order instead of total order for {operation.name}.", favours: availability, gives: [ordering]}
   examples:
     caught:
       - data: {entry: {class: audit-log, type: log}}
@@ -1409,10 +1486,11 @@
   sources: [{cite: ls88}, {cite: aw94}, {cite: abadi12}]
   milestone: placement
   conflict:
+    title: "{operation.name} cannot be both that fresh and that fast far from the leader"
     between: [operation.requirements.staleness, operation.requirements.latency]
     relaxations:
-      - {to: "Allow {operation.name} to read from a nearby replica that is more than {max_age} stale.", favours: latency}
-      - {to: "Allow {operation.name} to read from {home_region} and take longer than {target}.", favours: correctness}
+      - {to: "Have {operation.name} read from {home_region}, and take longer than {target}.", favours: correctness, gives: [latency]}
+      - {to: "Have {operation.name} read from a nearby replica that is more than {max_age} stale.", favours: latency, gives: [staleness]}
   examples:
     caught:
       - topology: {regions: {us: {zones: [a]}, ap: {zones: [a]}}, links: [{between: [us, ap], rtt: 200ms}]}

@@ -35,26 +35,17 @@
     A caller that gets no response cannot know whether the request succeeded. If it did, the retry causes a duplicate
     charge, entry or message.
   instead:
-    - if: [some_steps_are_safe, "operation.unsafe_steps.exists(s, s.calls.exists(c, c.takes_no_keys))"]
-      say: >-
-        Retry only the idempotent steps. If any other call gets no response, look up its outcome by your own reference
-        ID, and retry only if you know it was not applied.
     - if: some_steps_are_safe
       say: >-
         Retry only the idempotent steps. Make the other steps idempotent with a key derived from the operation ID and
         step name, and store the key with the step's effect.
-    - if: repeats_a_call && operation.calls.all(c, c.takes_no_keys)
-      say: >-
-        Before retrying, look up the outcome of the first attempt in {names(operation.calls)}, using your own reference
-        ID. Retry only if you know it was not applied.
     - if: repeats_a_call && size(operation.external_calls) == 0
       say: >-
         Retry only reads and requests that never reached {names(operation.calls)}. For other requests, send the same
         idempotency key with every attempt.
     - if: repeats_a_call
       say: >-
-        Send the same idempotency key to {names(operation.calls)} with every attempt. If keys are not supported, use
-        your own reference ID to check whether the first attempt succeeded before you retry.
+        Send the same idempotency key to {names(operation.calls)} with every attempt.
     - if: counts_without_transaction
       say: >-
         Store one permanent entry per request ID, and derive {names(operation.writes)} from those entries. The client must
@@ -138,13 +129,8 @@
     A delayed or lost response looks like a failure. Unless every attempt uses the same idempotency key, a retry is
     treated as a new request.
   instead:
-    - if: operation.calls_know_no_repeat
-      say: >-
-        Before retrying, look up the outcome of the first attempt in {names(operation.external_calls)}, using your own
-        reference ID. Retry only if you know it was not applied.
     - say: >-
-        Send the same idempotency key to {names(operation.external_calls)} with every attempt. If keys are not
-        supported, use your own reference ID to check whether the first attempt succeeded before you retry.
+        Send the same idempotency key to {names(operation.external_calls)} with every attempt.
   points: [operation.retries, operation.calls, operation.steps]
   sources: [{cite: helland07}, {cite: awsjit}]
   milestone: stop-the-bleeding
@@ -322,14 +308,9 @@
     If a consumer stops after processing a message but before acknowledging it, the message is redelivered. Deployments,
     rebalances and slow responses cause this every day.
   instead:
-    - if: size(operation.calls) > 0 && operation.calls.all(c, c.takes_no_keys)
+    - if: size(operation.effect_calls) > 0 && !operation.calls_know_no_repeat
       say: >-
-        Before calling {names(operation.calls)} again, look up the outcome of the first call by your own reference ID.
-        To make that possible, record each call before and after making it.
-    - if: size(operation.calls) > 0
-      say: >-
-        Send the work item's ID to {names(operation.calls)} as the idempotency key with every attempt. If keys are not
-        supported, record the request before the first call, and check the outcome of that call before making another.
+        Send the work item's ID to {names(operation.calls)} as the idempotency key with every attempt.
     - if: size(added) > 0 && added.all(d, known(d.class) && d.class == 'counter')
       say: >-
         Store the message IDs in a set and count its members instead of incrementing {names(added)}. Alternatively,
@@ -393,9 +374,7 @@
   why: >-
     A crash, timeout or restart can occur between an effect and its record. A later run then finds the work still
     pending.
-  instead: >-
-    Derive an idempotency key from the item, so that a rerun reuses it. If the receiver does not support keys,
-    record each attempt first, and look up its outcome before you repeat it.
+  instead: Derive an idempotency key from the item, so that a rerun reuses it.
   points: [operation.calls, operation.steps]
   sources: [{cite: helland07}, {cite: awsjit}]
   milestone: idempotency
@@ -583,10 +562,6 @@
     A step is retried because its outcome is unknown, which often means that it succeeded and the response was lost. Any
     step that is retried until it succeeds must be idempotent.
   instead:
-    - if: repeated_steps.exists(s, s.calls.exists(c, c.takes_no_keys))
-      say: >-
-        Record the intent before each call, because the called service does not support idempotency keys. If a call gets
-        no response, look up its outcome by your own reference ID, and retry only if you know it was not applied.
     - say: >-
         Pass an idempotency key derived from the operation ID and step name. Have the receiver return its stored result
         for a duplicate key.
@@ -686,8 +661,7 @@
     - if: size(operation.calls) > 0
       say: >-
         Record each completed step, and resume from there on retry. Also record each call to {names(operation.calls)}
-        before making it. If a retry finds a call with no outcome, look it up by your own reference ID before calling
-        again.
+        before making it. Repeat a call whose outcome is unknown only with the same idempotency key.
     - say: Record each completed step together with its effect, and resume from there on retry.
   points: [operation.steps, operation.progress]
   sources: [{cite: helland07}, {cite: rich18, at: "§4.3"}]

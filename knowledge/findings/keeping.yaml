@@ -3,6 +3,7 @@
 - id: one-copy-of-each-item
   title: "No replication: each item is stored on only one node"
   category: too-few-replicas
+  cause: only-copy
   severity: high
   for: store
   let:

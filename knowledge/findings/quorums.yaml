@@ -779,11 +779,11 @@
         nodes.
     - if: has_witness
       say: Turn the witness into a data-bearing replica.
+    - if: "'synchronous_standby_names' in store.settings"
+      say: >-
+        Add a standby of {store.name} in another failure domain, and list all nodes in `synchronous_standby_names` under
+        `ANY 1`, so that either standby can acknowledge.
     - say: Add a replica without increasing the number of required acknowledgments.
-    - if: "!is_spread_over_all"
-      also: >-
-        With {store.data_copies + 1} replicas and {store.data_copies} required acknowledgments, one replica can be down
-        without data loss.
   points: [store.settings, store.guarantees.quorum]
   sources: [{cite: kafka-topic}, {cite: patroni-rep}, {cite: cass-dyn}]
   milestone: replication
@@ -807,7 +807,7 @@
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: patroni, settings: {synchronous_mode: "on"}, replicas: [r/a, r/b]}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {survive: node}}}}
 
 - id: stopped-by-a-loss-to-be-survived
-  title: Single point of failure violates the fault tolerance requirement
+  title: "Single point of failure: the operation does not survive what it must"
   category: spof
   severity: high
   for: operation
@@ -843,6 +843,10 @@
     loss == 'region' && operation.requirements.recovery_time >= duration('15m') &&
     people_switch_region
   unless_found: [spof, quorum-shared-domain, too-few-replicas, even-voters, hidden-site-dependency, recovery-time-infeasible, failover-untested]
+  harm:
+    - if: size(operation.stopping_components) > 0
+      say: One failed node of {names(distinct(operation.stopping_components))} can take down {operation.name}.
+    - say: The loss of one {loss} can take down {operation.name}.
   message:
     - if: size(operation.stopping_components) == 0
       say: >-
@@ -857,8 +861,8 @@
   why: >-
     This follows from where each component runs, how many responses it waits for, and what fails over automatically.
   instead: >-
-    Add redundancy that takes over without an operator: another instance, voter or synchronous standby, or automatic
-    failover. The report shows the effect of each failure.
+    {operation.name} must complete without {names(operation.stopped_by)}. Find out which of its stores or services runs
+    only there, or waits for an answer from there.
   points: [operation.requirements.survive]
   sources: [{cite: klep17, at: "ch. 5"}, {cite: awsstatic}]
   milestone: failover

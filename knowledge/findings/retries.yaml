@@ -103,9 +103,14 @@
     {operation.name} retries indefinitely, and the spec mentions neither exponential backoff nor a retry budget. The
     retries add to any overload for as long as it lasts.
   why: After a network partition, all callers reconnect simultaneously and retry the requests that timed out.
-  instead: >-
-    Use capped exponential backoff with full jitter. After a network partition, spread the first attempts over a period
-    long enough for the dependency to serve all callers. If you already do this, declare it with `backoff` and `jitter`.
+  instead:
+    - if: known(operation.timeout) && known(operation.retries.by) && operation.retries.by == 'operation'
+      say: >-
+        Stop retrying after {operation.timeout}, when the caller of {operation.name} has given up, and use exponential
+        backoff with full jitter until then.
+    - say: >-
+        Use capped exponential backoff with full jitter. After a network partition, spread the first attempts over a period
+        long enough for the dependency to serve all callers. If you already do this, declare it with `backoff` and `jitter`.
   points: [operation.retries]
   sources: [{cite: awsjit}, {cite: bronson21}]
   milestone: timeouts-and-retries

@@ -241,10 +241,7 @@
   why: >-
     The broker assumes that a worker is dead if it does not acknowledge in time. Two workers then hold the same message,
     and the first acknowledgment arrives too late.
-  instead: >-
-    {over[0].fix} Alternatively, extend the deadline while processing (`extends_deadline: true`).
-    If the work has to wait for hours, persist its due
-    time, acknowledge the message, and start the rest from a timer.
+  instead: "{over[0].fix}"
   points: [operation.duration, operation.steps, operation.consumes]
   sources: [{cite: kafka-cons}, {cite: sqs}]
   milestone: timeouts-and-retries

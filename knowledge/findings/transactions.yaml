@@ -579,11 +579,14 @@
   sources: [{cite: bhg87, at: "§7.4"}, {cite: skeen81}]
   milestone: transactions
   conflict:
+    title: Two-phase commit blocks {operation.name} in a partition
     between: [operation.requirements.on_partition, operation.coordinated_by]
     relaxations:
-      - {to: "reject {operation.name} while a participant is unreachable", favours: correctness, stance: cp}
-      - {to: "make {operation.name} a saga, which is only eventually atomic", favours: availability}
-      - {to: "keep all data that {operation.name} updates in one quorum-replicated store", favours: simplicity}
+      - {to: "Reject {operation.name} while a participant is unreachable.", favours: correctness, stance: cp, gives: [on_partition]}
+      - to: Commit the part that must stay available in one reachable store, and complete the rest with an outbox and a saga.
+        favours: availability
+        cost: Other operations can see intermediate states.
+      - {to: "Keep all data that {operation.name} updates in one quorum-replicated store.", favours: simplicity}
   examples:
     caught:
       - stores: {orders: {product: postgresql}, ledger: {product: mysql}}

@@ -245,7 +245,14 @@
       category: dual-write
   message: "{operation.name} can miss the write that it follows or that triggered it."
   why: A response or an event can arrive before the write is visible to the replica, cache or index that is read.
-  instead: Read from the primary after a write, and publish events only after the commit.
+  instead:
+    - if: operation.read_stores.exists(s, s.is_leaderless && s.region_count > 1)
+      say: >-
+        Route each user to the region that took their last write. If {operation.name} must run in another region, repeat
+        a read that finds nothing, or an older version than the client has seen, in that first region.
+    - if: operation.read_stores.exists(s, s.is_leaderless)
+      say: Read and write at quorums that overlap (R + W > N).
+    - say: Read from the primary after a write, and publish events only after the commit.
   sources: [{cite: terry94}, {cite: terry13}]
   milestone: consistency
   examples:
@@ -427,7 +434,7 @@
   why: >-
     Requests, webhooks and jobs arrive late, twice and in any order. A write that does not name the state that it
     expects can undo a newer status.
-  instead: Put the expected state in the WHERE clause of the update, and stop if no row matches.
+  instead: Put the states that the row may be in into the WHERE clause of the update, and stop if no row matches.
   sources: [{cite: helland07}]
   milestone: consistency
   examples:
@@ -481,7 +488,9 @@
     unhandled-error: {}
   message: If a step of {operation.name} fails, nothing retries the work or records the failure.
   why: An error does not roll back the commits before it, so the row still looks as if its work were in progress.
-  instead: Have {operation.name} catch the error, and release the row or mark it as failed with a conditional write.
+  instead: >-
+    Have {operation.name} release the row or mark it as failed after a definite rejection, with a conditional write. A
+    call that timed out may have taken effect, so give it a state of its own, and reconcile it.
   sources: [{cite: gms87}]
   milestone: transactions
   examples:
@@ -612,7 +621,9 @@
     resurrection: {}
   message: "{operation.name} can recreate a row after it was deleted."
   why: An upsert cannot tell a row that was deleted from one that never existed, so late work restores it.
-  instead: Use a plain update for rows that must already exist, or keep a tombstone that the write checks.
+  instead: >-
+    If another operation creates the rows, have {operation.name} use a plain update, and stop if no row matches. If it
+    must create them too, keep a tombstone with the deleted version, and reject only writes that are not newer.
   sources: [{cite: klep17, at: "ch. 5"}]
   milestone: consistency
   examples:

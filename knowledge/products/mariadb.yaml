@@ -279,9 +279,10 @@ snippets:
   - implements: ["fencing: token"]
     language: sql
     code: |-
-      -- Fences only this row. :token grows with each lock acquisition. No row matched: a newer holder exists, so stop.
+      -- Start every transaction under the lock with this, before it reads. The table has one row for each lock.
+      -- :token grows with each acquisition. No row matched: a newer holder exists, so roll back.
       -- Count matched rows (CLIENT_FOUND_ROWS): rewriting the same values changes none.
-      UPDATE TABLE_NAME SET value = :value, token = :token WHERE id = :id AND token <= :token;
+      UPDATE fences SET token = :token WHERE id = :id AND token <= :token;
   - implements: ["mechanism: database-row", "fencing: token"]
     language: sql
     code: |-

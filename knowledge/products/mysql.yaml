@@ -12,6 +12,7 @@ support:
     "9.0": ended, "9.1": ended, "9.2": ended, "9.3": ended, "9.4": ended, "9.5": ended, "9.6": ended, "9.7": 2034-04-21}
   sources: [{cite: endoflife, at: mysql}]
 capabilities:
+  failover: {has: true, called: Group Replication (InnoDB Cluster), sources: [{cite: mysql-innodb-cluster}]}
   leader:
     - when: "store.settings['group_replication'] == 'ON' && store.settings['group_replication_single_primary_mode'] == 'OFF'"
       has: false
@@ -408,9 +409,10 @@ snippets:
   - implements: ["fencing: token"]
     language: sql
     code: |-
-      -- Fences only this row. :token grows with each lock acquisition. No row matched: a newer holder exists, so stop.
+      -- Start every transaction under the lock with this, before it reads. The table has one row for each lock.
+      -- :token grows with each acquisition. No row matched: a newer holder exists, so roll back.
       -- Count matched rows (CLIENT_FOUND_ROWS): rewriting the same values changes none.
-      UPDATE TABLE_NAME SET value = :value, token = :token WHERE id = :id AND token <= :token;
+      UPDATE fences SET token = :token WHERE id = :id AND token <= :token;
   - implements: ["mechanism: database-row", "fencing: token"]
     language: sql
     code: |-

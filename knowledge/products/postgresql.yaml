@@ -19,6 +19,7 @@ support:
     "14": 2026-11-12, "15": 2027-11-11, "16": 2028-11-09, "17": 2029-11-08, "18": 2030-11-14}
   sources: [{cite: endoflife, at: postgresql}]
 capabilities:
+  failover: {has: true, called: a failover manager such as Patroni, sources: [{cite: patroni-rep}]}
   leader: {has: true, called: primary, sources: [{cite: pg-ha}]}
   row_locks: {has: true, called: '`SELECT ... FOR UPDATE`', sources: [{cite: pg-locking}]}
   unique_constraints: {has: true, called: a `UNIQUE` constraint, sources: [{cite: pg-unique}]}
@@ -449,8 +450,9 @@ snippets:
   - implements: ["fencing: token"]
     language: sql
     code: |-
-      -- Fences only this row. :token grows with each lock acquisition. No row updated: a newer holder exists, so stop.
-      UPDATE TABLE_NAME SET value = :value, token = :token WHERE id = :id AND token <= :token;
+      -- Start every transaction under the lock with this, before it reads. The table has one row for each lock.
+      -- :token grows with each acquisition. No row updated: a newer holder exists, so roll back.
+      UPDATE fences SET token = :token WHERE id = :id AND token <= :token;
   - implements: ["mechanism: database-row", "fencing: token"]
     language: sql
     code: |-

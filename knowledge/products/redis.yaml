@@ -23,6 +23,7 @@ support:
     ends: {"4": 2026-01-31, "5": 2026-01-31, "6": 2027-01-31}
     sources: [{cite: endoflife, at: amazon-elasticache-redis}]
 capabilities:
+  failover: {has: true, called: Sentinel, sources: [{cite: redis-sent}]}
   leader: {has: true, called: master, sources: [{cite: redis-repl}]}
   row_locks: {has: false, sources: [{cite: redis-tx}]}
   unique_constraints: {has: false, sources: [{cite: redis-types}]}

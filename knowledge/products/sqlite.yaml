@@ -177,8 +177,9 @@ snippets:
   - implements: ["fencing: token"]
     language: sql
     code: |-
-      -- Fences only this row. :token grows with each lock acquisition. No row updated: a newer holder exists, so stop.
-      UPDATE TABLE_NAME SET value = :value, token = :token WHERE id = :id AND token <= :token;
+      -- Start every transaction under the lock with this, before it reads. The table has one row for each lock.
+      -- :token grows with each acquisition. No row updated: a newer holder exists, so roll back.
+      UPDATE fences SET token = :token WHERE id = :id AND token <= :token;
   - implements: ["mechanism: database-row", "fencing: token"]
     language: sql
     code: |-

@@ -23,7 +23,7 @@ public struct Analysis: Sendable {
     var clashes: [FeasibilityConflict]
     let verification: VerificationReport
     // These results are computed on first use, because most output formats omit them.
-    var lazyConflicts = Once { [Conflict]() }
+    var lazyConflictRoots = Once { [String: [Finding]]() }
     var lazyQuestions = Once { [Question]() }
     var lazyAssumptions = Once { [Assumption]() }
     var lazySteps = Once { [PlannedStep]() }
@@ -60,8 +60,6 @@ public struct Analysis: Sendable {
   public var suppressed: [Finding] { storage.results.suppressed }
   /// Ignore comments that are malformed or suppress nothing.
   package var commentWarnings: [Diagnostic] { storage.results.commentWarnings }
-  /// Requirements that contradict each other.
-  public var conflicts: [Conflict] { storage.results.lazyConflicts.value }
   /// Questions about unspecified facts that could change the results, most important first.
   public var questions: [Question] { storage.results.lazyQuestions.value }
   /// The defaults that the results depend on.

@@ -152,18 +152,15 @@ public struct Analyzer: Sendable {
       regressionRules: RegressionRules(knowledge.findings, facts: facts, found: found))
     let (reported, suppressed, commentWarnings) = filter.applied(
       to: merged)
-    let findings = remedies.withRemedies(locks.merged(order.sorted(reported)), options: options)
+    var advice = AdviceStage(facts: facts, knowledge: knowledge, clashes: clashes)
+    let findings = advice.advised(
+      remedies.withRemedies(locks.merged(order.sorted(reported)), options: options))
     let results = Analysis.Results(
       description: description, facts: facts, knowledge: knowledge, options: options,
       operations: operations, dataNeeds: dataNeeds, decisions: decisions, findings: findings,
-      suppressed: suppressed, commentWarnings: commentWarnings, numbers: numbers, clashes: clashes,
-      verification: verification,
-      lazyConflicts: Once {
-        ConflictStage(
-          facts: facts, priorities: PriorityOrder(description),
-          stanceTopic: knowledge.topic(deciding: .partition)?.id
-        ).conflicts(findings)
-      },
+      suppressed: suppressed, commentWarnings: commentWarnings, numbers: numbers,
+      clashes: clashes.following(findings), verification: verification,
+      lazyConflictRoots: Once { findings.conflictRoots },
       lazyQuestions: Once {
         let stage = QuestionStage(facts: facts, knowledge: knowledge, decisions: decisions)
         return Question.ofAmbiguousCalls(facts: facts, rules: knowledge.findings)

@@ -284,14 +284,27 @@ extension Worksheet {
     if batch.low > 1 || attempts.low > 1 { text += " = \(Unit.seconds.text(demand.low))" }
     // Compute the largest batch size that meets the deadline even if all of its messages are slow.
     let fitting = roundedDown(limit.value.high / (duration.tail.high * attempts.low))
-    let longer = extending(limit, of: store, to: demand.low)
+    let setting = model.limit(.batchSize, of: store, for: operation)?.setting.map {
+      " (\(code($0)))"
+    }
+    let smaller = "reduce the batch to \(counted(max(fitting, 1), "message"))\(setting ?? "")"
+    var fix = sentence([smaller, extending(limit, of: store, to: demand.low)])
+    if fitting < 1 || fitting >= batch.low {
+      let keepingAlive =
+        broker.isPartitionedLog
+        ? "run slow work outside the poll loop, and keep polling with its partition paused"
+        : "split the work, or extend the deadline while it runs if \(code(store.name)) allows that"
+      fix =
+        sentence([
+          (batch.low > 1 ? "\(smaller); then " : "")
+            + "\(keepingAlive) (\(code("extends_deadline: true")))"
+        ])
+        + " Otherwise, \(extending(limit, of: store, to: duration.tail.low * attempts.low)), with a margin for the slowest 1%; a hung consumer then goes unnoticed for that long."
+    }
     return Budget(
       kind: .processingDeadline, subject: operation, demand: demand, limit: limit.value,
       unit: .seconds, bound: fitting >= 1 ? .batch : .capacity,
       sum: "\(text); the limit is \(described(limit, .seconds))",
-      fix: sentence(
-        (fitting >= 1 && fitting < batch.low
-          ? ["reduce the batch to \(counted(fitting, "message"))"] : [])
-          + [longer]))
+      fix: fix)
   }
 }

@@ -136,8 +136,8 @@ extension Worksheet {
       sum: "\(terms) = \(Unit.perSecond.text(demand.low)); the limit is "
         + Unit.perSecond.text(limit.high) + written
         + (service.value.destinations == nil ? "" : scope),
-      fix: "Raise the \(code(service.name)) quota to \(needed)/\(quota.value.windowSymbol), "
-        + "or throttle calls to \(quota.value).")
+      fix: "Throttle calls to \(quota.value), or ask for a \(code(service.name)) quota of "
+        + "\(needed)/\(quota.value.windowSymbol).")
   }
 
   /// Compares the calls in progress to the largest tenant's destination with the cap on them.

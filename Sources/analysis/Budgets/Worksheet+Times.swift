@@ -118,7 +118,7 @@ extension Worksheet {
           kind: .runTime, subject: operation, demand: time, limit: limit.value, unit: .seconds,
           bound: limit.bound, sum: "a run takes \(taken) (p99); \(limit.name) \(most)",
           fix: sentence([
-            "\(limit.change) more than \(taken)", "split the work into runs of less than \(most)",
+            "split the work into runs of less than \(most)", "\(limit.change) more than \(taken)",
           ]))
       }
     }

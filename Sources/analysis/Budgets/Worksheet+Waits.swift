@@ -160,7 +160,8 @@ extension Worksheet {
             allowance: quota.value.window > 1 ? throughput.high * quota.value.window : 0
           ) { rate in
             let needed = Unit.number(roundedUp(rate * calls.low * quota.value.window / spread))
-            return "raise the \(code(callee.name)) quota to \(needed)/\(quota.value.windowSymbol)"
+            return
+              "make fewer calls to \(code(callee.name)), or ask for a quota of \(needed)/\(quota.value.windowSymbol)"
           })
       }
       let held = model.responseTime(of: call).mean * calls

@@ -114,6 +114,19 @@ package enum OperationFacts {
       "The data in which it may replace a value, as opposed to only inserting, incrementing or deleting."
     ) { .records(written(by: $0.node) { [nil, .overwrite, .upsert].contains($0) }) },
     .init(
+      "write_level", .string,
+      "The setting, as `name: value`, that says how many replicas of a leaderless store in several regions its writes wait for; empty if there is none.",
+      from: .requirements
+    ) { located in
+      let stores = located.node.writtenStores.map(located.node.effectiveStore).filter {
+        $0.offers(.leader) == false && $0.nodes.regions.count > 1
+      }
+      let levels = stores.flatMap { store in
+        store.settings.filter { store.product?.setting(named: $0.name)?.governs == .writes }
+      }
+      return .string(levels.first.map { "\($0.name): \($0.value)" } ?? "")
+    },
+    .init(
       "unsupported_guard", .string,
       "A declared `guard` that its stores do not offer; empty if there is none."
     ) { .string($0.node.unsupportedGuard?.kind.rawValue ?? "") },

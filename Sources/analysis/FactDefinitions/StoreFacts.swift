@@ -205,6 +205,21 @@ package enum StoreFacts {
       from: .requirements
     ) { .bool($0.node.offers(.leader) == false) },
     .init(
+      "failover_tool", .string,
+      "What automates the product's failover; empty if the catalog names nothing.",
+      from: .requirements
+    ) { .string($0.node.capability(.failover)?.name ?? "") },
+    .init(
+      "lacks_outbox", .bool,
+      "Whether the product is known to be unable to commit an event together with a write.",
+      from: .requirements
+    ) { .bool($0.node.offers(.outbox) == false) },
+    .init(
+      "lacks_redelivery", .bool,
+      "Whether the store, as configured, is known never to deliver a message again.",
+      from: .requirements
+    ) { .bool($0.node.offers(.redelivery) == false) },
+    .init(
       "lacks_unique_constraints", .bool,
       "Whether the product is known to keep nothing but the primary key unique.",
       from: .requirements
@@ -594,10 +609,23 @@ package enum StoreFacts {
     func objectives(_ operations: [OperationNode]) -> [DataLoss?] {
       operations.map { $0.plan.requirements.dataLoss?.value }
     }
+    // The loss of a copy, or of an event that every consumer can do without, costs nothing.
+    let originals = store.data.filter { $0.stores.count == 1 || store.value.cache == nil }
+    let needed = Set(
+      store.messaging.filter { !$0.value.tolerates.values.contains(.loss) }.flatMap(\.consumes)
+        .map(\.event))
+    let consumed = Set(store.messaging.flatMap(\.consumes).map(\.event))
+    let senders = store.messaging.filter { operation in
+      let events =
+        operation.publishes.filter { $0.store === store }.map(\.event)
+        + operation.consumes.filter { $0.store === store }.map(\.event)
+      return events.contains { needed.contains($0) || !consumed.contains($0) }
+    }
     let all =
-      store.data.flatMap { $0.value.dataLoss.map { [$0.value.limit] } ?? objectives($0.writers) }
-      + objectives(store.messaging)
-    return !all.isEmpty && all.allSatisfy { $0?.duration ?? .zero >= .seconds(1) }
+      originals.flatMap { $0.value.dataLoss.map { [$0.value.limit] } ?? objectives($0.writers) }
+      + objectives(senders)
+    return (!all.isEmpty || !store.messaging.isEmpty)
+      && all.allSatisfy { $0?.duration ?? .zero >= .seconds(1) }
   }
 
   private static func sharedFate(_ located: Located<StoreNode>) -> [String] {

@@ -16,6 +16,9 @@ package protocol SpecFacts: Sendable {
   func settings(ofStore index: Int, giving fact: ProvidedFact, where isWanted: (String) -> Bool)
     -> [(setting: ProductSetting, value: String)]
 
+  /// Whether the spec and the catalog show that the edit's precondition holds.
+  func canBuild(_ edit: SpecEdit, knowledge: KnowledgeBase) -> Bool
+
   /// Returns the graph of an edited spec, with its plans but without any facts.
   func graph(of edited: SystemDescription) -> Graph
 

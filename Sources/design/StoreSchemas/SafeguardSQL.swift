@@ -67,6 +67,9 @@ package struct SafeguardSQL {
       }
       return commented("On the primary, in the transaction that writes the row.", query)
     case .compareAndSet, .version:
+      let updates = operation.plan.writes.filter { $0.item === item }.map(\.update.value)
+      let others: [UpdateKind?] = [.insert, .append, .insertIfAbsent, .upsert, .delete]
+      guard !updates.contains(where: { others.contains($0) }) else { return nil }
       let version = Value.computed(rows.parameter("version"))
       let isNewer =
         value == GuardKind.version.rawValue && !operation.reads.contains(identical: rows.item)

@@ -15,10 +15,7 @@ struct ContextSection {
 
   var context: Review.Context {
     let shown = analysis.operations.indices.prefix(ReviewBuilder.rowLimit)
-    let clashes = zip(analysis.clashes, builder.numbers.clashes).map { clash, section in
-      ConflictSection(title: section.title, text: section.text + deviationNote(clash))
-    }
-    let conflicts = clashes + builder.findingSections.conflicts
+    let conflicts = builder.findingSections.conflicts
     let assumptions = MarkdownReport(builder.report).assumptionLines(Self.assumptionLimit)
     let remarks = [borderline, builder.numbers.boundNote].compactMap(\.self)
     return .init(
@@ -68,19 +65,6 @@ struct ContextSection {
     guard !names.isEmpty else { return nil }
     return
       "For \(builder.names(names)), the estimated availability is below the SLO, but the difference is within the estimate's margin of error."
-  }
-
-  /// Explains why a decision in this review overrides the spec's priorities. Empty if none does.
-  private func deviationNote(_ clash: FeasibilityConflict) -> String {
-    guard !clash.isDecided, let settled = clash.settled,
-      let group = (builder.numbering.records + builder.numbering.settled).first(where: { group in
-        group.decisions.contains { $0.stance == .refuses && $0.subject.name == clash.subject }
-      }), clash.relaxations[settled].gives.contains("consistency"),
-      let other = group.topic.options.firstIndex(where: { $0.id == CAPChoice.goesOn.rawValue }),
-      let reason = builder.decisionSections.reason(group, other)
-    else { return "" }
-    return
-      " **\(builder.numbering.id(group)) deviates from this**, because the priorities do not specify how to handle the violated invariant: \(MarkdownText.lowercasingFirst(reason)) If you follow the priorities instead, specify how violations are repaired."
   }
 
   private func goal(_ index: Int) -> Review.Context.Goal {

@@ -24,32 +24,7 @@ package struct FindingSections {
   }
 
   package var conflicts: [ConflictSection] {
-    analysis.ruleConflicts.prefix(MarkdownReport.rowLimit).map { conflict in
-      let finding = analysis.findings[conflict.finding]
-      let options = conflict.relaxations.enumerated().map { index, way in
-        "\(MarkdownText.lowercasingFirst(String(prose.part(way.text).trimmingSuffix(".")))) (favors \(way.favours))"
-      }
-      var text =
-        "\(prose.full(conflict.because)) Any one of these resolves the conflict: \(options.joined(separator: "; "))."
-      if let settled = conflict.settled, let priority = conflict.settledBy {
-        let way = MarkdownText.lowercasingFirst(prose.full(conflict.relaxations[settled].text))
-        if !conflict.isNarrowed {
-          text +=
-            " The highest priority that distinguishes them is \(priority), so \(way)"
-        } else if analysis.decisions.contains(where: { $0.topic.id == priority }) {
-          text += " Recommended by \(MarkdownText.code(priority)): \(way)"
-        } else {
-          text +=
-            " Its behavior during a network partition is decided above. Among the remaining options, your priorities (\(priority)) select this one: \(way)"
-        }
-      } else {
-        text += " Your priorities do not favor any one option, so the team has to choose."
-      }
-      return .init(
-        title:
-          "Conflicting requirements for \(MarkdownText.code(finding.subject.name)): \(Phrasing.joined(conflict.requirements.map(MarkdownText.code)))",
-        text: text)
-    }
+    ChoiceSection.all(in: analysis, prose: prose).map(\.conflict)
   }
 
   /// Returns a section for each finding. A section has the usual layout, plus the reasoning and the

@@ -146,11 +146,7 @@ package struct MarkdownReport {
   private func add(_ presented: [PresentedFinding], to view: inout TemplateParts) {
     let findings = FindingSections(
       report: report, prose: prose, notes: notes, isForPage: isForPage)
-    let numbers = NumbersSections(analysis: analysis, isForPage: isForPage)
-    let clashes = zip(analysis.clashes, numbers.clashes).map { clash, section in
-      ConflictSection(title: section.title, text: section.text + numbers.consistencyNote(clash))
-    }
-    view["conflicts"] = (clashes + findings.conflicts).map(\.parts)
+    view["conflicts"] = findings.conflicts.map(\.parts)
     view["findings"] = findings.sections(presented)
     view["accepted"] = list(findings.accepted)
     view["modelChecking"] = ViolationSections(report: report).remainder

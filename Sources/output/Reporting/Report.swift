@@ -30,6 +30,9 @@ package struct Report: Sendable {
   /// The fixes of the findings that a report shows first, and of the others, which most reports omit.
   private let fixes: (minor: Once<[String: CheckedFix]>, major: Once<[String: CheckedFix]>)
   private let lazyCauses: Once<(all: [Cause], roots: [String: Finding])>
+  private let lazySteps: Once<(major: [FindingSummary.Entry], minor: [FindingSummary.Entry])>
+  /// The plan for the steps of medium or higher severity, and that for all steps.
+  private let plans: (major: Once<RepairPlan>, all: Once<RepairPlan>)
   private let lazyVerdict: Once<Verdict>
   private var lazyTarget: Once<TargetDesign?>
   /// The name of the user's spec, which differs from that of the analysis in a proposal.
@@ -61,18 +64,34 @@ package struct Report: Sendable {
     }
     fixChecker = checker
     let major = checking(major: true)
-    fixes = (checking(major: false), major)
-    lazyCauses = Once {
-      let causes = Cause.all(of: analysis.findings.filter { !$0.isAccepted }) { finding in
+    let minor = checking(major: false)
+    fixes = (minor, major)
+    let lazyCauses = Once<(all: [Cause], roots: [String: Finding])> {
+      let open = analysis.findings.filter { !$0.isAccepted }
+      let causes = Cause.all(of: open, conflict: analysis.conflict(explaining:)) { finding in
         major.value[finding.fingerprint].flatMap { $0.failure == nil ? $0 : nil }
       }
       let links = causes.flatMap { cause in cause.consequences.map { ($0.fingerprint, cause.root) }
       }
       return (causes, Dictionary(links) { first, _ in first })
     }
+    self.lazyCauses = lazyCauses
+    let steps = Once { FindingSummary.entries(of: lazyCauses.value.all) }
+    lazySteps = steps
+    @Sendable func plan(_ start: RepairPlan, _ entries: [FindingSummary.Entry]) -> RepairPlan {
+      let shown = entries.prefix(max(0, MarkdownReport.rowLimit - start.steps.count))
+      return start.adding(shown, checker: checker) {
+        ($0.isMajor ? major : minor).value[$0.fingerprint]
+      }
+    }
+    let first = Once { plan(RepairPlan(), steps.value.major) }
+    plans = (first, Once { plan(first.value, steps.value.minor) })
     lazyVerdict = Once { Verdict(analysis) }
     lazyTarget = Once {
-      hasSpec ? Designer.target(of: analysis) { major.value[$0.fingerprint] } : nil
+      guard hasSpec else { return nil }
+      return Designer.target(of: analysis) {
+        first.value.failures[$0.fingerprint] == nil ? major.value[$0.fingerprint] : nil
+      }
     }
     sourceName = analysis.facts.file.name
     applicableDecisions = analysis.decisions
@@ -129,8 +148,20 @@ package struct Report: Sendable {
   ///
   /// - Complexity: The first call checks the fixes of all findings.
   package func checkedFix(for finding: Finding) -> CheckedFix? {
-    (finding.isMajor ? fixes.major : fixes.minor).value[finding.fingerprint]
+    guard var checked = (finding.isMajor ? fixes.major : fixes.minor).value[finding.fingerprint]
+    else { return nil }
+    if checked.failure == nil {
+      checked.failure =
+        plan(isForAll: finding.rule.severity < .medium).failures[finding.fingerprint]
+    }
+    return checked
   }
+
+  /// The steps of medium or higher severity, and the others.
+  var steps: (major: [FindingSummary.Entry], minor: [FindingSummary.Entry]) { lazySteps.value }
+
+  /// - Parameter isForAll: Whether to include the steps below medium severity.
+  func plan(isForAll: Bool) -> RepairPlan { (isForAll ? plans.all : plans.major).value }
 
   /// The causes of the open findings.
   ///

@@ -45,6 +45,8 @@ struct ShortReport {
     view["verdict"] = summary.verdict
     view["lead"] = FindingSummary.top(of: findings)
     view["context"] = ContextParagraph(analysis: analysis).short
+    let choices = ChoiceSection.all(in: analysis, prose: prose).map(\.markdown)
+    if !choices.isEmpty { view["choices"] = choices.joined(separator: "\n\n") }
     view["operations"] = operations
     view["missed"] = list(NumbersSections(analysis: analysis).missedSLOLines)
     view["capacity"] = BudgetSection(analysis: analysis, prose: prose).view(isFull: false)
@@ -96,18 +98,17 @@ struct ShortReport {
   }
 
   private func addTradeOffs(to view: inout TemplateParts) {
-    let (conflicts, failures) = (conflicts, NumbersSections(analysis: analysis).failureSummary)
+    let failures = NumbersSections(analysis: analysis).failureSummary
     let pitfalls = isBrief ? [] : PitfallList(analysis).brief
     let accepted = FindingSections(report: report, prose: prose, notes: Footnotes([:])).accepted(
       limit: 5)
     view["comparisons"] = ComparisonSection(report).brief
-    view["conflicts"] = list(conflicts)
     view["failures"] = failures
     let faults = NumbersSections(analysis: analysis).amplifiedFaults
     view["faults"] = list(faults)
     view["pitfalls"] = list(pitfalls)
     view["accepted"] = list(accepted)
-    if report.evidence.comparisons.isEmpty, conflicts.isEmpty, pitfalls.isEmpty, accepted.isEmpty,
+    if report.evidence.comparisons.isEmpty, pitfalls.isEmpty, accepted.isEmpty,
       failures == nil, faults.isEmpty, report.target?.stores.isEmpty != false
     {
       view["noTradeOffs"] = "There are no trade-offs other than those listed above."
@@ -143,15 +144,6 @@ struct ShortReport {
     }
   }
 
-  // MARK: Trade-offs
-
-  private var conflicts: [String] {
-    let clashes = NumbersSections(analysis: analysis).clashes
-    let sections =
-      clashes + FindingSections(report: report, prose: prose, notes: Footnotes([:])).conflicts
-    return sections.prefix(3).map { "**\($0.title).** \($0.text)" }
-  }
-
   // MARK: Next steps
 
   private var first: String {
@@ -165,7 +157,8 @@ struct ShortReport {
         ? "Go through `dsdesign checklist` before the next topology change."
         : "Check what the verdict names. `dsdesign verify` shows the trace of each violated check."
     }
-    return "Start with step 1. Rerun the analysis after each step."
+    return analysis.choices.isEmpty
+      ? "Start with step 1." : "Settle the choices, and start with step 1."
   }
 
   /// The questions whose answers could reveal a serious finding.

@@ -21,7 +21,7 @@ import Testing
       ("[availability, correctness]", "pay continues", "availability"),
       ("[cost, availability, correctness]", "pay continues", "availability"),
       // Correctness comes first unless the spec ranks it.
-      ("[cost, simplicity, availability]", "pay waits", "correctness"), ("[]", nil, nil),
+      ("[cost, simplicity, availability]", "pay waits", "correctness"), ("[]", "pay waits", nil),
     ] as [(String, String?, String?)])
   func `a conflict is resolved by the first priority that a relaxation favors`(
     _ priorities: String, _ way: String?, _ by: String?

@@ -72,7 +72,7 @@ import Testing
       finding.message.text.contains(
         "60 s (send.every) + 30,000 queued items / 100/s (the sms quota) + 1 s (processing) = 361 s"
       ))
-    #expect(finding.instead.text.hasPrefix("Raise the sms quota to 126/s"))
+    #expect(finding.instead.text.hasPrefix("Make fewer calls to sms, or ask for a quota of 126/s"))
   }
 
   // MARK: Buffers

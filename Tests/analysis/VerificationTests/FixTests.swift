@@ -144,7 +144,7 @@ struct FixTests {
     #expect(cause.violations.map(\.check.property) == [.readYourWrites, .atomicity])
   }
 
-  @Test func `a step without a compensation is moved behind those that can fail`() throws {
+  @Test func `moving a step behind those that can fail is described, and not patched`() throws {
     func text(_ steps: [String]) -> String {
       spec(
         """
@@ -159,7 +159,9 @@ struct FixTests {
     }
     let engrave = "      - do: engrave\n        calls: mint"
     let charge = "      - do: charge\n        calls: bank\n        undo: refund"
-    #expect(try fixed(text([engrave, charge])).text == text([charge, engrave]))
+    let report = try verify(text([engrave, charge]))
+    let cause = try #require(report.causes(of: report.violations).first)
+    #expect(cause.fix == nil && cause.advice?.hasSuffix("after `charge`.") == true)
   }
 
   @Test func `no fix is offered that the products do not support`() throws {

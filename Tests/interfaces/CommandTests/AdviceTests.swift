@@ -9,7 +9,7 @@ import Testing
     #expect(!review.contains("Implement D"), "\(review)")
   }
 
-  @Test func `findings that one fix closes get no other remedy`() throws {
+  @Test func `a conflict gets one recommendation, and its findings no other remedy`() throws {
     let spec = """
       dsdesign: 1
       system: {name: Vouchers}
@@ -22,9 +22,8 @@ import Testing
         redeem: {reads: [funds], writes: [funds], guard: compare-and-set, requirements: {on_partition: continue}}
       """
     let report = try Tool.run("analyze", "-", input: spec).output
-    #expect(report.contains("escrow: true") && report.contains("conditional write, escrow"))
-    #expect(report.contains("The fix also removes *CAP conflict* in `redeem`"))
-    #expect(!report.contains("single-writer") && !report.contains("Lock the row"), "\(report)")
+    #expect(report.ranges(of: "*Recommended").count == 1 && report.contains("escrow: true"))
+    #expect(!report.contains("```diff") && !report.contains("Lock the row"), "\(report)")
   }
 
   @Test func `a race is presumed in a durable workflow without a key`() throws {

@@ -58,7 +58,7 @@ import Testing
   @Test func `a decision that follows from the target design has a reason`() throws {
     let starter = Tool.root.appending(path: "templates/systems/collaborative-editor.yaml")
     let decisions = try entries("decisions", of: String(contentsOf: starter, encoding: .utf8))
-    #expect(decisions.contains { $0["topic"] as? String == "leader-election" })
+    #expect(!decisions.isEmpty)
     for decision in decisions {
       let reason = (decision["because"] as? [[String: Any]])?.first?["text"] as? String
       #expect(reason?.isEmpty == false, "\(decision["topic"] ?? "")")

@@ -61,7 +61,11 @@ import Testing
       #expect(pairs.count >= max(1, least), "\(section)")
       for (old, new) in pairs {
         let name = keys.map { JSONWriter.text(old[$0] ?? .null) }.joined(separator: " ")
-        #expect(lostFields(of: old, in: new, at: section) == [], "\(name)")
+        // A release can also withdraw a wrong patch.
+        let lost = lostFields(of: old, in: new, at: section).filter {
+          !$0.hasPrefix("findings.violation.fix")
+        }
+        #expect(lost == [], "\(name)")
         compared.formUnion(fields(of: old, at: section))
       }
     }

@@ -99,9 +99,9 @@ struct HarmfulFixTests {
         """))
     let edits = patches(result)
     #expect(!edits.contains { $0.hasSuffix("state: [open, paid]") })
-    for name in ["pay", "paid"] {
-      #expect(edits.contains("operations.\(name).steps.mark.writes.order.from: open"))
-    }
+    // The webhook could meet a void order, so its condition is a decision and not a patch.
+    #expect(!edits.contains { $0.hasPrefix("operations.paid.steps.mark.writes.order.from") })
+    #expect(try result.report().contains("only where it is `open`"))
   }
 
   @Test func `the record of a payment is not rolled back with a later step`() throws {

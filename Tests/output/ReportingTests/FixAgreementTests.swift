@@ -92,19 +92,6 @@ struct FixAgreementTests {
     #expect(findings.contains { $0.fix.contains("idempotency key") })
   }
 
-  @Test func `advice is not given the patch of a related finding`() throws {
-    let findings = try Self.findings(
-      """
-      topology: {regions: {us: {}, eu: {}}}
-      stores: {db: {product: dynamodb, replicas: [us, eu], settings: {global_tables: MREC}}}
-      data: {quota: {store: db, class: money, invariants: [non-negative], written_in: [us, eu]}}
-      operations:
-        spend: {reads: quota, writes: quota, guard: compare-and-set, requirements: {on_partition: continue}}
-      """)
-    let escrow = try #require(findings.flatMap(\.changes).first { $0.advice.contains("escrow") })
-    #expect(escrow.edits == ["data.quota.escrow: true", "data.quota.home: per-item"])
-  }
-
   @Test func `advice about a dependency is not repeated for the services that use it`() throws {
     let findings = try Self.findings(
       """

@@ -92,15 +92,18 @@ struct MaintainerFixTests {
     #expect(steps.flatMap(\.snippets).isEmpty)
   }
 
-  @Test func `the clock of the only leader replaces those of the devices`() throws {
+  @Test func `arrival order does not replace the clocks of devices that write offline`() throws {
     let report = try report(
       """
       stores: {db: {product: mysql}}
       data: {note: {store: db, class: preferences, conflict: last-writer-wins, timestamps: wall-clock, written_in: [tablets, laptops]}}
       operations: {push: {from: [tablets, laptops], writes: note}}
       """)
+    let finding = try #require(
+      report.analysis.findings.first { $0.rule.id == "wall-clock-decides-last-writer" })
     #expect(
-      try edits("wall-clock-decides-last-writer", in: report) == ["data.note.timestamps: server"])
+      report.checkedFix(for: finding) == nil
+        && finding.instead.text.contains("version that it was based on"))
   }
 
   @Test func `invalidations of a per-process cache are broadcast`() throws {

@@ -30,22 +30,19 @@ import Testing
     let text = try Sample.markdown(Sample.report(Self.system))
     #expect(
       text.contains(
-        "Conflicting requirements for `put`: `latency` and `consistency`"))
+        "`latency` and `consistency` of `put` cannot be met"))
     #expect(text.contains("the round trips alone take at least 76 ms"))
-    #expect(text.contains("the latency target is raised to at least 76 ms"))
-    #expect(text.contains("the latency target applies only to clients in us"))
+    #expect(text.contains("raise the latency target to at least 76 ms"))
+    #expect(text.contains("apply the latency target only to clients in us"))
     // Correctness has a higher priority than latency.
-    #expect(text.contains("Your priorities favor option (a), which preserves correctness"))
+    #expect(text.contains("*Recommended for correctness:* raise the latency target"))
   }
 
   @Test func `an infeasible availability SLO is shown with its calculation`() throws {
     let text = try Sample.markdown(Sample.report(Self.system))
-    #expect(text.contains("Infeasible requirement for `pay`: `availability`"))
-    #expect(
-      text.contains(
-        "while the operation waits for bank (99.5%). It becomes feasible if the availability target is lowered to less than 99.5%"
-      ))
-    #expect(text.contains("or the operation responds without waiting for the services it calls"))
+    #expect(text.contains("`pay` must be more available than a service that it waits for"))
+    #expect(text.contains("lower the availability target to less than 99.5%"))
+    #expect(text.contains("respond with `pending`"))
   }
 
   @Test func `each failure has a column, and estimates list their assumptions`() throws {

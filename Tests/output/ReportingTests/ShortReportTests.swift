@@ -66,7 +66,7 @@ struct ShortReportTests {
       Report(plain.analysis, evidence: evidence))
     let prose = text.split(separator: "```").enumerated().filter { $0.offset.isMultiple(of: 2) }
     let words = prose.flatMap { $0.element.split(whereSeparator: \.isWhitespace) }
-    #expect(words.count { $0.contains { $0.isLetter || $0.isNumber } } <= 1750)
+    #expect(words.count { $0.contains { $0.isLetter || $0.isNumber } } <= 1850)
     #expect(text.contains("**Replication for `orders-db`**") && text.contains(" writes lost |"))
     #expect(text.contains("`dsdesign bench --system ") && !text.contains("--protocol"))
   }

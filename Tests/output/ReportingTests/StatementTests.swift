@@ -20,10 +20,14 @@ struct StatementTests {
   }
 
   @Test func `two changes to one line form one hunk`() throws {
-    let report = try Sample.verified(Sample.file("templates/systems/payments-ledger.yaml"))
-    let patches = ShortReport(report).findings.compactMap(\.patch)
-    let backups = try #require(patches.first { $0.contains("restore_tested: true") })
-    #expect(backups.contains("point_in_time: true, restore_tested: true"))
+    let report = try Self.report(
+      """
+      services: {up: {external: true}}
+      operations: {go: {calls: [up], retries: {attempts: unbounded, backoff: constant}}}
+      """)
+    let patch = try #require(ShortReport(report).findings.compactMap(\.patch).first)
+    #expect(
+      patch.ranges(of: "@@ ").count == 1 && patch.contains("backoff: exponential, jitter: true"))
   }
 
   @Test func `a long job has no latency estimate`() throws {

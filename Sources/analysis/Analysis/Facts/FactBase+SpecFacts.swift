@@ -19,6 +19,18 @@ extension FactBase: SpecFacts {
       ? analyzer.facts(of: edited, in: file) : analyzer.guarantees(of: edited, in: file)
   }
 
+  package func canBuild(_ edit: SpecEdit, knowledge: KnowledgeBase) -> Bool {
+    let (keys, kinds) = (
+      edit.keys,
+      ["operations": SubjectKind.operation, "data": .data, "coordination": .coordination]
+    )
+    guard keys.count > 2, let value = edit.value, let kind = kinds[keys[0]],
+      let condition = knowledge.precondition(of: "\(edit.key): \(value)", on: kind),
+      let subject = checkedSubject(kind, named: keys[1])
+    else { return true }
+    return condition.evaluate(bindings(subject)).isTrue
+  }
+
   /// Returns the operation, data item or lock that the model checker refers to by name.
   func checkedSubject(_ kind: SubjectKind, named name: String) -> Subject? {
     let position =

@@ -1,25 +1,42 @@
 extension Analysis {
-  /// The requirement conflicts that rules report, except those that are already in `clashes`. A
-  /// conflict between latency and consistency depends on the topology, so it is reported only if
-  /// the feasibility analysis finds it.
-  public var ruleConflicts: [Conflict] {
-    conflicts.filter { conflict in
-      let fields = conflict.requirements.map(Self.field)
-      guard fields.allSatisfy(Self.decided.contains) else {
-        return !clashes.contains { clash in
-          clash.subject == findings[conflict.finding].subject.name
-            && Set(fields).isSubset(of: clash.requirements)
-        }
+  /// Requirements that contradict each other.
+  public var conflicts: [Conflict] {
+    findings.enumerated().compactMap { index, finding in
+      finding.choice.map { choice in
+        Conflict(
+          finding: index, requirements: choice.keys, because: choice.because,
+          relaxations: choice.ways.map { ($0.summary, $0.favours) }, settled: choice.recommended,
+          settledBy: choice.reason, isNarrowed: choice.isNarrowed)
       }
-      return false
     }
   }
 
-  private static let decided: Set<String> = ["latency", "consistency"]
+  /// The entries of `conflicts` that are not already in `clashes`.
+  public var ruleConflicts: [Conflict] {
+    conflicts.filter { conflict in
+      let fields = conflict.requirements.map { String($0.split(separator: ".").last ?? "") }
+      return !clashes.contains { clash in
+        clash.subject == findings[conflict.finding].subject.name
+          && Set(fields).isSubset(of: clash.requirements)
+      }
+    }
+  }
+}
 
-  /// Returns the last key of a path, such as `latency` for `operations.pay.requirements.latency`.
-  private static func field(_ path: String) -> String {
-    let dot = path.utf8.lastIndex(of: UInt8(ascii: "."))
-    return dot.map { String(path[path.utf8.index(after: $0)...]) } ?? path
+extension [FeasibilityConflict] {
+  /// Returns the conflicts, each settled in the way that its operation's finding recommends.
+  func following(_ findings: [Finding]) -> [FeasibilityConflict] {
+    guard !isEmpty else { return [] }
+    let roots = findings.conflictRoots
+    return map { clash in
+      guard let choice = roots["operations.\(clash.subject)"]?.first?.choice else { return clash }
+      let given = choice.way.gives.map(\.rawValue)
+      let way = clash.relaxations.firstIndex { $0.gives.filter { $0 != "from" } == given }
+      guard way != clash.settled else { return clash }
+      return FeasibilityConflict(
+        operation: clash.operation, subject: clash.subject, requirements: clash.requirements,
+        because: clash.because, relaxations: clash.relaxations, settled: way,
+        settledBy: way == nil ? nil : choice.reason, isDecided: way != nil)
+    }
   }
 }

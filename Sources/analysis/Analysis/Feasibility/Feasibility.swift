@@ -221,50 +221,47 @@ struct FeasibilityModel: Sendable {
     switch kind {
     case .latency:
       return (
-        "the latency target is raised to at least \(time(floor)) (the round-trip time alone)", floor
+        "raise the latency target to at least \(time(floor)) (the round-trip time alone)", floor
       )
     case .consistency:
       let age = time(max(option.staleMilliseconds, 0))
       if case .follower = option.shape {
         return (
-          "reads are allowed to lag behind the latest writes by at least \(age)",
+          "allow reads to lag behind the latest writes by at least \(age)",
           option.staleMilliseconds
         )
       }
       return (
         demands.isRead
-          ? "reads are allowed to lag behind writes in other regions by at least \(age)"
-          : "replicas accept writes without coordination and any resulting violations are repaired afterward",
+          ? "allow reads to lag behind writes in other regions by at least \(age)"
+          : "accept writes without coordination, and repair any violations afterward",
         option.staleMilliseconds
       )
     case .partition:
       return demands.staysAvailable == true
-        ? ("the operation rejects requests while it is partitioned from the quorum", nil)
-        : ("both sides of a partition are allowed to keep running and merge afterward", nil)
+        ? ("reject requests while the quorum is unreachable", nil)
+        : ("keep both sides of a partition running, and merge afterward", nil)
     case .staleness:
       if !option.boundsStaleness, demands.staysAvailable == true, demands.partitionExceedsStaleness
       {
-        return ("reads are allowed to exceed the staleness bound during a network partition", nil)
+        return ("allow reads to exceed the staleness bound during a network partition", nil)
       }
       return (
-        "the staleness bound is raised to at least \(time(option.staleMilliseconds))",
+        "raise the staleness bound to at least \(time(option.staleMilliseconds))",
         option.staleMilliseconds
       )
     case .dataLoss:
       let loss = option.regionLossMilliseconds
       return loss.isFinite
-        ? ("a region outage is allowed to lose roughly the last \(time(loss)) of writes", loss)
-        : ("a region outage is allowed to lose all writes since the last backup", nil)
+        ? ("allow a region outage to lose roughly the last \(time(loss)) of writes", loss)
+        : ("allow a region outage to lose all writes since the last backup", nil)
     case .survive:
       return (
         demands.survivesRegion
-          ? "the operation only has to survive a zone outage"
-          : "the operation only has to survive a node failure", nil
+          ? "survive only a zone outage"
+          : "survive only a node failure", nil
       )
     case .availability:
-      let calls =
-        demands.ceilingParts.isEmpty || demands.staysAvailable == false
-        ? "" : ", or the operation responds without waiting for the services it calls"
       var unrated = ""
       if !demands.unratedCalls.isEmpty {
         let share = demands.assumedAvailability
@@ -273,7 +270,7 @@ struct FeasibilityModel: Sendable {
           " (\(ceilingText(lower)) with the \(percent(share)) assumed for \(ValueText.joined(demands.unratedCalls)))"
       }
       return (
-        "the availability target is lowered to less than \(ceilingText(option.ceiling))\(unrated)\(calls)",
+        "lower the availability target to less than \(ceilingText(option.ceiling))\(unrated)",
         option.ceiling
       )
     case .clients: return ("", nil)
@@ -298,7 +295,7 @@ struct FeasibilityModel: Sendable {
     guard let best else { return nil }
     return Relaxation(
       text:
-        "the latency target applies only to clients in \(ValueText.joined(best.clients))\(design(best.option))",
+        "apply the latency target only to clients in \(ValueText.joined(best.clients))\(design(best.option))",
       gives: [FeasibilityRequirements.Kind.clients.rawValue], favours: "latency", value: nil)
   }
 

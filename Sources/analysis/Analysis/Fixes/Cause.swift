@@ -21,11 +21,19 @@ package struct Cause: Sendable {
   ///
   /// - Parameters:
   ///   - findings: The open findings, most important first.
+  ///   - conflict: The finding whose conflict of requirements explains a finding.
   ///   - fix: The fix of a finding that has passed its check, if there is one.
-  package static func all(of findings: [Finding], fix: (Finding) -> CheckedFix?) -> [Cause] {
+  package static func all(
+    of findings: [Finding], conflict: (Finding) -> Finding?, fix: (Finding) -> CheckedFix?
+  ) -> [Cause] {
     let index = Index(findings)
     let fixes = findings.map { $0.violation?.isConsequence == true ? nil : fix($0) }
-    let repaired = findings.indices.map { index.repaired(with: $0, fixes: fixes) }
+    let explained = Dictionary(grouping: findings.indices) { conflict(findings[$0])?.fingerprint }
+    let repaired = findings.indices.map { position in
+      // No fix of another finding settles a conflict.
+      index.repaired(with: position, fixes: fixes).filter { findings[$0].choice == nil }
+        .union(explained[findings[position].fingerprint] ?? [])
+    }
     // A finding leads only after those whose fixes remove it, unless its own fix removes them too.
     let symptoms = Set(
       findings.indices.flatMap { root in repaired[root].filter { !repaired[$0].contains(root) } }
@@ -40,7 +48,9 @@ package struct Cause: Sendable {
     for root in findings.indices.sorted(by: { rank($0) < rank($1) })
     where assigned.insert(root).inserted {
       let consequences = repaired[root].sorted().filter { assigned.insert($0).inserted }
-      let related = index.related(to: root).filter { assigned.insert($0).inserted }
+      let related = index.related(to: root).filter {
+        findings[$0].choice == nil && conflict(findings[$0]) == nil && assigned.insert($0).inserted
+      }
       let cause = Cause(
         root: findings[root], consequences: consequences.map { findings[$0] },
         related: related.map { findings[$0] })

@@ -19,6 +19,8 @@ package struct CheckedFix: Sendable {
   package var resolved: Set<String> = []
   /// The findings that only the edited spec has.
   package var uncovered: [FindingLabel] = []
+  /// The message and the advice of those of medium or higher severity, as plain text.
+  package var remainder: [(message: String, advice: String)] = []
 
   package init(fix: SpecFix, failure: Failure? = nil) {
     self.fix = fix

@@ -172,7 +172,7 @@ struct SettingSearch {
       }
       let effect = variants.effect(of: choice, on: target.store)
       let changed = effect.facts
-      guard isSensible(choice, changed) else { continue }
+      guard isSensible(choice, changed, on: target.store) else { continue }
       guard readsDerived || !reads.isDisjoint(with: changed) else {
         if !dependsOnSettings { isRejected[guarantees.id] = true }
         continue
@@ -296,7 +296,15 @@ struct SettingSearch {
     facts.all(.store).first { $0.record === store.record }
   }
 
-  private func isSensible(_ choice: SettingChoice, _ changed: Set<String>) -> Bool {
+  private func isSensible(_ choice: SettingChoice, _ changed: Set<String>, on store: StoreNode)
+    -> Bool
+  {
+    // If the product could replicate across the nodes, flushing its only copy is no remedy.
+    if isAboutLoss, store.copies == 1, store.nodes.nodes.count != 1,
+      !changed.contains("store.copies")
+    {
+      return false
+    }
     // Do not recommend conditional writes as a way to improve durability.
     if isAboutLoss, choice.values.contains(where: \.setting.isForConditionalWrites) { return false }
     // A transaction that requests an isolation level ignores the store's default level.

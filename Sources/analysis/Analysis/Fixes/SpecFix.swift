@@ -78,11 +78,15 @@ extension Finding {
 extension Analysis {
   /// The fixes to try for a finding, best first. None of them may be shown before it is checked.
   package func proposedFixes(for finding: Finding) -> [SpecFix] {
+    // The user settles a conflict, and no patch does.
+    guard finding.choice == nil, conflict(explaining: finding) == nil else { return [] }
+    let searched = finding.searchedFixes
     let all =
-      finding.searchedFixes + queueTableFixes(for: finding) + standbyFixes(for: finding)
-      + productFixes(for: finding) + readPathFixes(for: finding)
+      searched.filter(\.isFromModelChecker) + readPathFixes(for: finding)
+      + searched.filter { !$0.isFromModelChecker } + queueTableFixes(for: finding)
+      + standbyFixes(for: finding) + productFixes(for: finding)
       + [catalogFix(for: finding)].compactMap(\.self)
-    return all.filter { !$0.edits.contains { $0.isReserved(in: description) } }.map { fix in
+    return all.filter { $0.edits.allSatisfy(mayPatch) }.map { fix in
       guard fix.costs.isEmpty else { return fix }
       var fix = fix
       let costs: [String?] =
@@ -94,6 +98,11 @@ extension Analysis {
       fix.costs = costs.compactMap(\.self)
       return fix
     }
+  }
+
+  /// Whether the edit is not the user's to make, and can be built.
+  package func mayPatch(_ edit: SpecEdit) -> Bool {
+    !edit.isReserved(in: description) && facts.canBuild(edit, knowledge: knowledge)
   }
 
   /// Moves a store to a product that can take its place without a redesign: one of the same family,
@@ -152,7 +161,9 @@ extension Analysis {
     let own = knowledge.textOfFix(for: finding.rule, edits.catalogKeys).map {
       BoundText($0, of: subject, in: facts)
     }
-    let text = own.flatMap { $0.text.isEmpty ? nil : $0 } ?? finding.instead
+    let text =
+      own.flatMap { $0.text.isEmpty ? nil : $0 }
+      ?? (finding.advice.isEmpty ? finding.instead : facts.bind(finding.rule.instead, subject))
     return SpecFix(finding: finding, origin: .catalog, edits: edits, text: text)
   }
 }

@@ -17,6 +17,16 @@ public struct BoundText: Sendable {
   /// Text from the model checker that replaces the template. Names in it are delimited by
   /// `ValueText.nameMarks`.
   private let literal: String?
+  /// The component that the template sees in addition to the subject.
+  var component: Expressions.Record?
+  /// The texts that follow this one.
+  var sequel: [BoundText] = []
+
+  private var bindings: [Value] {
+    facts.bindings(subject) + (component.map { [.record($0)] } ?? [])
+  }
+  /// Whether the text was written for one trace or calculation.
+  package var isLiteral: Bool { literal != nil }
 
   init(
     _ template: TextTemplate, of subject: Subject, in facts: FactBase,
@@ -37,8 +47,8 @@ public struct BoundText: Sendable {
   public func text(format: (Value) -> String) -> String {
     let body =
       literal.map { format(.string($0)) }
-      ?? template.render(facts.bindings(subject), supposing: supposition, format: format)
-    return preface + body + suffix
+      ?? template.render(bindings, supposing: supposition, format: format)
+    return preface + body + suffix + sequel.map { " " + $0.text(format: format) }.joined()
   }
 
   /// The text without its preface, for callers that have their own way of marking findings that
@@ -68,7 +78,7 @@ public struct BoundText: Sendable {
 
   /// The indices of the chosen variants (`TextTemplate.chosen`).
   var wording: [Int] {
-    template.cases.isEmpty ? [] : template.chosen(facts.bindings(subject), supposing: supposition)
+    template.cases.isEmpty ? [] : template.chosen(bindings, supposing: supposition)
   }
 }
 

@@ -29,7 +29,8 @@ extension Analysis {
       default: subject.name
       }
     return Diagnosis(
-      component: change?.store ?? finding.violation?.component ?? own,
+      component: change?.store ?? finding.violation?.component ?? finding.advice.first?.component
+        ?? own,
       setting: change.map { "stores.\($0.store).settings.\($0.setting)" }
         ?? finding.violation?.fix?.edits.first?.path
         ?? point.map { subject.record.path + $0.drop { $0 != "." } },

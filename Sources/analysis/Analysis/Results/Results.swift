@@ -127,12 +127,17 @@ public final class Finding: Sendable {
   package let violation: ModelViolation?
   /// The stated requirement that the finding shows to be broken.
   package let broken: RequirementKind?
+  /// The remedies that its cause selects, one for each component. If there are any, they are `instead`.
+  package let advice: [Advice]
+  /// The choice that it leaves to the user, if it shows that requirements conflict.
+  package let choice: RequirementChoice?
 
   init(
     rule: FindingRule, subject: Subject, harm: BoundText?, message: BoundText, why: BoundText,
     instead: BoundText, location: SourceLocation, derivation: Derivation, accepted: AcceptedRisk?,
     presumption: Presumption?, isPressing: Bool, remedy: Remedy? = nil,
-    violation: ModelViolation? = nil, broken: RequirementKind? = nil
+    violation: ModelViolation? = nil, broken: RequirementKind? = nil, advice: [Advice] = [],
+    choice: RequirementChoice? = nil
   ) {
     self.rule = rule
     self.subject = subject
@@ -148,6 +153,8 @@ public final class Finding: Sendable {
     self.remedy = remedy
     self.violation = violation
     self.broken = broken
+    self.advice = advice
+    self.choice = choice
   }
 
   func with(rule: FindingRule, message: BoundText? = nil, broken: RequirementKind? = nil) -> Finding
@@ -156,14 +163,25 @@ public final class Finding: Sendable {
       rule: rule, subject: subject, harm: harm, message: message ?? self.message, why: why,
       instead: instead, location: location, derivation: derivation, accepted: accepted,
       presumption: presumption, isPressing: isPressing, remedy: remedy, violation: violation,
-      broken: broken ?? self.broken)
+      broken: broken ?? self.broken, advice: advice, choice: choice)
   }
 
   func with(_ remedy: Remedy?) -> Finding {
     Finding(
       rule: rule, subject: subject, harm: harm, message: message, why: why, instead: instead,
       location: location, derivation: derivation, accepted: accepted, presumption: presumption,
-      isPressing: isPressing, remedy: remedy, violation: violation, broken: broken)
+      isPressing: isPressing, remedy: remedy, violation: violation, broken: broken, advice: advice,
+      choice: choice)
+  }
+
+  func with(_ advice: [Advice], choice: RequirementChoice? = nil) -> Finding {
+    guard var text = advice.first?.text else { return self }
+    text.sequel = advice.dropFirst().map(\.text)
+    return Finding(
+      rule: rule, subject: subject, harm: harm, message: message, why: why, instead: text,
+      location: location, derivation: derivation, accepted: accepted, presumption: presumption,
+      isPressing: isPressing, remedy: remedy, violation: violation, broken: broken, advice: advice,
+      choice: choice)
   }
 }
 
@@ -249,9 +267,9 @@ public struct Conflict: Sendable {
   public let because: BoundText
   /// The smallest changes that resolve the conflict.
   public let relaxations: [(text: BoundText, favours: String)]
-  /// The index of the relaxation that the spec's priorities select.
+  /// The index of the recommended relaxation.
   public let settled: Int?
-  /// The priority that selected the relaxation.
+  /// The priority or decision topic that selected the relaxation, if one did.
   public let settledBy: String?
   /// Whether a relaxation was excluded because it contradicts the decision on network partitions.
   public let isNarrowed: Bool

@@ -286,7 +286,10 @@ struct Assessment {
     if let lock = property == .mutualExclusion ? check.subject : witness.expiredLock {
       return design.locks[lock].name
     }
-    let service = (witness.failure ?? trace.decisive).flatMap { witness.action($0).service }
+    // A duplicate arises where the effect is repeated, whatever has failed before.
+    let isRepeat = property == .atMostOnce || property == .oncePerEntity
+    let event = isRepeat ? trace.decisive ?? witness.failure : witness.failure ?? trace.decisive
+    let service = event.flatMap { witness.action($0).service }
     return service.map { design.services[$0].name }
       ?? harmed.map(design.store).flatMap { $0.isDeclared ? $0.name : nil }
   }

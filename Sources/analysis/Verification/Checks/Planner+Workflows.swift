@@ -25,7 +25,10 @@ extension Planner {
       switch property {
       case .legalTransition: !item.states.isEmpty
       case .noStuckState: !item.transient.isEmpty
-      default: !writers(of: item.cell) { $0.update == .delete }.isEmpty
+      default:
+        !writers(of: item.cell) { $0.update == .delete }.isEmpty
+          // A marker that expires is meant to be created again.
+          && (item.expiresAfter == nil || item.dataClass != .coordination)
       }
     guard applies, !changers.isEmpty else { return [] }
     let groups = workflowGroups(property, seeds: changers, cell: item.cell)

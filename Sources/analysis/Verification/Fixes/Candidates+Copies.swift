@@ -161,10 +161,7 @@ extension Candidates {
 
   /// Returns fixes for an operation that writes the copy itself and can crash before that write.
   private func detachedWrites(of copy: Int) -> [Candidate] {
-    actions(.crashed).filter { design.operations[$0.operation].writes(copy) }.map { operation, _ in
-      Candidate(
-        summary: "Run \(name(operation)) as a durable workflow that resumes after a crash.",
-        edits: [design.declaration(of: .durableProgress(operation: operation))])
-    }
+    actions(.crashed).map(\.operation).filter { design.operations[$0].writes(copy) }.map(
+      durableWorkflow)
   }
 }

@@ -1,4 +1,5 @@
 import SystemModel
+import YAMLDocument
 
 /// Fixes for effects that are applied twice.
 extension Candidates {
@@ -27,22 +28,24 @@ extension Candidates {
     // A callee that does not support idempotency keys cannot deduplicate a repeated call, so the
     // caller has to ask it for the outcome instead.
     if let service = action.service, design.services[service].deduplicates == false,
-      design.services[service].offersLookup != false, let step = action.step,
-      steps[step].position != nil
+      hasLookup(service), let step = action.step, steps[step].position != nil
     {
       var edits = [design.edit(operation: operation, step: step, "on_timeout", to: "reconcile")]
       if design.operations[operation].progress != .durable {
         edits.append(design.declaration(of: .durableProgress(operation: operation)))
       }
+      let (key, meaning) = key(of: operation, step: step)
       if !design.operations[operation].hasKey {
-        edits.append(design.edit(operation: operation, "idempotency_key", to: "request-id"))
+        edits.append(
+          SpecEdit(["operations", design.operations[operation].name, "idempotency_key"], to: key))
       }
       candidates.append(
         Candidate(
           summary:
-            "Record each attempt durably, under its idempotency key, before calling "
-            + "\(code(design.services[service].name)). After a timeout, query the outcome of that "
-            + "attempt instead of resubmitting it.\(lookupCaveat(service))", edits: edits))
+            "Record each attempt durably, under \(meaning), before calling "
+            + "\(code(design.services[service].name)). After a timeout or a crash, wait until that call cannot "
+            + "still be running, look up its outcome, and send it again only if it had no effect.",
+          edits: edits))
     }
     // Pollers on every instance share the work and cover for each other, which one would not.
     let job = design.operations[operation]
@@ -62,7 +65,7 @@ extension Candidates {
         let declaration = Candidate(
           summary: "If \(name(operation)) only reads, declare it idempotent; otherwise, "
             + "send an idempotency key with each call, or disable its retries.",
-          edits: [design.edit(operation: operation, "idempotent", to: "true")])
+          edits: [design.edit(operation: operation, "idempotent", to: "true")], isPatch: false)
         return [declaration] + candidates
       }
       candidates.append(
@@ -75,8 +78,16 @@ extension Candidates {
     return candidates
   }
 
-  func keys(for action: PlannedAction, of index: Int) -> [Candidate] {
+  /// The key that identifies one effect. It must stay the same for a row if the effect is due once for each.
+  private func key(of index: Int, step: Int?) -> (value: YAMLValue, meaning: String) {
     let operation = design.operations[index]
+    if let entity = step.flatMap({ operation.steps[$0].oncePer }) {
+      let item = design.items[entity].name
+      return (
+        .map([.init("name", .text("\(item)-id")), .init("per", .text(item))]),
+        "the ID of the \(code(item)) row"
+      )
+    }
     let (key, meaning) =
       switch operation.trigger {
       case .request: ("request-id", "a client-generated request ID")
@@ -85,12 +96,18 @@ extension Candidates {
       case .schedule: ("period", "the record and the period")
       case .poll: ("row-id", "the row's ID and version")
       }
+    return (.text(key), meaning)
+  }
+
+  func keys(for action: PlannedAction, of index: Int) -> [Candidate] {
+    let operation = design.operations[index]
+    let (key, meaning) = key(of: index, step: action.step)
     var edits: [SpecEdit] = []
     if let step = action.step, operation.steps[step].isIdempotent == false {
       edits.append(design.edit(operation: index, step: step, "idempotent", to: nil))
     }
     if !operation.hasKey {
-      edits.append(design.edit(operation: index, "idempotency_key", to: key))
+      edits.append(SpecEdit(["operations", operation.name, "idempotency_key"], to: key))
       if operation.isIdempotent == false {
         edits.append(design.edit(operation: index, "idempotent", to: nil))
       }
@@ -99,6 +116,12 @@ extension Candidates {
       let cell = action.writes[0].cell
       let stores = Set(
         operation.steps.flatMap(\.writes).filter(design.isOriginal).map { design.cells[$0].store })
+      // Without a conditional write or a transaction, two attempts can both find the key absent.
+      guard
+        !stores.contains(where: {
+          design.stores[$0].lacksConditionalWrites && design.stores[$0].transactions == .unsupported
+        })
+      else { return [] }
       let how =
         if stores.count > 1 {
           "record it with the write in each store, because no transaction spans them"
@@ -110,16 +133,23 @@ extension Candidates {
         } else {
           "store it in each \(name(ofCell: cell)) record and deduplicate on it"
         }
+      let hasLaterWork = witness.plans[witness.culpritRole].actions.contains {
+        $0.step ?? 0 > action.step ?? 0 && $0.instruction.opcode == .commit
+      }
+      let rest =
+        hasLaterWork ? " A duplicate skips that write, but must still finish the later steps." : ""
       return [
         Candidate(
-          summary: "Use \(meaning) as an idempotency key in \(name(index)): \(how).", edits: edits)
+          summary: "Use \(meaning) as an idempotency key in \(name(index)): \(how).\(rest)",
+          edits: edits)
       ]
     }
     let callee = design.services[service]
     if let target = action.step.flatMap({ operation.steps[$0].repeatTargets[service] }) {
       guard target.isCertain else { return [] }
       edits += [
-        design.edit(operation: target.operation, "idempotency_key", to: key),
+        SpecEdit(
+          ["operations", design.operations[target.operation].name, "idempotency_key"], to: key),
         design.edit(operation: target.operation, "idempotent", to: nil),
       ]
       return [

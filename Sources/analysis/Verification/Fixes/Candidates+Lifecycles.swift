@@ -16,12 +16,38 @@ extension Candidates {
   func condition(on write: Write, of operation: Int, states: StateSet) -> [Candidate] {
     guard !states.isEmpty else { return [] }
     let verb = write.details.update == .delete ? "delete" : "update"
+    let item = design.item(of: write.cell)
+    var summary =
+      "Have \(name(operation)) \(verb) \(name(ofCell: write.cell)) only where it is "
+      + "\(alternatives(states, of: write.cell)), in the same statement"
+    let dropped = droppedStates(of: write, in: operation, accepting: states)
+    summary +=
+      dropped.isEmpty
+      ? ", and stop if no row matches."
+      : ". If the row is \(alternatives(dropped, of: write.cell)) instead, the sender has acted all the same, so do not just "
+        + "acknowledge the event. Decide whether to reverse its effect, as with a refund, or to reinstate the \(code(item.name)) row."
     return [
       Candidate(
-        summary: "Have \(name(operation)) \(verb) \(name(ofCell: write.cell)) only where it is "
-          + "\(alternatives(states, of: write.cell)), in the same statement, and stop if no row matches.",
-        edits: [design.edit(write, of: operation, "from", to: value(states, of: write.cell))])
+        summary: summary,
+        edits: [design.edit(write, of: operation, "from", to: value(states, of: write.cell))],
+        isPatch: dropped.isEmpty)
     ]
+  }
+
+  /// The states in which a condition would discard a webhook's event, although the sender has acted and
+  /// none of its other events has settled the row.
+  private func droppedStates(of write: Write, in operation: Int, accepting states: StateSet)
+    -> StateSet
+  {
+    guard case .webhook = design.operations[operation].trigger, write.details.to > 1 else {
+      return []
+    }
+    let item = design.item(of: write.cell)
+    let reported = design.operations.filter { $0.trigger == design.operations[operation].trigger }
+      .flatMap(\.steps).map { $0.details(of: write.cell).to }
+    return item.reachable(from: 1, avoiding: write.details.to).subtracting(states)
+      .subtracting(StateSet(states: reported + [1]))
+      .intersection(item.states { item.successors[Int($0)].isEmpty })
   }
 
   var conditionalTransitions: [Candidate] {
@@ -52,8 +78,10 @@ extension Candidates {
     // A retry has to get past its own write if further steps follow.
     let own = StateSet(states: [write.details.to])
     let repeatable = legal.isEmpty && accepted == .any ? [] : legal.union(own)
-    let stopping = [legal, repeatable].flatMap { condition(on: write, of: operation, states: $0) }
-    return stopping + conditionsOnAllWrites(of: operation)
+    // A run that got past its own write could repeat a call.
+    let choices = hasKeylessCall(operation) ? [legal] : [legal, repeatable]
+    return choices.flatMap { condition(on: write, of: operation, states: $0) }
+      + conditionsOnAllWrites(of: operation)
   }
 
   /// An operation that sets one status without a condition often sets several.
@@ -62,7 +90,7 @@ extension Candidates {
       $0.details.to != 0 && $0.details.from == nil && !$0.details.creates
     }
     guard writes.count > 1 else { return [] }
-    return [false, true].map { isRepeatable in
+    return (hasKeylessCall(operation) ? [false] : [false, true]).map { isRepeatable in
       let guarded = writes.map { write in
         let legal = design.item(of: write.cell).predecessors(of: write.details.to)
         let own = StateSet(states: [write.details.to])
@@ -74,7 +102,10 @@ extension Candidates {
           "Have \(name(operation)) put the allowed previous states into the WHERE clause of each update of \(items), and stop if no row matches.",
         edits: guarded.map {
           design.edit($0.write, of: operation, "from", to: value($0.states, of: $0.write.cell))
-        }.uniqued())
+        }.uniqued(),
+        isPatch: guarded.allSatisfy {
+          droppedStates(of: $0.write, in: operation, accepting: $0.states).isEmpty
+        })
     }
   }
 
@@ -98,7 +129,8 @@ extension Candidates {
     if claims.count > 1 {
       candidates.append(
         Candidate(
-          summary: claims.map(\.summary).joined(separator: " "), edits: claims.flatMap(\.edits)))
+          summary: claims.map(\.summary).joined(separator: " "), edits: claims.flatMap(\.edits),
+          isPatch: claims.allSatisfy(\.isPatch)))
     }
     if let write = witness.plans[witness.culpritRole].write(of: cell), write.kind == .insert,
       !design.store(of: cell).lacksConditionalWrites,
@@ -196,7 +228,9 @@ extension Candidates {
       commit.instruction.opcode == .commit && commit.writes.contains { $0.cell == cell }
         && commit.writes.contains { $0.cell != cell && !$0.isIdempotent }
     }
-    guard !repeatsWrites || design.operations[index].hasKey else { return [] }
+    guard !repeatsWrites || design.operations[index].hasKey, !hasKeylessCall(index) else {
+      return []
+    }
     return [
       Candidate(
         summary:
@@ -220,7 +254,7 @@ extension Candidates {
   private var deadLetters: [Candidate] {
     guard witness.failure?.kind == .rejected,
       case .operation(let index, let position) = group.roles[witness.culpritRole],
-      design.operations[index].trigger == .message
+      design.operations[index].trigger == .message, !hasKeylessCall(index)
     else { return [] }
     return [
       Candidate(
@@ -258,7 +292,7 @@ extension Candidates {
     return releasedStates.map { state in
       Candidate(
         summary:
-          "Have \(name(index)) catch errors and set \(name(ofCell: group.cells[0])) back to \(alternatives(StateSet(states: [state]), of: group.cells[0])).",
+          "Have \(name(index)) set \(name(ofCell: group.cells[0])) back to \(alternatives(StateSet(states: [state]), of: group.cells[0])) after a definite failure. A call that times out may have taken effect, so repeat it only with the same key, or reconcile it.",
         edits: [
           SpecEdit(
             components: design.stepsPath(index) + [entry],
@@ -266,7 +300,7 @@ extension Candidates {
               .map([
                 .init("do", .text("release")), .init("when", .text("error")), release(to: state),
               ])))
-        ])
+        ], isPatch: false)
     }
   }
 
@@ -315,11 +349,17 @@ extension Candidates {
         does.append(
           "publishes \(code(job.event)) again\(state == stuck ? "" : " through an outbox")")
       }
-      guard !does.isEmpty else { return nil }
+      // A second run would repeat a call whose outcome is unknown.
+      guard !does.isEmpty,
+        state == 1 && stuck == 1
+          || !group.operations.contains(where: {
+            design.operations[$0].writes(cell) && hasKeylessCall($0)
+          })
+      else { return nil }
       return Candidate(
         summary:
           "Add a job that finds the rows of \(name(ofCell: cell)) that have been \(code(item.name(ofState: stuck))) for \(age) and \(does.joined(separator: " and ")).",
-        edits: [SpecEdit(["operations", sweeper], to: .map(keys))])
+        edits: [SpecEdit(["operations", sweeper], to: .map(keys))], isPatch: state == stuck)
     }
   }
 
@@ -337,7 +377,7 @@ extension Candidates {
           "Have \(name(index)) commit \(code(write.name ?? "")) before \(code(steps[step].name ?? "")), and reverse that write if the call definitely fails.",
         edits: (to..<from).reversed().map {
           SpecEdit(components: design.stepsPath(index), change: .swap($0, $0 + 1))
-        })
+        }, isPatch: false)
     ]
   }
 }

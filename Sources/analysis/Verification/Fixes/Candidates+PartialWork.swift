@@ -4,35 +4,32 @@ import SystemModel
 extension Candidates {
   var errorReporting: [Candidate] {
     actions(.rejected, .failed).compactMap { operation, action in
+      guard !hasKeylessCall(operation) else { return nil }
       let summary = "Have \(name(operation)) report a failed write or call, so that it is retried."
       if let step = action.step, design.operations[operation].steps[step].ignoresErrors {
         return Candidate(
           summary: summary,
-          edits: [design.edit(operation: operation, step: step, "on_error", to: nil)])
+          edits: [design.edit(operation: operation, step: step, "on_error", to: nil)],
+          isPatch: false)
       }
       guard design.operations[operation].ignoresErrors else { return nil }
       return Candidate(
-        summary: summary, edits: [design.edit(operation: operation, "on_error", to: "fail")])
+        summary: summary, edits: [design.edit(operation: operation, "on_error", to: "fail")],
+        isPatch: false)
     }
   }
 
   var reconciliation: [Candidate] {
     actions(.timedOut).compactMap { operation, action in
       guard let step = action.step, let service = action.service,
-        design.services[service].offersLookup != false,
+        hasLookup(service),
         design.operations[operation].steps[step].position != nil
       else { return nil }
       return Candidate(
         summary: "After a timeout, ask \(code(design.services[service].name)) for the outcome "
-          + "before retrying or compensating.\(lookupCaveat(service))",
+          + "before retrying or compensating.",
         edits: [design.edit(operation: operation, step: step, "on_timeout", to: "reconcile")])
     }
-  }
-
-  /// A sentence for a fix that needs a status lookup that the spec does not mention.
-  func lookupCaveat(_ service: Int) -> String {
-    let callee = design.services[service]
-    return callee.offersLookup == nil ? " This needs a status lookup at \(code(callee.name))." : ""
   }
 
   func outboxes(ifAny isRelevant: Bool) -> [Candidate] {
@@ -46,18 +43,39 @@ extension Candidates {
       // One outbox carries all of an operation's events.
       let direct = plan.actions.compactMap(\.publication)
       guard !direct.isEmpty else { return [] }
+      // An event that depends on a read after the commit cannot simply move into that commit.
+      let steps = design.operations[operation].steps
+      let isDecidedLater = direct.compactMap { design.operations[operation].publishes[$0].step }
+        .contains {
+          steps[$0].writes.isEmpty && !steps[$0].reads.isEmpty
+            && steps[..<$0].contains { !$0.writes.isEmpty }
+        }
       let events = direct.map { design.operations[operation].publishes[$0].event }
       return [
         Candidate(
           summary: "Publish \(events.map(code).joined(separator: " and ")) through a "
-            + "transactional outbox.",
+            + "transactional outbox."
+            + (isDecidedLater
+              ? " If a read after the commit decides on an event, make that decision in the consumer, where it sees concurrent runs."
+              : ""),
           edits: direct.flatMap { position in
             [design.declaration(of: .outbox(operation: operation, publication: position))]
               + (design.operations[operation].publishes[position].when == nil
                 ? [] : [design.edit(operation: operation, publication: position, "when", to: nil)])
-          })
+          }, isPatch: !isDecidedLater)
       ]
     }
+  }
+
+  /// A resumed run acts on what it read before the crash, so an operation that reads must be redesigned.
+  func durableWorkflow(_ index: Int) -> Candidate {
+    let reads = design.operations[index].steps.contains { !$0.reads.isEmpty }
+    return Candidate(
+      summary:
+        "Run \(name(index)) as a durable workflow that records each step and resumes after a crash."
+        + (reads
+          ? " When it resumes, have it check again what it has read, which may have changed." : ""),
+      edits: [design.declaration(of: .durableProgress(operation: index))], isPatch: !reads)
   }
 
   var completion: [Candidate] {
@@ -82,7 +100,8 @@ extension Candidates {
         Candidate(
           summary:
             "Run \(code(next.name ?? "")), which may be repeated, before \(code(done.name ?? "")).",
-          edits: [SpecEdit(components: design.stepsPath(index), change: .swap(from, from + 1))]))
+          edits: [SpecEdit(components: design.stepsPath(index), change: .swap(from, from + 1))],
+          isPatch: false))
     }
     if witness.failure != nil { candidates += resumption }
     if trace.contains(.recognized) { candidates += keyRelocation(index) }
@@ -94,19 +113,20 @@ extension Candidates {
       let labeled = operation.steps.indices.filter {
         operation.steps[$0].transaction != nil && operation.steps[$0].position != nil
       }
+      // A read that follows a commit relies on seeing the commits of concurrent runs.
+      let readsLater = operation.steps.drop(while: \.writes.isEmpty).dropFirst().contains {
+        $0.writes.isEmpty && !$0.reads.isEmpty
+      }
       candidates.append(
         Candidate(
-          summary: "Commit the writes of \(name(index)) in one transaction.",
+          summary: "Commit the writes of \(name(index)) in one transaction."
+            + (readsLater
+              ? " Keep its later reads after that commit, so that they see concurrent runs." : ""),
           edits: [design.declaration(of: .sharedTransaction(operation: index))]
-            + labeled.map { design.edit(operation: index, step: $0, "transaction", to: nil) }))
+            + labeled.map { design.edit(operation: index, step: $0, "transaction", to: nil) },
+          isPatch: !readsLater))
     }
-    if operation.progress != .durable {
-      candidates.append(
-        Candidate(
-          summary: "Run \(name(index)) as a durable workflow that records each step and resumes "
-            + "after a crash.", edits: [design.declaration(of: .durableProgress(operation: index))])
-      )
-    }
+    if operation.progress != .durable { candidates.append(durableWorkflow(index)) }
     return candidates
   }
 
@@ -119,7 +139,8 @@ extension Candidates {
       return [
         Candidate(
           summary: "Retry \(code(undo)) until it succeeds, and page an operator if it does not.",
-          edits: [design.edit(operation: index, step: failed, "undo_reliable", to: "true")])
+          edits: [design.edit(operation: index, step: failed, "undo_reliable", to: "true")],
+          isPatch: false)
       ]
     }
     return applied.compactMap(\.step).flatMap { step -> [Candidate] in
@@ -130,13 +151,14 @@ extension Candidates {
       let failure = to < from ? "the final commit" : code(failedName)
       let undo = Candidate(
         summary: "Add a compensation for \(code(name)), and run it if \(failure) definitely fails.",
-        edits: [design.edit(operation: index, step: step, "undo", to: "undo-\(name)")])
+        edits: [design.edit(operation: index, step: step, "undo", to: "undo-\(name)")],
+        isPatch: false)
       guard steps[failed].undo != nil else { return [undo] }
       let swap = Candidate(
         summary: "Run \(code(name)), which has no compensation, after \(code(failedName)).",
         edits: (from..<max(from, to)).map {
           SpecEdit(components: design.stepsPath(index), change: .swap($0, $0 + 1))
-        })
+        }, isPatch: false)
       return [swap, undo]
     }
   }

@@ -64,11 +64,18 @@ extension Candidates {
       return candidates
     }
     let lockPosition = candidates.count
+    let caveat = blindOverwrite(of: write.cell, racing: operation)
     // A conditional insert rejects a duplicate, but does not limit the number of rows.
-    if write.kind != .insert || item.isUnique && !item.isBounded, !store.lacksConditionalWrites {
+    // Nor does a condition on this row cover the other rows that the operation has checked.
+    let checksOtherRows =
+      group.constrainedCells > 1 && !design.operations[operation].reads(write.cell)
+    if write.kind != .insert || item.isUnique && !item.isBounded, !store.lacksConditionalWrites,
+      !checksOtherRows
+    {
       offer(
         .compareAndSet,
         "Make the write to \(data) in \(actor) conditional on the value that was read, and retry on conflict."
+          + caveat
       )
     }
     if store.isRelational, !store.lacksRowLocks {
@@ -78,7 +85,9 @@ extension Candidates {
       }
       candidates.insert(
         Candidate(
-          summary: "Lock the rows that \(actor) reads with `SELECT ... FOR UPDATE`.",
+          summary: checksOtherRows
+            ? "Have \(actor) lock its \(data) row with `SELECT ... FOR UPDATE` before it reads anything else."
+            : "Lock the rows that \(actor) reads with `SELECT ... FOR UPDATE`." + caveat,
           edits: [guardEdit(operation, action, .rowLock)]),
         at: callsOut ? candidates.count : lockPosition)
     }
@@ -121,6 +130,33 @@ extension Candidates {
     return candidates
   }
 
+  /// A sentence on the rival in the trace whose late write no guard on the operation stops.
+  private func blindOverwrite(of cell: Int, racing operation: Int) -> String {
+    let rival = group.operations.first { rival in
+      rival != operation && design.operations[rival].trigger != .request
+        && !design.operations[rival].reads(cell)
+        && design.operations[rival].steps.contains { step in
+          let details = step.details(of: cell)
+          return step.writes.contains(cell) && details.update == .overwrite && details.from == nil
+            && details.fields.isEmpty && [nil, .unguarded].contains(details.guardKind)
+        }
+    }
+    return rival.map {
+      " A late \(name($0)) can still overwrite the result, so also make its write conditional on the state that it expects. Declare the `states` of \(name(ofCell: cell)) to have that checked."
+    } ?? ""
+  }
+
+  /// A sentence on the unique items that the holder of a lock inserts without an index.
+  private var missingUniqueIndex: String {
+    let cells = group.operations.flatMap { design.operations[$0].steps.flatMap(\.writes) }.filter {
+      design.item(of: $0).isUnique && !design.item(of: $0).isEnforced
+        && design.store(of: $0).offersUniqueIndex
+    }
+    return cells.first.map {
+      " Also add a unique index on what must be unique in \(name(ofCell: $0)), so that the store rejects a second holder's insert."
+    } ?? ""
+  }
+
   var lockFixes: [Candidate] {
     guard let index = witness.plans.lazy.compactMap(\.lock).first else { return [] }
     let lock = design.locks[index]
@@ -147,7 +183,7 @@ extension Candidates {
         Candidate(
           summary:
             "Send the fencing token of \(code(lock.name)) with every write, and reject writes "
-            + "with an older token.", edits: [set("fencing", "token")]))
+            + "with an older token." + missingUniqueIndex, edits: [set("fencing", "token")]))
     }
     let stores = actions(.committed).map { design.cells[$0.action.writes[0].cell].store }.uniqued()
     if stores.count == 1, design.stores[stores[0]].isRelational {
@@ -157,7 +193,7 @@ extension Candidates {
           Candidate(
             summary:
               "Store the \(code(lock.name)) lease and its epoch in a row of \(code(store.name)), and "
-              + "check the epoch in every write.",
+              + "check the epoch in every write." + missingUniqueIndex,
             edits: [
               set("store", store.name), set("mechanism", "database-row"), set("fencing", "token"),
             ]))

@@ -6,6 +6,8 @@ import SystemModel
 struct Candidate: Hashable, Sendable {
   let summary: String
   let edits: [SpecEdit]
+  /// Whether the edits may be offered. A change to the business flow is only described.
+  var isPatch = true
 }
 
 /// Proposes edits that address a counterexample, with the most promising edits first.
@@ -65,6 +67,21 @@ struct Candidates {
       else { return nil }
       return (operation, witness.action(occurrence))
     }
+  }
+
+  /// Whether running the operation again can repeat a call that its callee cannot recognize.
+  func hasKeylessCall(_ operation: Int) -> Bool {
+    design.operations[operation].steps.contains { step in
+      step.isIdempotent != true && !step.tolerates.contains(.duplicate)
+        && step.calls.map { design.services[$0] }.contains {
+          $0.isExternal && $0.deduplicates == false && $0.offersLookup != true
+        }
+    }
+  }
+
+  /// Whether a caller can ask the service for the outcome of a call. Your own service can be made to answer.
+  func hasLookup(_ service: Int) -> Bool {
+    design.services[service].offersLookup ?? !design.services[service].isExternal
   }
 
   func guardEdit(_ operation: Int, _ action: PlannedAction, _ kind: GuardKind) -> SpecEdit {

@@ -18,6 +18,7 @@ package struct VerifiedFix: Sendable {
   package var steps: [String] { parts.map(\.summary) }
   package var edits: [SpecEdit] { parts.flatMap(\.edits) }
   package var summary: String { steps.joined(separator: " ") }
+  var isPatch: Bool { parts.allSatisfy(\.isPatch) }
 
   /// Returns the fix without the later steps that are the fix of another cause, if it has such steps.
   func relying(on other: VerifiedFix) -> VerifiedFix? {
@@ -139,7 +140,9 @@ struct FixSearch {
       let overwritesEarlierEdit = candidate.edits.contains {
         $0.value != nil && edited.contains($0.components)
       }
-      guard !overwritesEarlierEdit, let next = attempt([candidate], from: current, target: target)
+      guard !overwritesEarlierEdit,
+        candidate.edits.allSatisfy({ facts.canBuild($0, knowledge: knowledge) }),
+        let next = attempt([candidate], from: current, target: target)
       else { continue }
       guard let remaining = next.obstacle else { return next }
       let isSameTrace = remaining.check == obstacle.check && remaining.witness.isAlike(witness)
@@ -227,7 +230,8 @@ struct FixSearch {
       checker.design.edit(operation: index, "once_per", to: item)
     }
     if let last = steps.last, !declarations.isEmpty, Set(declarations).isDisjoint(with: edits) {
-      let declared = Candidate(summary: last.summary, edits: last.edits + declarations)
+      let declared = Candidate(
+        summary: last.summary, edits: last.edits + declarations, isPatch: last.isPatch)
       return edit(base, prerequisites: prerequisites, steps: steps.dropLast() + [declared])
     }
     let stores = zip(original.design.stores, checker.design.stores)

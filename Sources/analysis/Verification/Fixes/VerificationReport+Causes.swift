@@ -10,7 +10,7 @@ extension VerificationReport {
     /// The verified fix, or `nil` if the search found none within its budget.
     package var fix: VerifiedFix?
     /// The text of the change that the search found. If that change needs support from a third
-    /// party, it is only advice, and `fix` is `nil`.
+    /// party or alters the business flow, it is only advice, and `fix` is `nil`.
     package var advice: String?
     /// The consequences that have further causes, each with the edits that fix all of them.
     var shared: [FindingKey: (edits: [SpecEdit], states: Int)] = [:]
@@ -127,6 +127,15 @@ extension VerificationReport {
         failedSearches.withLock { $0[first.key] = spent }
       }
       add(cause)
+    }
+    // A described change explains other violations, but no patch may rely on it.
+    let described = Set(causes.compactMap(\.fix).filter { !$0.isPatch }.flatMap(\.edits))
+    for index in causes.indices {
+      guard let fix = causes[index].fix else { continue }
+      if !fix.isPatch || !described.isDisjoint(with: fix.prerequisites) { causes[index].fix = nil }
+      causes[index].shared = causes[index].shared.filter {
+        described.isDisjoint(with: $0.value.edits)
+      }
     }
     let positions = Dictionary(
       zip(violations.map(\.key), violations.indices), uniquingKeysWith: min)

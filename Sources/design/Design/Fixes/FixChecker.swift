@@ -5,7 +5,7 @@ import SystemModel
 import Verification
 
 /// Decides whether a fix may be shown or applied. In a full analysis of the edited spec, its finding
-/// must be closed, no new finding may be more severe, and there may be no `Loss`.
+/// must be closed, no new finding may be as severe, and there may be no `Loss`.
 package struct FixChecker: Sendable {
   /// The limit on the bytes of spec text that one call of `check` processes. A fix counts the spec
   /// once, and an analysis counts it `analysisCost` times.
@@ -13,6 +13,9 @@ package struct FixChecker: Sendable {
   private static let analysisCost = 16
   /// The limit on the model checker's states in the analyses of one call.
   private static let stateLimit = 2_000_000
+
+  /// The most analyses that one call of `failures` runs.
+  private static let jointAnalysisLimit = 12
 
   package let analysis: Analysis
 
@@ -95,16 +98,57 @@ package struct FixChecker: Sendable {
     return results
   }
 
-  /// Returns whether fixes that passed separately also pass as one patch.
-  package func passTogether(_ fixes: [SpecFix]) -> Bool {
-    // Fixes that are otherwise independent still share the budget.
-    let hasBudget = analysis.description.constraints?.value.budget != nil
-    if fixes.count < 2 || !hasBudget && scopes.value.batches(fixes).count == 1 { return true }
-    guard let effect = effect(of: fixes), effect.losses.isEmpty else { return false }
-    return fixes.allSatisfy { fix in effect.closed.contains { $0 === fix.finding } }
-      && effect.added.allSatisfy { new in
-        fixes.contains { $0.finding.rule.severity >= new.rule.severity }
+  /// Checks fixes that passed separately as one patch. A fix that fails after the earlier ones is
+  /// left out.
+  ///
+  /// - Parameter accepted: The fixes that are known to pass together, and that come first.
+  /// - Returns: Why each of those fixes fails, by the fingerprint of its finding.
+  package func failures(of fixes: [CheckedFix], after accepted: [CheckedFix] = [])
+    -> [String: CheckedFix.Failure]
+  {
+    var (accepted, open) = (accepted, fixes[...])
+    var failures: [String: CheckedFix.Failure] = [:]
+    var analyses = min(budget(minimumAnalyses: 1) / Self.analysisCost, Self.jointAnalysisLimit)
+    // The first `failing` open fixes are known to fail, and a binary search finds the one at fault.
+    var failing: (count: Int, reason: CheckedFix.Failure)?
+    while let first = open.first {
+      if let reason = failing?.count == 1 ? failing?.reason : analyses == 0 ? .notChecked : nil {
+        failures[first.fix.finding.fingerprint] = reason
+        (open, failing) = (open.dropFirst(), nil)
+        continue
       }
+      let next = open.prefix(failing.map { $0.count / 2 } ?? open.count)
+      analyses -= 1
+      if let reason = failure(ofAll: accepted + next) {
+        failing = (next.count, reason)
+      } else {
+        accepted += next
+        open = open.dropFirst(next.count)
+        failing?.count -= next.count
+      }
+    }
+    return failures
+  }
+
+  private func failure(ofAll checked: [CheckedFix]) -> CheckedFix.Failure? {
+    let fixes = checked.map(\.fix)
+    guard Set(fixes.map(\.edits)).count > 1 else { return nil }
+    let edits = Dictionary(grouping: fixes.edits.filter { $0.value != nil }, by: \.path)
+    if let path = fixes.edits.first(where: { edits[$0.path]?.count ?? 0 > 1 })?.path {
+      return .harms("contradict another fix's value of \(code(path))")
+    }
+    guard let effect = effect(of: fixes) else { return .notEditable }
+    let known = Set(checked.flatMap(\.uncovered).map(\.name))
+    if let new = effect.added.first(where: {
+      $0.rule.severity >= .medium && !known.contains($0.shortName)
+    }) {
+      return .adds(new.label)
+    }
+    let closed = Set(effect.closed.map(\.fingerprint))
+    if let open = fixes.first(where: { !closed.contains($0.finding.fingerprint) }) {
+      return .harms("leave or reopen the finding about \(code(open.finding.subject.name))")
+    }
+    return effect.losses.first?.failure
   }
 
   /// Checks independent fixes with one analysis. Omits the fixes that might have caused a regression
@@ -134,15 +178,21 @@ package struct FixChecker: Sendable {
           && (fix.prerequisites.isEmpty || old.violation?.cause == fix.finding.violation?.cause)
       }
       result.resolved = Set(([fix.finding] + own).map(\.fingerprint))
-      result.uncovered = added[[fix.edits], default: []].map(\.label)
-      if !effect.closed.contains(where: { $0 === fix.finding }) {
+      let new = added[[fix.edits], default: []]
+      result.uncovered = new.map(\.label)
+      result.remainder = new.filter { $0.rule.severity >= .medium }.map {
+        ($0.message.text, $0.instead.text)
+      }
+      let old = fix.finding
+      if !effect.closed.contains(where: { $0 === old }) {
         result.failure = .remains
-      } else if let worse = result.uncovered.first(where: {
-        // A pattern is a complete protocol, so it may not merely trade one finding for another.
-        $0.severity > fix.finding.rule.severity
-          || fix.isPattern && $0.severity == fix.finding.rule.severity
+      } else if let worse = new.first(where: {
+        // A fix may not merely trade one finding for another.
+        $0.rule.severity > old.rule.severity
+          || $0.rule.severity == old.rule.severity
+            && (fix.isPattern || old.isPresumed || !$0.isPresumed)
       }) {
-        result.failure = .adds(worse)
+        result.failure = .adds(worse.label)
       } else {
         result.failure = losses[[fix.edits]]?.first?.failure
       }
@@ -176,7 +226,8 @@ package struct FixChecker: Sendable {
       analysis.verification.checks.map { ($0.id, Dictionary(grouping: $0.violations, by: \.key)) }
     ) { first, _ in first }
     let added = after.filter { new in
-      !new.repeats(new.violation.flatMap { known[$0.checks[0]]?[$0.key]?.first })
+      analysis.conflict(explaining: new) == nil
+        && !new.repeats(new.violation.flatMap { known[$0.checks[0]]?[$0.key]?.first })
         && !before[new.fingerprint, default: []].contains { old in
           old.rule.severity >= new.rule.severity
             && (new.isPresumed || old.presumption?.ignoredSettings.isEmpty != true)

@@ -52,6 +52,7 @@ struct Loss {
       before.score.misses.map { ([$0.subject, $0.requirement], $0.size) }, uniquingKeysWith: max)
     return after.score.misses.filter {
       !$0.stated.isEmpty && $0.size > sizes[[$0.subject, $0.requirement]] ?? 0
+        && !before.analysis.givesUp($0.requirement, of: $0.subject)
     }.map { miss in
       let isOperation = after.analysis.description.operations[miss.subject] != nil
       let subject = miss.subject.isEmpty ? "" : " for \(code(miss.subject))"

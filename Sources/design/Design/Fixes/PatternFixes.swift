@@ -23,6 +23,7 @@ extension FixChecker {
   }
 
   private func optionFixes(for finding: Finding) -> [SpecFix] {
+    guard finding.choice == nil, analysis.conflict(explaining: finding) == nil else { return [] }
     let subject = finding.subject
     let path = subject.path.split(separator: ".", maxSplits: 1).map(String.init)
     let topics = analysis.knowledge.topics.filter { topic in
@@ -34,7 +35,7 @@ extension FixChecker {
         return nil
       }
       let edits = keys.entries.map { SpecEdit(path + [$0.key], to: $0.value) }
-      guard !edits.contains(where: { $0.isReserved(in: analysis.description) }) else { return nil }
+      guard edits.allSatisfy(analysis.mayPatch) else { return nil }
       var texts = RecipeTexts([:], subject: subject.name)
       return finding.fix(.pattern, edits, texts.fill(option.recipe.change).joined(separator: " "))
     }

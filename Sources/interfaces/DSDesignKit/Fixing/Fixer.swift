@@ -40,8 +40,7 @@ extension Session {
   /// Applies fixes to copies of the files, starting with the most severe finding.
   ///
   /// A fix is kept only if an analysis of the edited spec shows that it closes its finding, weakens
-  /// no guarantee and adds no more severe finding. Unless its finding is named, it must not leave a
-  /// new finding of equal severity either.
+  /// no guarantee and adds no finding of equal or higher severity.
   /// - Throws: Every error in the spec, and each name in the request that matches no open finding.
   public func fix(
     _ sources: [SourceFile], _ request: FixRequest = .settings, options: AnalysisOptions = .init()
@@ -70,40 +69,23 @@ private struct Fixer {
   var applied: [FixResult.Applied] = []
   /// Why fixes failed on the current spec, by fingerprint.
   var failures: [String: CheckedFix.Failure] = [:]
-  /// The edits that left a new finding of equal severity.
-  var withdrawn: [[SpecEdit]: CheckedFix.Failure] = [:]
   var work = 0
 
   mutating func run() throws(DiagnosticError) -> FixResult {
     repeat {
       work += before.analysis.facts.file.bytes.count
     } while try applyRound() && work < Self.workLimit
-    let (open, count) = (
-      Set((current.findings + current.analysis.suppressed).map(\.shortName)), withdrawn.count
-    )
-    for checked in applied.flatMap(\.change.fixes) where request.names.isEmpty {
-      let finding = checked.fix.finding
-      let left = checked.uncovered.first {
-        $0.severity == finding.rule.severity && open.contains($0.name)
-      }
-      if let left { withdrawn[checked.fix.edits] = .adds(left) }
-    }
-    guard withdrawn.count == count else {
-      (current, applied, failures) = (before, [], [:])
-      return try run()
-    }
     let skipped = requested.map { finding, fixes in
       FixResult.Skipped(
-        finding: finding, reason: fixes.isEmpty ? nil : failure(of: finding, fixes) ?? .notChecked)
+        finding: finding, reason: fixes.isEmpty ? nil : failure(of: finding) ?? .notChecked)
     }
     return FixResult(
       files: current.analysis.facts.file.files, before: before, after: current, applied: applied,
       skipped: skipped)
   }
 
-  private func failure(of finding: Finding, _ fixes: [SpecFix]) -> CheckedFix.Failure? {
-    if let failure = fixes.compactMap({ withdrawn[$0.edits] }).first { return failure }
-    return wasFixed(finding) ? .remains : failures[finding.fingerprint]
+  private func failure(of finding: Finding) -> CheckedFix.Failure? {
+    wasFixed(finding) ? .remains : failures[finding.fingerprint]
   }
 
   /// A finding that returns after its fix is not fixed again, so two fixes cannot undo each other.
@@ -124,7 +106,7 @@ private struct Fixer {
   private mutating func applyRound() throws(DiagnosticError) -> Bool {
     let report = Report(current.analysis)
     let (checker, presenter) = (report.fixChecker, FindingPresenter(report))
-    let open = requested.filter { failure(of: $0.finding, $0.fixes) == nil }
+    let open = requested.filter { failure(of: $0.finding) == nil }
     func independent(_ fixes: [SpecFix]) -> [Finding] {
       checker.scopes.value.batches(fixes).first?.map(\.finding) ?? []
     }
@@ -152,8 +134,11 @@ private struct Fixer {
       passed = next.compactMap { results[$0.fingerprint] }.filter { $0.failure == nil }
     }
     var chosen = independent(passed.map(\.fix))
-    let together = passed.map(\.fix).filter { fix in chosen.contains { $0 === fix.finding } }
-    if !checker.passTogether(together) { chosen = Array(chosen.prefix(1)) }
+    let together = passed.filter { checked in chosen.contains { $0 === checked.fix.finding } }
+    let rejected = checker.failures(of: together)
+    chosen = chosen.enumerated().filter {
+      $0.offset == 0 || rejected[$0.element.fingerprint] == nil
+    }.map(\.element)
     guard var editor = checker.applying([]), !chosen.isEmpty else { return true }
     var made: Set<[SpecEdit]> = []
     for checked in passed where chosen.contains(where: { $0 === checked.fix.finding }) {

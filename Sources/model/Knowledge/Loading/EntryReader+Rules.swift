@@ -116,32 +116,8 @@ extension EntryReader {
     }
   }
 
-  private func conflict(_ node: YAMLNode?, in environment: Environment) -> ConflictText? {
-    guard let node else { return nil }
-    let conflict = fields(
-      node, of: "conflict", known: ["between", "relaxations"], required: ["between", "relaxations"])
-    let relaxations = list(conflict["relaxations"], "relaxations").compactMap {
-      item -> ConflictText.Relaxation? in
-      let entry = fields(
-        item, of: "a relaxation", known: ["to", "favours", "stance"], required: ["to", "favours"])
-      guard let to = template(entry["to"], in: environment),
-        let favours = priority(entry["favours"], in: environment)
-      else { return nil }
-      let stance = entry["stance"]?.scalarText.flatMap(CAPChoice.init)
-      if let node = entry["stance"], stance == nil { fail("'stance' must be cp or ap", at: node) }
-      return .init(to: to, favours: favours, stance: stance)
-    }
-    return ConflictText(
-      between: list(conflict["between"], "between").compactMap { node in
-        guard let path = text(node, "a fact") else { return nil }
-        checkPath(path, at: node, in: environment)
-        return path
-      },
-      relaxations: relaxations)
-  }
-
   /// Reads one of the values allowed in a spec's `priorities`.
-  private func priority(_ node: YAMLNode?, in environment: Environment) -> String? {
+  func priority(_ node: YAMLNode?, in environment: Environment) -> String? {
     guard let node, let word = text(node, "favours") else { return nil }
     guard !isTrusted else { return word }
     let words = environment.record("system").flatMap { system in

@@ -4,6 +4,8 @@ import Expressions
 package enum Capability: String, Sendable, CaseIterable {
   /// One node that users can see takes the writes, and can fail over.
   case leader
+  /// A failed leader can be replaced without an operator.
+  case failover
   /// A client can keep others from changing an item from its read until its commit.
   case rowLocks = "row_locks"
   /// The store enforces the uniqueness of a field other than the primary key.

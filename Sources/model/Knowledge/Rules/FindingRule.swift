@@ -167,6 +167,13 @@ public struct ConflictText: Sendable {
   /// Fact paths of the requirements, such as `operation.requirements.staleness`.
   public let between: [String]
   public let relaxations: [Relaxation]
+  /// The same resolutions, with their preconditions and costs.
+  package let options: [RemedyOption]
+  /// These replace the rule's title and the finding's message. Conflicts with one title are one choice.
+  package let title: TextTemplate?
+  package let because: TextTemplate?
+  /// The rules and categories whose findings about the same subject follow from the conflict.
+  package let explains: [String]
 
   /// A resolution that drops or weakens one requirement.
   public struct Relaxation: Sendable {

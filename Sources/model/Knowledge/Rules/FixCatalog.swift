@@ -11,6 +11,9 @@ package struct FixCatalog: Sendable {
   fileprivate var texts: [String: [String: Once<TextTemplate>]] = [:]
   /// The cost of each fix, keyed by rule ID, `key: value` or `key`.
   fileprivate var costs: [String: String] = [:]
+  /// The precondition of an edit, keyed by the edited element's kind and then by `key: value`.
+  fileprivate var needs: [SubjectKind: [String: Once<Program>]] = [:]
+  fileprivate var causes: [CauseRemedies] = []
 }
 
 extension KnowledgeBase {
@@ -25,6 +28,14 @@ extension KnowledgeBase {
     return keys.flatMap { key in texts.compactMap { $0[key] } }.first?.value
   }
 
+  /// The condition under which an element of this kind can be given a value, as in `guard: version`.
+  package func precondition(of edit: String, on kind: SubjectKind) -> Program? {
+    lazyFixes.reversed().lazy.compactMap { $0.value.needs[kind]?[edit] }.first?.value
+  }
+
+  /// The remedies of all causes, with the user's own first.
+  package var causes: [CauseRemedies] { lazyFixes.reversed().flatMap(\.value.causes) }
+
   /// Returns the cost for the first of the given keys that has one.
   package func costOfFix(_ keys: [String]) -> String? {
     let catalogs = lazyFixes.reversed().map(\.value)
@@ -34,7 +45,8 @@ extension KnowledgeBase {
 
 extension EntryReader {
   func fixCatalog(_ node: YAMLNode) -> FixCatalog {
-    let fields = fields(node, of: "the fixes file", known: ["edits", "texts", "costs"])
+    let fields = fields(
+      node, of: "the fixes file", known: ["edits", "needs", "texts", "costs", "causes"])
     var catalog = FixCatalog()
     for (_, key, rules) in entries(fields["edits"], "edits") {
       guard let kind = word(key, "subject", as: SubjectKind.self) else { continue }
@@ -56,6 +68,15 @@ extension EntryReader {
         }
       }
     }
+    for (_, key, edits) in entries(fields["needs"], "needs") {
+      guard let kind = word(key, "subject", as: SubjectKind.self) else { continue }
+      for (edit, _, condition) in named(edits, "a subject's needs") {
+        catalog.needs[kind, default: [:]][edit] = parseLazily {
+          $0.condition(condition, in: $0.scope(.findings, kind))
+        }
+      }
+    }
+    catalog.causes = list(fields["causes"], "causes").compactMap(causeRemedies)
     catalog.costs = Dictionary(pairs(fields["costs"], "costs")) { _, later in later }
     return catalog
   }

@@ -4,6 +4,7 @@ import Design
 import Knowledge
 import Markup
 import Parallel
+import SystemModel
 import Verification
 
 /// Builds the presented form of a report's findings.
@@ -12,13 +13,6 @@ package struct FindingPresenter: Sendable {
   private let prose: Prose
   /// Whether to leave out explanations and alternatives.
   private let isBrief: Bool
-
-  /// The maximum number of changes per rule in one presented finding.
-  private static let changeLimit = 3
-  /// The maximum number of subjects that one change patches.
-  private static let fixLimit = 6
-  /// The most findings whose fixes are compared with each other.
-  private static let selectionLimit = 100
 
   /// - Complexity: O(subjects), so create one presenter for many findings.
   package init(_ report: Report, isBrief: Bool = false) {
@@ -36,16 +30,62 @@ package struct FindingPresenter: Sendable {
     -> [PresentedFinding]
   {
     let entries = FindingSummary(report: report, prose: prose).allEntries
-    let shown = entries.filter { $0.severity >= severity }.prefix(limit)
+    let shown = entries.indices.filter { entries[$0].severity >= severity }.prefix(limit)
     // Checking the fixes uses every core, so it must not start inside the loop.
-    for finding in shown.flatMap({ $0.group.findings + $0.related }) {
-      _ = report.checkedFix(for: finding)
-    }
+    for finding in shown.flatMap({ entries[$0].blamed }) { _ = report.checkedFix(for: finding) }
+    let plan = report.plan(isForAll: shown.contains { entries[$0].severity < .medium })
     return Chunks.map(Array(shown), smallest: 4) {
-      $0.map {
-        present($0.groups, severity: $0.severity, consequences: $0.consequences, withPatch: true)
+      $0.map { index in
+        let entry = entries[index]
+        guard index < plan.steps.count else {
+          let parts = RepairPlan.parts(of: entry.blamed) { _ in nil }
+          return present(
+            entry.groups, severity: entry.severity, consequences: entry.consequences, parts: parts)
+        }
+        var finding = present(
+          entry.groups, severity: entry.severity, consequences: entry.consequences,
+          parts: plan.steps[index], after: plan.fixes(before: index))
+        finding.order = order(of: index, in: plan)
+        return finding
       }
     }.flatMap(\.self)
+  }
+
+  /// The sentence that names the steps that must come before a step, or with it.
+  private func order(of index: Int, in plan: RepairPlan) -> String? {
+    let parts = plan.steps[index]
+    let edits = Set(parts.flatMap(\.fixes).flatMap(\.fix.prerequisites))
+    let patched = parts.patchedStores
+    let waiting = parts.flatMap(\.findings).flatMap { finding in
+      finding.advice.filter { !$0.after.isEmpty && !patched.contains($0.component ?? "") }
+        .map { (finding, $0) }
+    }
+    let receivers = receivers(of: parts.flatMap(\.fixes).flatMap(\.fix.edits))
+    guard !edits.isEmpty || !waiting.isEmpty || !receivers.isEmpty else { return nil }
+    func mustPrecede(_ other: Finding) -> Bool {
+      let owners = [other.subject.name, other.subject.record.record("service")?.string("name")]
+      return receivers.contains(other.subject.name)
+        && ["non-idempotent-retry", "check-then-act-race"].contains(other.rule.category)
+        || waiting.contains { finding, advice in
+          advice.after.contains(other.rule.category)
+            && owners.contains(advice.component ?? finding.subject.name)
+        }
+    }
+    let earlier = plan.steps.indices.filter { $0 != index }.flatMap { plan.steps[$0] }.filter {
+      part in
+      part.fixes.contains { !edits.isDisjoint(with: $0.fix.edits) }
+        || part.findings.contains(where: mustPrecede)
+    }
+    return earlier.isEmpty ? nil : "First fix \(earlier.map(\.findings[0].label).phrase())."
+  }
+
+  /// The consumers that get more deliveries after the edits, and so must be safe first.
+  private func receivers(of edits: [SpecEdit]) -> Set<String> {
+    let events = edits.filter { $0.key == "via" }.map { $0.keys[$0.keys.count - 2] }
+    let consumers = report.analysis.facts.graph.operations.filter { operation in
+      operation.consumes.contains { events.contains($0.event) }
+    }
+    return Set(consumers.map(\.name) + edits.filter { $0.key == "ack" }.map { $0.keys[1] })
   }
 
   /// Presents a single finding without related findings or a patch, for formats that list every
@@ -53,9 +93,10 @@ package struct FindingPresenter: Sendable {
   ///
   /// - Parameter checksFix: If `false`, the fix is only the rule's advice, which needs no analysis.
   package func present(_ finding: Finding, checksFix: Bool = true) -> PresentedFinding {
-    present(
+    let parts = RepairPlan.parts(of: [finding]) { checksFix ? report.checkedFix(for: $0) : nil }
+    return present(
       [FindingGroup(rule: finding.rule, findings: [finding])], severity: finding.rule.severity,
-      withPatch: false, checksFix: checksFix)
+      parts: parts, checksFix: checksFix)
   }
 
   /// Describes a fix that passed the check.
@@ -63,10 +104,12 @@ package struct FindingPresenter: Sendable {
     ChangeWriter(report: report, prose: prose).change(for: [checked.fix.finding], fixes: [checked])
   }
 
-  /// - Parameter consequences: The findings in `groups` that need no change of their own.
+  /// - Parameters:
+  ///   - consequences: The findings in `groups` that need no change of their own.
+  ///   - earlier: The fixes of the earlier steps, to which the patch adds; `nil` for no patch.
   private func present(
-    _ groups: [FindingGroup], severity: Severity, consequences: [Finding] = [], withPatch: Bool,
-    checksFix: Bool = true
+    _ groups: [FindingGroup], severity: Severity, consequences: [Finding] = [],
+    parts: [RepairPlan.Part], after earlier: [CheckedFix]? = nil, checksFix: Bool = true
   ) -> PresentedFinding {
     let first = groups[0].findings[0]
     let folded = Set(consequences.map(ObjectIdentifier.init))
@@ -74,14 +117,23 @@ package struct FindingPresenter: Sendable {
     let places = blamed.uniqued(on: \.subject.path).map {
       PresentedFinding.Place(subject: $0.subject.name, location: report.location(of: $0))
     }
-    let parts = checksFix ? parts(of: blamed) : [Part(findings: [first], fixes: [])]
+    let fixes = parts.flatMap(\.fixes)
     let writer = ChangeWriter(
-      report: report, prose: prose, isBrief: isBrief, makesPatches: withPatch)
+      report: report, prose: prose, isBrief: isBrief, makesPatches: earlier != nil,
+      patched: parts.patchedStores)
     let namesSubject = Set(parts.map { $0.findings[0].subject.path }).count > 1
     let changes = parts.map {
       writer.change(for: $0.findings, fixes: $0.fixes, namesSubject: namesSubject)
     }
-    let fixes = parts.flatMap(\.fixes)
+    let patch = fixes.isEmpty ? nil : earlier.flatMap { self.patch(fixes, after: $0) }
+    let covering =
+      earlier?.filter { !Set($0.fix.edits).isDisjoint(with: fixes.flatMap(\.fix.edits)) } ?? []
+    let notes = [
+      covering.isEmpty
+        ? nil
+        : "The patch for \(covering.map(\.fix.finding.label).phrase()) \(patch == nil ? "includes this" : "has the rest of this change").",
+      checksFix ? checkNote(blamed, fixes) : nil,
+    ].compactMap(\.self)
     return PresentedFinding(
       groups: groups, severity: severity, consequences: self.consequences(consequences, of: first),
       title: MarkdownText.fragment(Phrasing.capitalized(first.rule.title)),
@@ -90,9 +142,19 @@ package struct FindingPresenter: Sendable {
       mechanism: mechanism(first),
       evidence: evidence(first), changes: changes,
       toVerify: toVerify(first, hasEdits: !changes[0].edits.isEmpty),
-      patch: withPatch && !fixes.isEmpty
-        ? report.fixChecker.applyingOwnEdits(of: fixes.map(\.fix))?.compactPatch : nil,
-      checkNote: checksFix ? checkNote(blamed, fixes) : nil)
+      patch: patch, checkNote: notes.isEmpty ? nil : notes.joined(separator: " "),
+      questions: parts.filter(\.fixes.isEmpty).flatMap(\.findings).flatMap(\.advice)
+        .compactMap { $0.question.map(prose.full) }.uniqued().map(\.self))
+  }
+
+  /// The lines that fixes change in the spec with the earlier fixes; `nil` if there are none.
+  private func patch(_ fixes: [CheckedFix], after earlier: [CheckedFix]) -> String? {
+    let checker = report.fixChecker
+    guard let before = checker.applyingOwnEdits(of: earlier.map(\.fix)),
+      let after = checker.applyingOwnEdits(of: (earlier + fixes).map(\.fix)),
+      case let patch = after.compactPatch(since: before), !patch.isEmpty
+    else { return nil }
+    return patch
   }
 
   private func consequences(_ findings: [Finding], of root: Finding) -> PresentedFinding
@@ -160,50 +222,13 @@ package struct FindingPresenter: Sendable {
       trace: violation.trace, command: nil)
   }
 
-  /// Findings that one instruction serves, and the fixes that carry it out.
-  private struct Part {
-    var findings: [Finding]
-    var fixes: [CheckedFix]
-  }
-
-  /// The selected fixes and advice. Those that read alike share a part.
-  private func parts(of findings: [Finding]) -> [Part] {
-    var parts: [Part] = []
-    // A selection compares each finding with all others, so a long list is divided.
-    let selections = stride(from: 0, to: findings.count, by: Self.selectionLimit).map {
-      FixSelection(
-        Array(findings[$0...].prefix(Self.selectionLimit)), checkedFix: report.checkedFix)
-    }
-    for part in selections.flatMap(\.parts) {
-      let (first, fixes) = (part.findings[0], part.fix.map { [$0] } ?? [])
-      if let index = parts.firstIndex(where: {
-        ($0.fixes.first?.fix.text ?? $0.findings[0].instead).isWritten(
-          as: part.fix?.fix.text ?? first.instead)
-      }) {
-        parts[index].findings += part.findings
-        if parts[index].fixes.count < Self.fixLimit { parts[index].fixes += fixes }
-      } else if parts.count(where: { $0.findings[0].rule.id == first.rule.id }) < Self.changeLimit {
-        parts.append(Part(findings: part.findings, fixes: fixes))
-      }
-    }
-    guard !report.fixChecker.passTogether(parts.flatMap(\.fixes).map(\.fix)) else { return parts }
-    return [Part(findings: parts[0].findings, fixes: Array(parts[0].fixes.prefix(1)))]
-      + parts.dropFirst().filter(\.fixes.isEmpty)
-  }
-
   private func checkNote(_ findings: [Finding], _ fixes: [CheckedFix]) -> String? {
     func list(_ names: [String]) -> String {
       Phrasing.subjects(names, limit: 3, style: MarkdownText.code)
     }
-    var notes: [String] = []
-    let uncovered = fixes.flatMap(\.uncovered).filter { $0.severity >= findings[0].rule.severity }
-    if fixes.count == 1, !uncovered.isEmpty {
-      notes.append("After this change, analyze again to see \(uncovered.phrase()).")
-    }
-    let needed = fixes.flatMap(\.fix.prerequisites).operations
-    if !needed.isEmpty {
-      notes.append("This was checked together with the other fixes for \(list(needed.sorted())).")
-    }
+    var notes = fixes.flatMap(\.remainder).map { message, advice in
+      "A lesser problem remains. \(prose.plain(Sentences.first(message))) \(prose.plain(Sentences.first(advice)))"
+    }.uniqued().prefix(2).map(\.self)
     if fixes.isEmpty, let rejected = report.checkedFix(for: findings[0]),
       let failure = rejected.failure,
       ![.notChecked, .remains].contains(failure)

@@ -6,7 +6,7 @@ import Markup
 /// The summary at the top of a report: the verdict and the most important findings.
 package struct FindingSummary: Sendable {
   /// One step of a report. It has one cause, or several that read alike.
-  package struct Entry {
+  package struct Entry: Sendable {
     /// The roots of the causes of one rule.
     package let group: FindingGroup
     /// The findings that the fixes of the roots remove.
@@ -21,6 +21,9 @@ package struct FindingSummary: Sendable {
     package var groups: [FindingGroup] {
       [group] + FindingGroup.groups(related) + FindingGroup.groups(consequences)
     }
+
+    /// The findings that need a change of their own.
+    var blamed: [Finding] { group.findings + FindingGroup.groups(related).flatMap(\.findings) }
 
     fileprivate init(_ causes: [Cause]) {
       group = FindingGroup(rule: causes[0].root.rule, findings: causes.map(\.root))
@@ -41,10 +44,14 @@ package struct FindingSummary: Sendable {
   package init(report: Report, prose: Prose) {
     self.report = report
     self.prose = prose
-    let causes = report.causes
+    (entries, minor) = report.steps
+  }
+
+  /// Groups causes into the entries of medium or higher severity, and the others.
+  static func entries(of causes: [Cause]) -> (major: [Entry], minor: [Entry]) {
     let all = Dictionary(grouping: causes.indices) { causes[$0].stepKey }.values
       .sorted { $0[0] < $1[0] }.map { Entry($0.map { causes[$0] }) }
-    minor = all.filter { $0.severity < .medium }.sorted { $0.severity > $1.severity }
+    let minor = all.filter { $0.severity < .medium }.sorted { $0.severity > $1.severity }
     var entries: [Entry] = []
     var bySafeguard: [String: Int] = [:]
     for entry in all where entry.severity >= .medium {
@@ -73,7 +80,7 @@ package struct FindingSummary: Sendable {
       let entry = entries.remove(at: index)
       entries.insert(entry, at: earlier.map { $0 + 1 } ?? 0)
     }
-    self.entries = entries
+    return (entries, minor)
   }
 
   /// The entries, followed by one for each group of findings below medium severity.
@@ -131,6 +138,7 @@ extension Cause {
     return [
       root.rule.id, root.rule.title, severity.rawValue, root.isPresumed ? "presumed" : "stated",
       isAlone ? root.message.text.replacing(root.subject.name, with: "") : "",
+      root.choice.map { "\($0.title?.text ?? "") \($0.recommended)" } ?? "",
     ]
   }
 }

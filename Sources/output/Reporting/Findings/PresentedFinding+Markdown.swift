@@ -50,7 +50,9 @@ extension PresentedFinding {
 
   /// The whole finding in one line, without its evidence.
   var compactLine: String {
-    let advice = changes.map { Sentences.first($0.advice) }.joined(separator: " ")
+    let advice =
+      changes.map { Sentences.first($0.advice) }.joined(separator: " ")
+      + (order.map { " \($0)" } ?? "")
     let edits = changes.flatMap(\.edits).map(MarkdownText.code).joined(separator: ", ")
     return
       "**\(title)** · \(placeLine). \(impact ?? mechanism)\(worstConsequence) **Fix.** \(advice)"
@@ -76,10 +78,12 @@ extension PresentedFinding {
     let label =
       verified == changes.count
       ? "Fix (model checked)" : verified > 0 ? "Fix (partly model checked)" : "Fix"
-    let unpatched = patch == nil ? changes.flatMap(\.edits).map(MarkdownText.code) : []
+    let unpatched =
+      patch == nil && checkNote == nil ? changes.flatMap(\.edits).map(MarkdownText.code) : []
     let edits = unpatched.isEmpty ? "" : " In the spec: \(unpatched.joined(separator: ", "))."
     let code = (patch.map { [Snippet(language: "diff", text: $0)] } ?? []) + snippets
-    let notes = [cost.map { "**Cost.** \($0)" }, checkNote, toVerify].compactMap(\.self)
+    let notes =
+      [cost.map { "**Cost.** \($0)" }, checkNote, toVerify].compactMap(\.self) + questions
     return ["**\(label).** \(fix)\(edits)"] + code.map(\.markdown) + notes
   }
 

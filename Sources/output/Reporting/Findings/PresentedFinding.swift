@@ -84,6 +84,10 @@ package struct PresentedFinding: Sendable {
   package let patch: String?
   /// What checking the fixes revealed, and which fixes were not checked.
   package let checkNote: String?
+  /// The questions whose answers could allow a better remedy.
+  package let questions: [String]
+  /// The sentence that names the fixes that must come first.
+  package var order: String?
 
   package var first: Finding { groups[0].findings[0] }
   package var findings: [Finding] { groups.flatMap(\.findings) }
@@ -105,10 +109,11 @@ package struct PresentedFinding: Sendable {
   /// share.
   package var fix: String {
     var seen: Set<String> = []
-    return changes.flatMap { change in
+    let sentences = changes.filter { !$0.advice.isEmpty }.flatMap { change in
       Sentences.split(change.advice).enumerated()
         .filter { seen.insert($0.element).inserted || $0.offset == 0 }.map(\.element)
-    }.joined(separator: " ")
+    }
+    return (sentences + [order].compactMap(\.self)).joined(separator: " ")
   }
 
   /// The costs of all changes; `nil` if none is known.

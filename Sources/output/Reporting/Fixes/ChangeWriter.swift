@@ -1,3 +1,4 @@
+import Algorithms
 import Analysis
 import Diagnostics
 import Expressions
@@ -12,6 +13,11 @@ struct ChangeWriter {
   /// Whether to leave out explanations and alternatives.
   var isBrief = false
   var makesPatches = false
+  /// The stores that the step's patch changes, which need no other remedy.
+  var patched: Set<String> = []
+
+  /// The most remedies in one change.
+  private static let remedyLimit = 4
 
   private var analysis: Analysis { report.analysis }
 
@@ -25,6 +31,7 @@ struct ChangeWriter {
   {
     let fix = fixes.first?.fix
     let finding = fix?.finding ?? findings[0]
+    if fix == nil, !finding.advice.isEmpty { return remedies(of: findings) }
     let costs = fix?.costs ?? [analysis.knowledge.costOfFix([finding.rule.id])].compactMap(\.self)
     let cost = costs.prefix(isBrief ? 1 : .max).map { shortened(MarkdownText.sentence($0)) }
     var change = PresentedFinding.Change(
@@ -46,7 +53,9 @@ struct ChangeWriter {
         isWhole ? change.advice : Sentences.instruction(change.advice), for: finding,
         isPatched: isPatched)
       change.advice = addressed(text, to: findings, namesSubject: namesSubject)
-      if fix == nil, finding.rule.isSearched, let violation = finding.violation {
+      if fix == nil, finding.rule.isSearched, !finding.instead.isLiteral,
+        let violation = finding.violation
+      {
         let goal = ViolationSections.markdown(violation.goal)
         change.advice = violation.hasSafeguard ? goal : "\(change.advice) \(goal)"
       }
@@ -54,6 +63,30 @@ struct ChangeWriter {
     change.snippets = ProductSnippets(analysis: analysis).snippets(
       for: fix?.edits ?? [], of: finding.subject)
     return change
+  }
+
+  /// The remedies that the causes of the findings select, each once.
+  private func remedies(of findings: [Finding]) -> PresentedFinding.Change {
+    let all = findings.flatMap(\.advice).filter { !patched.contains($0.component ?? "") }
+    // A remedy that differs only in its operation is given for the first one.
+    let alike = all.groups { [$0.component ?? "", DistinctTexts.shape(of: prose.full($0.text))] }
+    let shown = alike.prefix(Self.remedyLimit)
+    let texts = shown.map { group in
+      let text = prose.full(group[0].text)
+      let others = findings.filter { finding in
+        finding.advice.contains { advice in
+          advice.component == group[0].component && advice.text.isWritten(as: group[0].text)
+            && prose.full(advice.text) != text
+        }
+      }.map(\.subject.name)
+      return others.isEmpty
+        ? text
+        : "\(text) Do the same for \(Phrasing.subjects(others, limit: 3, style: MarkdownText.code))."
+    }
+    let costs = Array(shown.compactMap { $0[0].cost.map(prose.full) }.uniqued())
+    return PresentedFinding.Change(
+      advice: texts.joined(separator: " "), cost: costs.isEmpty ? nil : costs.joined(separator: " ")
+    )
   }
 
   private func shortened(_ text: String) -> String { isBrief ? Sentences.first(text) : text }
@@ -81,7 +114,8 @@ struct ChangeWriter {
       .map(\.subject.name).filter { seen.insert($0).inserted }.map(MarkdownText.code)
       .filter { !advice.contains($0) }
     let subject = MarkdownText.code(first.subject.name)
-    let isNamed = advice.contains(subject) || first.subject.kind == .system
+    let isNamed =
+      advice.contains(subject) || advice.hasPrefix("For `") || first.subject.kind == .system
     let text =
       isNamed || !namesSubject && others.isEmpty
       ? advice : "For \(subject), \(MarkdownText.lowercasingFirst(advice))"
@@ -105,7 +139,7 @@ extension CheckedFix.Failure {
     case .notChecked: "The edit was not checked, because the work limit was reached."
     case .notEditable: "The value comes from a YAML alias or cannot be edited in place."
     case .remains: "The problem would still be reported after the edit."
-    case .adds(let finding): "The edit would add \(finding.phrase)."
+    case .adds(let finding): "The edit would leave or cause \(finding.phrase)."
     case .weakens(let subject):
       "The edit would weaken a guarantee of \(MarkdownText.code(subject))."
     case .harms(let phrase): "The edit would \(phrase)."

@@ -88,15 +88,17 @@ package struct LineDiff {
 }
 
 extension SpecEditor {
-  /// The changes as a report shows them.
-  var compactPatch: String {
+  /// The changes since an earlier state of the same editor, as a report shows them.
+  func compactPatch(since earlier: SpecEditor) -> String {
     // A person sees a lone carriage return as a line break, although `patch` does not.
     func shown(_ file: SourceFile) -> SourceFile {
       file.bytes.contains(0x0A)
         ? file : SourceFile(name: file.name, bytes: file.bytes.map { $0 == 0x0D ? 0x0A : $0 })
     }
-    return changedFiles.flatMap { LineDiff(from: shown($0.old), to: shown($0.new)).compact }
-      .joined(separator: "\n")
+    return zip(earlier.files, files).filter { $0 !== $1 }.flatMap {
+      LineDiff(from: shown($0), to: shown($1)).compact
+    }
+    .joined(separator: "\n")
   }
   var diffs: [LineDiff] { changedFiles.map { LineDiff(from: $0.old, to: $0.new) } }
 }

@@ -15,7 +15,7 @@ extension NumbersSections {
       if !ways.isEmpty {
         text +=
           ways.count == 1
-          ? " It becomes feasible if \(ways[0])."
+          ? " To resolve it, \(ways[0])."
           : " Any one of these options resolves the conflict: \(ways.joined(separator: "; "))."
       }
       // If a decision resolves the conflict, do not also resolve it by priority.
@@ -42,18 +42,6 @@ extension NumbersSections {
           : "Conflicting requirements for \(MarkdownText.code(clash.subject)): \(Phrasing.joined(fields))",
         text: text)
     }
-  }
-
-  /// Returns a note if the spec's priorities favor giving up consistency but the decisions keep it.
-  func consistencyNote(_ clash: FeasibilityConflict) -> String {
-    guard !clash.isDecided, let settled = clash.settled,
-      clash.relaxations[settled].gives.contains("consistency"),
-      analysis.decisions.contains(where: {
-        $0.stance == .refuses && $0.subject.name == clash.subject
-      })
-    else { return "" }
-    return
-      " The decisions above still keep consistency, because the spec gives no way to repair the anomalies that weaker consistency would allow."
   }
 
   /// The label of an option, such as (a) or (b), so that later text can refer to it.

@@ -123,7 +123,7 @@ package struct TargetSections: Sendable {
     if !old.isEmpty {
       sentences.append("The target design leaves \(old.phrase()) open.")
     }
-    if !new.isEmpty { sentences.append("After the fixes, analyze again to see \(new.phrase()).") }
+    if !new.isEmpty { sentences.append("The fixes leave \(new.phrase()).") }
     return sentences.joined(separator: " ")
   }
 

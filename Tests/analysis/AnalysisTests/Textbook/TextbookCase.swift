@@ -139,6 +139,8 @@ struct TextbookCase {
 
 /// The cases of one result from theory.
 struct TextbookFamily {
+  static let all = replication + protocols + paths + sums
+
   let name: String
   /// The categories of the findings that name its hazard.
   let categories: Set<String>

@@ -8,10 +8,6 @@ import Testing
 
 /// Compares the analysis with theory on small cases. CI runs a seeded sample, and the full run all.
 struct TextbookLaws {
-  private static let families =
-    TextbookFamily.replication + TextbookFamily.protocols + TextbookFamily.paths
-    + TextbookFamily.sums
-
   private static func sample<Element>(_ all: [Element], quick: Int) -> ArraySlice<Element> {
     var generator = SeededGenerator(seed: 1)
     return all.shuffled(using: &generator).prefix(scaled(all.count, quick: quick))
@@ -27,11 +23,11 @@ struct TextbookLaws {
     return (analysis, found.map(\.fingerprint))
   }
 
-  @Test(arguments: families.map(\.name))
+  @Test(arguments: TextbookFamily.all.map(\.name))
   func `a hazard has a finding on every route that reaches it, and a safe design has none`(
     name: String
   ) throws {
-    let family = try #require(Self.families.first { $0.name == name })
+    let family = try #require(TextbookFamily.all.first { $0.name == name })
     #expect(Set(family.cases.map(\.isSafe)).count == 2)
     let all = family.cases.flatMap { sample in sample.routes.map { (sample, $0) } }
     for (sample, route) in Self.sample(all, quick: 24) {
@@ -51,9 +47,9 @@ struct TextbookLaws {
     }
   }
 
-  @Test(arguments: families.map(\.name))
+  @Test(arguments: TextbookFamily.all.map(\.name))
   func `an unrelated safeguard hides no hazard`(name: String) throws {
-    let family = try #require(Self.families.first { $0.name == name })
+    let family = try #require(TextbookFamily.all.first { $0.name == name })
     let all = family.cases.filter { !$0.isSafe }.flatMap { sample in
       TextbookCase.Bystander.allCases.dropFirst().flatMap { bystander in
         sample.routes.prefix(2).map { sample.spec(by: $0, beside: bystander) }

@@ -1,0 +1,105 @@
+import Knowledge
+
+/// A remedy or a way out of a conflict, bound to a finding's subject and to the component at fault.
+package struct Advice: Sendable {
+  /// The instructions.
+  package let text: BoundText
+  /// What it gives up.
+  package var cost: BoundText?
+  /// The question whose answer could allow a better remedy.
+  package var question: BoundText?
+  /// The categories of the findings that must be fixed first.
+  package var after: [String] = []
+  /// The store or service that it changes, if that is not the subject.
+  package var component: String?
+}
+
+/// Requirements that no setting meets together, and the ways out.
+package struct RequirementChoice: Sendable {
+  package struct Way: Sendable {
+    package var summary: BoundText
+    package var advice: Advice
+    package let favours: String
+    package let stance: CAPChoice?
+    /// The requirements that it relaxes.
+    package let gives: [RequirementKind]
+  }
+
+  /// `nil` if the rule's title serves.
+  package var title: BoundText?
+  package let because: BoundText
+  /// The paths of the keys that conflict.
+  package let keys: [String]
+  /// The array is never empty.
+  package var ways: [Way]
+  /// The rules and categories whose findings about the same subject follow from the conflict.
+  var explains: [String] = []
+  /// An index into `ways`.
+  package var recommended = 0
+  /// The priority or decision topic that selects that way. It is `nil` for the default.
+  package var reason: String?
+  /// Whether the decision on network partitions has excluded a way.
+  var isNarrowed = false
+
+  package var way: Way { ways[recommended] }
+}
+
+extension Finding {
+  /// Whether the other finding follows from this one's conflict, or only threatens a requirement that
+  /// the recommended way gives up. It may belong to an edited spec.
+  package func isConflict(explaining other: Finding, knowledge: KnowledgeBase) -> Bool {
+    guard let choice, !isAccepted, other.fingerprint != fingerprint else { return false }
+    let isListed = choice.explains.contains { $0 == other.rule.id || $0 == other.rule.category }
+    guard other.subject.path == subject.path else {
+      return isListed && other.subject.kind == .data && partsWorkedOn.contains(other.subject.path)
+    }
+    if let component = choice.way.advice.component, let own = other.violation?.component {
+      return isListed && component == own
+    }
+    // A race or a lost write is a defect under any requirement.
+    guard let category = knowledge.category(of: other.rule), category.flaw == nil,
+      category.harm != .lostWrites
+    else { return isListed }
+    return isListed || category.threatens.contains(where: choice.way.gives.contains)
+  }
+}
+
+extension Analysis {
+  /// The open finding whose conflict explains this one.
+  package func conflict(explaining finding: Finding) -> Finding? {
+    let roots = storage.results.lazyConflictRoots.value[finding.subject.path] ?? []
+    // Of two conflicts that explain each other, the more important one leads.
+    return roots.prefix { $0.fingerprint != finding.fingerprint }.first {
+      $0.isConflict(explaining: finding, knowledge: knowledge)
+    }
+  }
+
+  /// Whether the recommended way out of a conflict relaxes this requirement of an operation.
+  package func givesUp(_ requirement: String, of operation: String) -> Bool {
+    (storage.results.lazyConflictRoots.value["operations.\(operation)"] ?? []).contains {
+      $0.choice?.way.gives.contains { $0.rawValue == requirement } == true
+    }
+  }
+
+  /// The findings that state a choice, grouped by choice. The most important one comes first.
+  package var choices: [[Finding]] {
+    findings.filter { $0.choice != nil && !$0.isAccepted && conflict(explaining: $0) == nil }
+      .groups { finding in
+        [finding.choice?.title?.text ?? finding.rule.id + finding.subject.path]
+          + ["\(finding.choice?.recommended ?? 0)"]
+      }
+  }
+}
+
+extension [Finding] {
+  /// The findings with a conflict, by the paths of their subjects and of the data that those write.
+  var conflictRoots: [String: [Finding]] {
+    var roots: [String: [Finding]] = [:]
+    for finding in self where finding.choice != nil {
+      for path in [finding.subject.path] + finding.partsWorkedOn {
+        roots[path, default: []].append(finding)
+      }
+    }
+    return roots
+  }
+}

@@ -1,0 +1,187 @@
+import Expressions
+import Knowledge
+import SystemModel
+
+/// Chooses the advice of each finding by its cause: a way out if requirements conflict, and otherwise
+/// the first remedy whose precondition holds. A finding with neither keeps its rule's advice.
+struct AdviceStage {
+  private let facts: FactBase
+  private let knowledge: KnowledgeBase
+  private let priorities: PriorityOrder
+  /// The computed conflicts that no finding has stated yet, by operation.
+  private var clashes: [String: FeasibilityConflict]
+  /// The behavior in a network partition that an earlier conflict of each subject has chosen.
+  private var stances: [String: CAPChoice] = [:]
+
+  init(facts: FactBase, knowledge: KnowledgeBase, clashes: [FeasibilityConflict]) {
+    (self.facts, self.knowledge) = (facts, knowledge)
+    priorities = PriorityOrder(facts.graph.description)
+    self.clashes = Dictionary(clashes.map { ("operations.\($0.subject)", $0) }) { $1 }
+  }
+
+  /// - Parameter findings: The findings, most important first.
+  mutating func advised(_ findings: [Finding]) -> [Finding] {
+    let causes = findings.isEmpty ? [] : knowledge.causes
+    let advised = findings.map { advise($0, causes: causes) }
+    for finding in advised where finding.choice != nil { clashes[finding.subject.path] = nil }
+    return advised.map { finding in
+      guard finding.rule.severity >= .medium, !finding.isPresumed,
+        let clash = clashes[finding.subject.path],
+        let category = knowledge.category(of: finding.rule),
+        category.harm == .noFailure,
+        finding.rule.id == "requirements-contradict"
+          || category.threatens.contains(where: { clash.requirements.contains($0.rawValue) })
+      else { return finding }
+      clashes[finding.subject.path] = nil
+      return settled(choice(of: clash, for: finding), for: finding)
+    }
+  }
+
+  private mutating func advise(_ finding: Finding, causes: [CauseRemedies]) -> Finding {
+    var advice: [Advice] = []
+    for cause in causes
+    where cause.subject == finding.subject.kind
+      && cause.findings.contains(where: { $0 == finding.rule.id || $0 == finding.rule.category })
+    {
+      for site in sites(of: cause, for: finding) where site.meets(cause.when) {
+        if let conflict = cause.conflict {
+          return settled(site.choice(conflict, of: finding), for: finding)
+        }
+        guard !advice.contains(where: { $0.component == site.name }) else { continue }
+        advice += cause.options.filter { site.meets($0.when) }.prefix(1).map(site.advice)
+      }
+    }
+    guard let conflict = finding.rule.conflict else { return finding.with(advice) }
+    let site = Site(subject: finding.subject, component: nil, facts: facts)
+    guard var choice = site.choice(conflict, of: finding) else { return finding }
+    // The computed conflict knows how far a target must be relaxed.
+    for relaxation in clashes[finding.subject.path]?.relaxations ?? []
+    where relaxation.gives == ["availability"] {
+      for index in choice.ways.indices where choice.ways[index].gives == [.availability] {
+        choice.ways[index].summary = sentence(relaxation.text, of: finding)
+        choice.ways[index].advice = Advice(text: choice.ways[index].summary)
+      }
+    }
+    return settled(choice, for: finding)
+  }
+
+  /// A trace singles out one of the components.
+  private func sites(of cause: CauseRemedies, for finding: Finding) -> [Site] {
+    guard let (_, list) = cause.components else {
+      return [Site(subject: finding.subject, component: nil, facts: facts)]
+    }
+    guard case .list(let items) = list.evaluate(facts.bindings(finding.subject)) else { return [] }
+    return items.compactMap { item in
+      guard case .record(let record) = item else { return nil }
+      let site = Site(subject: finding.subject, component: record, facts: facts)
+      return [nil, site.name].contains(finding.violation?.component) ? site : nil
+    }
+  }
+
+  private func choice(of clash: FeasibilityConflict, for finding: Finding) -> RequirementChoice? {
+    var ways = clash.relaxations.map { relaxation in
+      let summary = sentence(relaxation.text, of: finding)
+      return RequirementChoice.Way(
+        summary: summary, advice: Advice(text: summary), favours: relaxation.favours,
+        stance: relaxation.gives == ["on_partition"] ? .refuses : nil,
+        gives: relaxation.gives.compactMap(RequirementKind.init))
+    }
+    if let first = clash.settled { ways.insert(ways.remove(at: first), at: 0) }
+    guard !ways.isEmpty else { return nil }
+    var choice = RequirementChoice(
+      because: sentence(clash.because, of: finding),
+      keys: clash.requirements.map { "\(finding.subject.path).requirements.\($0)" }, ways: ways)
+    choice.reason = clash.settledBy
+    return choice
+  }
+
+  private func sentence(_ clause: String, of finding: Finding) -> BoundText {
+    BoundText(
+      finding.rule.instead, of: finding.subject, in: facts,
+      literal: clause.prefix(1).uppercased() + clause.dropFirst() + ".")
+  }
+
+  /// Recommends a way. The decision on network partitions narrows the ways, and the priorities choose
+  /// among the rest. If they do not, the first one is the default.
+  private mutating func settled(_ choice: RequirementChoice?, for finding: Finding) -> Finding {
+    guard var choice else { return finding }
+    let (ways, subject) = (choice.ways, finding.subject)
+    let topic = knowledge.topic(deciding: .partition)?.id
+    let stance = stances[subject.path] ?? topic.flatMap { decidedStance(of: subject, topic: $0) }
+    let safe = ways.indices.filter { !risksMoney(ways[$0], in: subject) }
+    let fitting = safe.filter { stance == nil || [nil, stance].contains(ways[$0].stance) }
+    let open = [fitting, safe].first { !$0.isEmpty } ?? [0]
+    choice.isNarrowed = open.count < safe.count
+    if choice.reason == nil || open[0] != 0 {
+      let favored = priorities.choose(
+        keeping: open.map { [Priority(rawValue: ways[$0].favours)].compactMap(\.self) })
+      choice.recommended = open[favored?.index ?? 0]
+      choice.reason = favored?.by.rawValue ?? (choice.isNarrowed ? topic : nil)
+    }
+    if let stance = choice.way.stance { stances[subject.path] = stance }
+    return finding.with([choice.way.advice], choice: choice)
+  }
+
+  private func decidedStance(of subject: Subject, topic: String) -> CAPChoice? {
+    guard case .map(let decided)? = subject.record["decided"],
+      case .string(let option)? = decided[.string(topic)]
+    else { return nil }
+    return CAPChoice(rawValue: option)
+  }
+
+  /// Whether a way could repeat a payment or lose acknowledged money. Any call could be a payment.
+  private func risksMoney(_ way: RequirementChoice.Way, in subject: Subject) -> Bool {
+    let items = subject.record.records(subject.kind == .store ? "data" : "writes")
+    return way.gives.contains(.exactlyOnce)
+      || way.gives.contains { [.dataLoss, .consistency].contains($0) }
+        && items.contains { $0.string("class") == "money" }
+  }
+}
+
+/// A finding's subject, and the component at which its cause arises.
+private struct Site {
+  let subject: Subject
+  let component: Expressions.Record?
+  let facts: FactBase
+
+  var name: String? { component?.string("name") }
+
+  func meets(_ condition: Program?) -> Bool {
+    condition?.evaluate(facts.bindings(subject) + (component.map { [.record($0)] } ?? [])).isTrue
+      ?? true
+  }
+
+  func bind(_ template: TextTemplate) -> BoundText {
+    var text = BoundText(template, of: subject, in: facts)
+    text.component = component
+    return text
+  }
+
+  func advice(_ option: RemedyOption) -> Advice {
+    Advice(
+      text: bind(option.how ?? option.text), cost: option.cost.map(bind),
+      question: option.question.map(bind).flatMap { $0.text.isEmpty ? nil : $0 },
+      after: option.after, component: name)
+  }
+
+  /// Returns `nil` if no way applies.
+  func choice(_ conflict: ConflictText, of finding: Finding) -> RequirementChoice? {
+    let ways = conflict.options.filter { meets($0.when) }.map {
+      RequirementChoice.Way(
+        summary: bind($0.text), advice: advice($0), favours: $0.favours, stance: $0.stance,
+        gives: $0.gives)
+    }
+    guard !ways.isEmpty else { return nil }
+    return RequirementChoice(
+      title: conflict.title.map(bind), because: conflict.because.map(bind) ?? finding.message,
+      keys: conflict.between.map(path), ways: ways, explains: conflict.explains)
+  }
+
+  /// Turns `operation.requirements.staleness` into `operations.view.requirements.staleness`.
+  private func path(of fact: String) -> String {
+    let variable = fact.prefix { $0 != "." }
+    let record = [subject.record, component].compactMap(\.self).first { $0.type.name == variable }
+    guard let record, subject.kind != .system else { return fact }
+    return record.path + fact.dropFirst(variable.count)
+  }
+}

@@ -1,0 +1,108 @@
+import Expressions
+import YAMLDocument
+
+/// One remedy, or one way out of a conflict.
+package struct RemedyOption: Sendable {
+  /// Its precondition; `nil` if it always applies.
+  package let when: Program?
+  package let text: TextTemplate
+  /// The instructions, if `text` only names the way out.
+  package let how: TextTemplate?
+  /// What it gives up.
+  package let cost: TextTemplate?
+  /// The question whose answer could allow a better remedy.
+  package let question: TextTemplate?
+  /// The categories of the findings that must be fixed first.
+  package let after: [String]
+  /// The priority that it serves, or an empty string.
+  package let favours: String
+  package let stance: CAPChoice?
+  /// The requirements that it relaxes.
+  package let gives: [RequirementKind]
+}
+
+/// The remedies for one cause, which replace the advice of the rules that report it.
+package struct CauseRemedies: Sendable {
+  /// The IDs of those rules, or their categories.
+  package let findings: [String]
+  package let subject: SubjectKind
+  /// The stores or services at which the cause can arise. The other expressions see one at a time.
+  package let components: (kind: SubjectKind, list: Program)?
+  package let when: Program?
+  /// The first option that applies is the remedy. The array is empty for a conflict.
+  package let options: [RemedyOption]
+  package let conflict: ConflictText?
+}
+
+extension EntryReader {
+  func causeRemedies(_ node: YAMLNode) -> CauseRemedies? {
+    let fields = fields(
+      node, of: "a cause",
+      known: ["findings", "for", "each", "let", "when", "options", "conflict"],
+      required: ["findings", "for"])
+    guard let subject = word(fields["for"], "subject", as: SubjectKind.self) else { return nil }
+    var environment = scope(.findings, subject)
+    var components: (kind: SubjectKind, list: Program)?
+    if let (name, key, value) = fields["each"].flatMap({ named($0, "each").first }) {
+      guard let kind = word(key, "subject", as: SubjectKind.self), let text = text(value, "each"),
+        let list = program(text, at: value, in: environment, expecting: .list(.record(name)))
+      else { return nil }
+      components = (kind, list)
+      environment = environment.adding(variables: [(name, .record(name))])
+    }
+    environment = bindingNames(fields["let"], in: environment)
+    return CauseRemedies(
+      findings: strings(fields["findings"], "findings"), subject: subject, components: components,
+      when: condition(fields["when"], in: environment),
+      options: list(fields["options"], "options").compactMap {
+        option($0, isRelaxation: false, in: environment)
+      }, conflict: conflict(fields["conflict"], in: environment))
+  }
+
+  func conflict(_ node: YAMLNode?, in environment: Environment) -> ConflictText? {
+    guard let node else { return nil }
+    let conflict = fields(
+      node, of: "conflict", known: ["title", "because", "between", "explains", "relaxations"],
+      required: ["between", "relaxations"])
+    let options = list(conflict["relaxations"], "relaxations").compactMap {
+      option($0, isRelaxation: true, in: environment)
+    }
+    return ConflictText(
+      between: list(conflict["between"], "between").compactMap { node in
+        guard let path = text(node, "a fact") else { return nil }
+        checkPath(path, at: node, in: environment)
+        return path
+      },
+      relaxations: options.map { .init(to: $0.text, favours: $0.favours, stance: $0.stance) },
+      options: options, title: template(conflict["title"], in: environment),
+      because: template(conflict["because"], in: environment),
+      explains: strings(conflict["explains"], "explains"))
+  }
+
+  private func option(_ node: YAMLNode, isRelaxation: Bool, in environment: Environment)
+    -> RemedyOption?
+  {
+    let required = isRelaxation ? ["to", "favours"] : ["do"]
+    let entry = fields(
+      node, of: isRelaxation ? "a relaxation" : "a remedy",
+      known: required + ["if", "cost", "ask", "after"]
+        + (isRelaxation ? ["how", "stance", "gives"] : []), required: required)
+    guard let text = template(entry[required[0]], in: environment) else { return nil }
+    let stance = entry["stance"]?.scalarText.flatMap(CAPChoice.init)
+    if let node = entry["stance"], stance == nil { fail("'stance' must be cp or ap", at: node) }
+    let after = strings(entry["after"], "after")
+    if let node = entry["after"] { categoriesUsed += after.map { ($0, node) } }
+    return RemedyOption(
+      when: condition(entry["if"], in: environment), text: text,
+      how: template(entry["how"], in: environment), cost: template(entry["cost"], in: environment),
+      question: template(entry["ask"], in: environment, mayBeEmpty: true), after: after,
+      favours: priority(entry["favours"], in: environment) ?? "", stance: stance,
+      gives: texts(entry["gives"], "gives").compactMap {
+        word($0, "requirement", as: RequirementKind.self)
+      })
+  }
+
+  private func strings(_ node: YAMLNode?, _ what: String) -> [String] {
+    texts(node, what).compactMap { text($0, what) }
+  }
+}

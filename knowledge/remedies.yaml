@@ -1,0 +1,305 @@
+# Remedies by cause. They replace the advice of the rules that report the cause. `man dsdesign-rules` describes the keys.
+
+causes:
+  # Conflicts of requirements. The first way that applies is the default.
+
+  - findings: [quorum-lost-with-one-region, acknowledged-inside-one-region, every-copy-must-answer]
+    for: store
+    let:
+      users: store.quorum_users + store.default_writers
+      is_lossless: users.exists(o, known(o.must_outlive_region) && o.must_outlive_region)
+      may_wait: >-
+        !users.exists(o, known(o.requirements.recovery_time) && o.requirements.recovery_time < duration('10m'))
+      votes: store.is_consensus || store.replication == 'quorum'
+    when:
+      - store.region_count == 2 && size(topology.regions.filter(r, !known(r.kind))) == 2
+      - users.exists(o, known(o.must_survive_region) && o.must_survive_region)
+    conflict:
+      title: Surviving a region, with two regions
+      because: >-
+        No placement over two regions keeps a majority after the loss of either one, and a commit that waits for the other
+        region stops while that region is down.
+      between: [store.replicas, topology.regions]
+      explains: [copies-fall-to-one-silently]
+      relaxations:
+        - to: Add a third region, and place five replicas 2 + 2 + 1.
+          favours: availability
+          how:
+            - if: store.is_consensus
+              say: >-
+                Place five voters of {store.name} in three regions, 2 + 2 + 1, or three voters with one in each. Move
+                voters to get there: a sixth voter in a third region does not help.
+            - if: votes
+              say: Keep the same number of {store.name} replicas in each of three regions, and have writes wait for a majority of all.
+            - if: "'synchronous_node_count' in store.settings"
+              say: >-
+                Place {store.name} 2 + 2 + 1 in three regions, and set `synchronous_node_count: 2` and
+                `synchronous_mode_strict: true`. One of the two synchronous standbys is then in another region, wherever
+                the primary is. Patroni lowers the count when standbys are missing, so alert on that.
+            - say: >-
+                Place {store.name} 2 + 2 + 1 in three regions, and have each write wait for three of the five replicas.
+                One of them is then in another region, wherever the leader is.
+          cost: You run a third region, and each commit waits for a round trip to another one.
+        - if: may_wait
+          to:
+            - say: Keep two regions, and have an operator fence the lost one and promote the other.
+            - if: is_lossless
+              also: Commits must then wait for the other region, and stop until the operator acts.
+          favours: cost
+          cost: A region outage needs an operator.
+        - if: is_lossless
+          to: Replicate asynchronously, and accept that a region outage loses the last writes.
+          favours: latency
+          gives: [data_loss]
+        - if: "!is_lossless"
+          to: "Require only `survive: zone`, and keep a majority in one region."
+          favours: simplicity
+          gives: [survive]
+
+  - findings: [stopped-by-a-loss-to-be-survived, unavailable-in-a-partition, refuses-where-it-must-go-on]
+    for: operation
+    let:
+      may_be_local: >-
+        !operation.needs_agreement && !(known(operation.must_outlive_region) && operation.must_outlive_region) &&
+        !operation.writes.exists(d, known(d.class) && d.class == 'money')
+      needs_all: operation.write_level.matches(' (EACH_QUORUM|ALL)$')
+    when:
+      - needs_all || operation.write_level.endsWith(' QUORUM')
+      - size(operation.stopping_components) == 0 || operation.write_level.endsWith(' ALL')
+    conflict:
+      title: "{operation.name} must continue without another region, but waits for one"
+      because: >-
+        With {names([operation.write_level])}, {operation.name} fails while
+        {needs_all ? 'any region' : 'a majority of all replicas'} is unreachable. More nodes do not change that.
+      between: [operation.settings, operation.requirements.on_partition, operation.requirements.survive]
+      explains:
+        [stopped-by-a-loss-to-be-survived, unavailable-in-a-partition, refuses-where-it-must-go-on, availability-slo-missed]
+      relaxations:
+        - if: may_be_local
+          to: Fall back to `LOCAL_QUORUM` while the other regions do not answer.
+          favours: availability
+          how: >-
+            If the write of {operation.name} fails for lack of remote replicas, repeat it at `LOCAL_QUORUM` with the same
+            timestamp. Record it, and repeat it at the original level when the other regions are back.
+          cost: Until then, the other regions do not see that write.
+        - to: "Keep the level, and let {operation.name} fail (`on_partition: refuse`, `survive: zone`)."
+          favours: correctness
+          gives: [on_partition, survive]
+          stance: cp
+
+  - findings: [non-idempotent-retry]
+    for: operation
+    each: &third_parties
+      service: operation.effect_calls.filter(s, s.external && !(known(s.idempotency_keys) && s.idempotency_keys))
+    let: &call
+      has_lookup: known(service.status_lookup) && service.status_lookup
+      unit: >-
+        known(operation.once_per) || known(operation.polls) ? 'row' : size(operation.consumes) > 0 ? 'message' :
+        known(operation.every) ? 'item and period' : 'request'
+    when:
+      - service.takes_no_keys && !has_lookup
+      - any:
+          - known(operation.requirements.exactly_once) && operation.requirements.exactly_once
+          - known(operation.once_per) || operation.steps.exists(s, known(s.once_per))
+    conflict:
+      title: Exactly once, with a service that has no idempotency keys
+      because: After a timeout or a crash, {operation.name} cannot tell whether {service.name} has acted.
+      between: [operation.requirements.exactly_once, service.idempotency_keys]
+      explains: [non-idempotent-retry, exactly-once-assumed]
+      relaxations:
+        - to: Call at most once, and have a person reconcile the unknown outcomes.
+          favours: correctness
+          how: >-
+            Before the call, claim the {unit} with a conditional write that only one attempt can win, such as a move to a
+            state `sending`, and commit. Call {service.name} only if that write matched. Release the claim only after a
+            definite rejection. If the outcome is unknown, never call again: alert, and reconcile it with {service.name}.
+            This changes your flow, so there is no patch.
+          cost: A call with an unknown outcome waits for a person.
+          ask: &lookup
+            - if: "!known(service.status_lookup)"
+              say: Can {service.name} report the outcome of an earlier call (`status_lookup`)?
+        - if: "!known(service.status_lookup)"
+          to: Ask {service.name} for the outcome before calling again, if it has or can add a status lookup.
+          favours: correctness
+        - to: Call again after an unknown outcome, if a duplicate is harmless.
+          favours: availability
+          gives: [exactly_once]
+
+  # A call that is repeated at a third party.
+
+  - findings:
+      - retried-without-idempotency
+      - effect-retried-without-a-key
+      - slow-answer-repeats-the-effect
+      - redelivery-repeats-the-effect
+      - done-again-after-a-break
+      - retriable-step-not-idempotent
+      - key-unknown-to-callee
+      - repeat-does-steps-again
+      - once-per-entity
+      - at-most-once
+    for: operation
+    each: *third_parties
+    let: *call
+    when: service.takes_no_keys || operation.is_write || known(operation.idempotent) || size(operation.consumes) > 0
+    options:
+      - if: has_lookup
+        do: >-
+          Record each attempt under the ID of its {unit} before calling {service.name}, and send that ID. After a timeout
+          or a crash, wait until that call cannot still be running, look it up, and send it again only if it had no effect.
+        cost: An unknown outcome waits for the lookup.
+      - if: service.takes_no_keys
+        do: >-
+          {service.name} cannot recognize a repeated call, so an unknown outcome means a possible duplicate or a possible
+          omission. If a duplicate is harmless, declare `tolerates: [duplicate]`. Otherwise, have {operation.name} claim
+          each {unit} durably before the call, and retry only after a definite rejection.
+        cost: With a claim, a call whose outcome is unknown is dropped or waits for a person.
+        ask: *lookup
+      - do: >-
+          If {service.name} takes idempotency keys, have {operation.name} send one that stays the same for each {unit}.
+          If not, either accept duplicates, or claim each {unit} durably before the call and retry only after a definite
+          rejection.
+        ask: Does {service.name} deduplicate calls by a key (`idempotency_keys`)?
+
+  # A store that cannot reject a write.
+
+  - findings: [redelivery-repeats-the-effect, retried-without-idempotency, once-per-entity, at-most-once, caller-sends-again]
+    for: operation
+    each: {store: "operation.written_originals.filter(s, s.accepts_every_write)"}
+    options:
+      - do: >-
+          {store.name} cannot reject a duplicate. Give each row an ID that stays the same when {operation.name} is
+          repeated, and have readers count each ID once. If they cannot, keep these records in a store with unique keys.
+
+  - findings: [event-beside-the-write]
+    for: operation
+    when: operation.written_originals.exists(s, s.accepts_every_write)
+    options:
+      - do: >-
+          {names(operation.written_originals.filter(s, s.accepts_every_write))} cannot commit an event with a write.
+          Start {operation.name} from a durable message, acknowledge that only after the event is published, and publish
+          again on every retry, even if the write is already done.
+        cost: Consumers must tolerate duplicate events.
+
+  - findings: [invariant, no-lost-update]
+    for: data
+    when: data.stores.exists(s, s.accepts_every_write && s.role == 'source-of-truth')
+    options:
+      - do: Keep {data.name} in a store that has conditional writes or transactions. Its current store has neither.
+
+  - findings: [handed-over-counts-as-handled, exactly-once-wanted-at-most-once-given]
+    for: operation
+    let: {channels: "operation.consumes.filter(c, known(c.from) && c.from.lacks_redelivery).map(c, c.from)"}
+    when: size(channels) > 0
+    options:
+      - do: >-
+          As it is used here, {names(channels)} never delivers a message again. If the work must not be lost, use a queue
+          or a stream that keeps each message until {operation.name} acknowledges it, and make that operation safe to repeat.
+
+  # An error that is ignored. Reporting it helps only if a retry follows and is safe.
+
+  - findings: [error-swallowed]
+    for: operation
+    let: {keyless: "operation.effect_calls.filter(s, s.external && !(known(s.idempotency_keys) && s.idempotency_keys))"}
+    options:
+      - if:
+          - size(operation.consumes) > 0
+          - operation.consumes.all(c, known(c.delivery) && c.delivery == 'at-most-once' || known(c.from) && c.from.lacks_redelivery)
+        do: >-
+          Have {operation.name} record failed work durably for a job that completes it, or at least alert on it. Reporting
+          the error would cause no retry, because its messages are delivered at most once.
+      - if: size(keyless) > 0
+        do: >-
+          Have {operation.name} retry only the step that failed, or record it for a job that completes it. Do not just fail
+          the run, because its retry could call {names(keyless)} again.
+      - do: >-
+          Have {operation.name} report the error so that it is retried, once it is safe to repeat. If the work is best
+          effort, declare `tolerates: [loss]` instead.
+        after: [non-idempotent-retry]
+
+  # An outage, by the component that stops.
+
+  - findings: [stopped-by-a-loss-to-be-survived]
+    for: operation
+    each:
+      store: >-
+        system.stores.filter(s, s.name in operation.stopping_components || size(operation.stopping_components) == 0 &&
+        s.operations.exists(o, o.name == operation.name) && (known(s.zone_loss_stops) && s.zone_loss_stops ||
+        operation.requirements.survive == 'region' && known(s.region_loss_stops) && s.region_loss_stops))
+    let:
+      domain: "operation.requirements.survive == 'node' ? 'machine' : operation.requirements.survive"
+      tool: "store.failover_tool == '' ? 'a failover manager' : store.failover_tool"
+    options:
+      - if: store.role == 'cache'
+        do: While {store.name} is down, read from its source, and declare the cache `optional`.
+        cost: The source must carry those reads.
+      - if: store.embedded || known(store.per)
+        do: "{store.name} exists only where it runs. Keep its data in a replicated store, or exempt its operations from `survive`."
+      - if: store.is_service
+        do: Have the provider run {store.name} with a replica in another {domain} and automatic failover.
+        ask: Does the provider offer that for {store.name}?
+      - if: store.is_leaderless || store.is_consensus
+        do: >-
+          Place the replicas of {store.name} so that the quorum that its reads and writes wait for remains after the loss
+          of any one {domain}. A majority quorum needs three of them.
+      - if: store.nodes == 1
+        do: >-
+          {store.name} has one node. Add a replica in another {domain}, and automate the failover with {tool}, deciding by a
+          majority of three nodes in separate {domain}s.
+        cost: You run more nodes. An asynchronous replica lacks the last writes when it is promoted.
+      - if: "!known(store.automatic_failover) || !store.automatic_failover"
+        do:
+          - if: known(store.failover.mode)
+            say: "{store.name} has a replica, but an operator must promote it."
+          - say: "{store.name} has a replica, but the spec declares no automatic `failover`."
+          - also: Automate that with {tool}, deciding by a majority of three nodes, and fence the old primary.
+        cost: The three nodes that decide need separate failure domains.
+        after: [ack-write-loss]
+      - do: "{store.name} must keep serving {operation.name} after the loss of any one {domain}, but does not as it is placed and configured."
+        ask: Which {store.name} replica should take over, and what promotes it?
+
+  - findings: [stopped-by-a-loss-to-be-survived]
+    for: operation
+    each:
+      service: >-
+        system.services.filter(s, s.name in operation.stopping_components || size(operation.stopping_components) == 0 &&
+        known(operation.service) && s.name == operation.service.name && (known(s.zone_loss_stops) && s.zone_loss_stops ||
+        operation.requirements.survive == 'region' && known(s.region_loss_stops) && s.region_loss_stops))
+    let:
+      domain: "operation.requirements.survive == 'node' ? 'machine' : operation.requirements.survive"
+      jobs: &jobs service.operations.filter(o, (known(o.every) || known(o.polls)) && o.has_effects && !known(o.holds))
+    options:
+      - if: size(jobs) > 0
+        do: >-
+          Run {service.name} in a second {domain} too, but only once every run of {names(jobs)} claims each
+          item with a conditional write before acting on it. Until then, two instances would both do the same work.
+        cost: &instances You pay for spare instances.
+        after: &claims [non-idempotent-retry, check-then-act-race]
+      - do: Run {service.name} in at least two {domain}s, behind a health check, with enough capacity to lose one.
+        cost: *instances
+
+  - findings: [one-instance-without-failover]
+    for: service
+    let: {jobs: *jobs}
+    when: size(jobs) > 0
+    options:
+      - do: >-
+          Run a second instance of {service.name} in another zone, but only once every run of {names(jobs)}
+          claims each item with a conditional write before acting on it. Until then, two instances
+          would both do the same work.
+        cost: *instances
+        after: *claims
+
+  # A partition between a client and its data.
+
+  - findings: [unavailable-in-a-partition]
+    for: operation
+    let:
+      devices: topology.regions.filter(r, known(r.kind) && r.kind == 'device' && r.name in operation.client_regions)
+    when: size(devices) > 0 && operation.is_write
+    options:
+      - do: >-
+          Have {operation.name} commit each change on the device, with an ID and the version that it is based on, and send
+          the changes in order when the link returns. If the devices already do that, declare their local store or a
+          `fallback`.
+        cost: A change made offline can conflict with one made elsewhere.
