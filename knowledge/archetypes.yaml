@@ -82,9 +82,7 @@ archetypes:
           all: {session: "Return the log position of each write to its client, which sends it with the next read. If the replica has not reached that position, read from the primary."}
         notes: &standby
           one-region: [The standby serves no reads.]
-          remote-replicas:
-            - The standby serves no reads.
-            - After a region outage, promote the remote read replica, give it a standby, and redirect the clients.
+          remote-replicas: ["The standby serves no reads, and a remote replica is never promoted automatically."]
       - {product: rds, title: Amazon RDS for MySQL, skill: mysql, offers: &mysql [search, location, change-stream], copies: 2,
          most_readers: 15, store: {settings: {engine: mysql}}, layouts: *rds-layouts, notes: *standby, terms: *position}
       - product: aurora
@@ -675,7 +673,8 @@ archetypes:
     products:
       - {product: sqlite, offers: [aggregates, search], store: {settings: {journal_mode: WAL}}, layouts: {independent: {}}}
       - {product: patroni, skill: postgresql, offers: [aggregates, search], copies: 3,
-         store: *strict, layouts: {independent: {}}, needs: *patroni}
+         store: *strict, layouts: {independent: {}}, needs: *patroni,
+         notes: {all: ["Each site needs all of this only to survive the loss of a machine. If a site may stop until its machine is replaced, remove `survive` from its operations, and run one node."]}}
       - {product: berkeleydb, is: [on-request], layouts: {independent: {}}}
   queue:
     name: queue

@@ -252,7 +252,9 @@ edits:
       - if: store.history != '' || !store.known_product
         say: ".backups.point_in_time: true"
     unfenced-automatic-failover:
-      - if: store.nodes == 2
+      - if: >-
+          store.nodes == 2 &&
+          !store.operations.exists(o, known(o.requirements.recovery_time) && o.requirements.recovery_time < duration('10m'))
         say: ".failover.mode: manual"
       - if: known(store.failover.cross_region) && store.failover.cross_region
         say: ".failover.fencing: stonith; .failover.cross_region: false"
@@ -360,6 +362,8 @@ texts:
         automatic failover needs fencing and a third node as a tiebreaker.
 
 costs:
+  all-or-nothing-over-several-stores: >-
+    Without one transaction, atomicity is only eventual: others can see a step before it is completed or undone.
   lease-ends-before-renewal: &timer-cost A longer limit delays each takeover, and a shorter interval adds traffic.
   renewal-survives-no-loss: *timer-cost
   lease-shorter-than-store-failover: *timer-cost

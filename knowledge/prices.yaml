@@ -19,7 +19,8 @@
 # Units:
 #   vcpu                        One vCPU of one node, with its usual memory and licence. Standbys count as nodes.
 #   burstable_vcpu              One vCPU of a burstable node with 2 vCPUs and 4 GB. A product has this price only if
-#                               that size is sold with high availability and under the SLA.
+#                               that size is sold with high availability and under the SLA. The size with 1 GB costs a
+#                               quarter of it.
 #   license_vcpu                The licence for one vCPU of a self-hosted node.
 #   node                        One node of a fixed size.
 #   shard                       One shard, throughput unit or Spanner node, including its replicas.

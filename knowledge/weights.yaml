@@ -159,4 +159,5 @@ less:
   indirect: 10      # no effect is repeated or lost, or only after another operation commits in between
 
 # Fields that nearly every spec omits. Questions about them come last.
-asked_of_all: [every, repeated_by_users, timers, ordering_by, retriable, retries, survive, from, replicas]
+asked_of_all: [every, repeated_by_users, timers, ordering_by, retriable, retries, survive, from, replicas, reads_from,
+               backups, latency, backoff, capacity]

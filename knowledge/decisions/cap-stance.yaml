@@ -49,7 +49,6 @@ today:
 options:
   cp:
     title: Consistent during a partition (CP)
-    part_of: [conflict-handling/coordinate, coordination-avoidance, read-path, consistency-model, replication]
     summary:
       - if: operation.spends_shares
         say: >-

@@ -102,6 +102,8 @@ options:
     title: Sequence numbers
     rewrite: sequence
     build:
+      - if: ledger
+        say: Take the order from the position of each transaction in the ledger.
       - if: numbered
         say: >-
           Number its changes from a counter that is incremented in the same transaction, one for each key that needs an

@@ -125,6 +125,10 @@ options:
       {names(keepers)} {pick(keepers, 'rejects', 'reject')} any write that violates the invariant, using a check
       constraint, a unique index, an exclusion constraint or a key that can be created only once.
     excluded:
+      - &ledger
+        if: operation.written_stores.exists(s, known(s.byzantine) && s.byzantine) && !known(guard)
+        why: The validators of a ledger execute whole transactions in one order.
+        sources: [{cite: klep17, at: "ch. 7"}]
       - if: >-
           changed.all(d, !intersects(d.invariants,
           ['unique', 'non-negative', 'upper-bound', 'referential', 'exactly-one']))
@@ -194,7 +198,6 @@ options:
     rewrite: unguarded
     edits: {guard: compare-and-set}
     build: ["Write only if the row is unchanged since it was read, and retry on a conflict."]
-    part_of: [coordination-avoidance/one-home-per-item]
     summary:
       - if: bound_is_the_condition
         say: >-
@@ -204,6 +207,7 @@ options:
           The {operation.name} write includes the version that was read. If two writers race, the second is rejected and
           reads again.
     excluded:
+      - *ledger
       - if: >-
           operation.written_stores.exists(s, s.role == 'source-of-truth' && s.compare_and_set == false &&
           !s.multi_writer)
@@ -331,6 +335,7 @@ options:
     build: ["Lock the rows when you read them, in key order."]
     summary: "{operation.name} locks the rows it reads (`SELECT … FOR UPDATE`) and writes in the same transaction."
     excluded:
+      - *ledger
       - if: "!has_row_lock && operation.lacks_transactions"
         why: "{names(operation.stores_without_transactions)} cannot hold a lock in a multi-item transaction."
         sources: [{cite: klep17, at: "ch. 7"}]
@@ -430,7 +435,11 @@ options:
     title: Serializable transactions
     rewrite: unguarded
     edits: {guard: serializable, isolation: serializable}
-    build: ["Run at the serializable level, and retry aborted transactions."]
+    build:
+      - if: ledger
+        say: Test and apply it in the ledger's own deterministic code, which the validators run. It needs no lock.
+      - if: database
+        say: Run at the serializable level, and retry aborted transactions.
     summary: >-
       The result is the same as if {operation.name} ran in isolation. The store aborts any transaction that would
       violate this.

@@ -382,16 +382,6 @@ options:
         Near the bound, a replica that has used up its share rejects requests even though other replicas still have
         unused shares.
       - The share held by a lost replica must be reclaimed.
-    steps:
-      - milestone: conflicts-and-merges
-        do: >-
-          Divide the available amount of {data.name} according to the demand at each replica, and rebalance shares in
-          the background. Contact other replicas only when the local share runs out.
-    revisit:
-      - >-
-        A replica exhausts its share of {data.name} more than five times a day while other replicas still have unused
-        shares.
-    simpler: single-leader
     learn: [conflict-free-data]
   last-writer-set:
     title: LWW-element set
@@ -738,7 +728,6 @@ options:
     learn: [conflict-free-data]
   coordinate:
     title: Coordinated writes
-    part_of: [coordination-avoidance/one-home-per-item]
     summary: >-
       A single authority accepts or rejects each write to {data.name} before it is acknowledged. The authority is either
       the record's home region or a majority.
@@ -810,38 +799,6 @@ options:
             - "!(size(hurried) > 0 && no_claim_may_be_lost)"
           also: A conditional write across all regions takes two to four cross-region round trips.
         - also: A network partition blocks writers that cannot reach the home region or the majority.
-    steps:
-      - milestone: consistency
-        if: is_claimed_apart
-        do:
-          - if: no_claim_may_be_lost
-            say: >-
-              Create each value of {data.name} with `IF NOT EXISTS`. Use consistency level `SERIAL` for the condition
-              and `QUORUM` for the commit. Do not allow unconditional writes to these values. With `LOCAL_SERIAL`, the
-              most recent claims in a region are lost if that region is lost.
-          - say: >-
-              Make one region responsible for each value of {data.name}. Choose the region by a hash of the value, not
-              by who claims it. Create the value there only if it does not exist.
-          - if: ["data.stores.exists(s, 'serial_consistency' in s.settings)", {none: no_claim_may_be_lost}]
-            also: >-
-              Use either `LOCAL_SERIAL` in the home region or `SERIAL` from any region, but never both. Do not allow
-              unconditional writes.
-        covers:
-          - uniqueness-does-not-merge
-          - last-writer-drops-members
-          - invariant-needs-one-decision
-          - invariant-while-cut-off
-          - check-then-act-unguarded
-      - milestone: conflicts-and-merges
-        # `coordination-avoidance` covers the case where the data can share a home region.
-        if: "!is_claimed_apart && !(written_beside_homes && has_bound)"
-        do: >-
-          Give each item of {data.name} a home region and route its writes there. Change an item's home region only
-          through a handoff that both regions agree on. Alternatively, keep {data.name} in a consensus store.
-        covers: [uniqueness-does-not-merge, last-writer-drops-members]
-    revisit:
-      - Most writes to a record come from outside its home region.
-    simpler: single-leader
     learn: [cap-and-coordination, replication-and-consensus]
 examples:
   # A parcel's state is written on both sides of a partition, and the store keeps one value per key.

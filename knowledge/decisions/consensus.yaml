@@ -282,12 +282,6 @@ options:
         sources: [{cite: sutra19}, {cite: epaxosrev21}]
     costs:
       - Nodes must track and execute a dependency graph, and conflicting commands are slow.
-    steps:
-      - milestone: consistency
-        do: First, move the leader of each {store.name} key range to the region that writes to it.
-    revisit:
-      - A maintained implementation includes the fix, and fewer than 1% of commands conflict.
-    simpler: existing-raft
     learn: [replication-and-consensus, theory]
     skills: [paxos]
   pbft:

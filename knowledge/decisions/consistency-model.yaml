@@ -192,7 +192,6 @@ options:
         back: Switch back to the old approach. The extra metadata on clients and writes is harmless.
   bounded-staleness:
     title: Bounded staleness
-    part_of: [caching]
     met: operation.met && operation.age_bounded
     summary:
       - say: >-
@@ -265,7 +264,6 @@ options:
       - *by-setting
   strong-eventual:
     title: Strong eventual consistency
-    part_of: [conflict-handling]
     met: operation.met && !drops_changes
     summary: >-
       Replicas that have received the same changes have the same state. {names(operation.touches)}
@@ -483,7 +481,6 @@ options:
     moves: [*by-setting]
   linearizable:
     title: Per-item linearizability
-    part_of: [conflict-handling/coordinate, conflict-handling/reject, coordination-avoidance, concurrency-guard, read-path]
     met: operation.met
     summary: >-
       Each record in {names(operation.touches)} behaves as if there were a single copy. {operation.name} takes effect at
@@ -704,7 +701,6 @@ options:
         back: Revert the setting for this operation.
   serializable:
     title: Serializability
-    part_of: [concurrency-guard/serializable]
     met: operation.met
     summary: "{operation.name} transactions have the same effect as if they ran one at a time."
     excluded:
@@ -756,7 +752,6 @@ options:
         back: Lower the isolation level again, and keep the retries.
   serializable-linearizable:
     title: Serializability with per-item linearizability
-    part_of: [concurrency-guard/serializable]
     met: operation.met
     summary: >-
       {operation.name} transactions are serializable, and a read of any single record returns its latest value. Changes

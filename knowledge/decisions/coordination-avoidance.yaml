@@ -311,25 +311,7 @@ options:
       - >-
         One site can reject requests even though other sites have unused shares. While a site is down, its share cannot
         be used.
-    steps:
-      - milestone: conflicts-and-merges
-        do: >-
-          Store each region's share alongside {names(operation.bounded_writes)}, and allow a region to spend only its
-          own share. Rebalance shares in a transaction when less than 20% remains.
-    revisit:
-      - More than 1% of {operation.name} requests need a share from another site.
-    simpler: ask-one-place
     learn: [cap-and-coordination, conflict-free-data]
-    moves:
-      - steps:
-          - milestone: conflicts-and-merges
-            do: >-
-              Divide the remaining amount of {names(operation.bounded_writes)} into shares in a single transaction,
-              keeping most of it in reserve.
-          - milestone: conflicts-and-merges
-            do: >-
-              Have one site spend from its share while the others coordinate as before. Then switch the remaining sites.
-        back: Return the shares to the reserve, and go back to central coordination.
   claim-then-confirm:
     title: Tentative acceptance with later confirmation
     summary: >-
@@ -386,19 +368,9 @@ options:
         sources: [{cite: bailis15, at: "table 2"}]
     costs:
       - Every reader must handle the pending state, and users whose claims are rejected must be notified.
-    steps:
-      - milestone: conflicts-and-merges
-        do: >-
-          Record each {operation.name} claim with its time and site. Resolve claims centrally using a documented policy,
-          and notify the users who lose (with an apology or a substitute).
-    revisit:
-      - More than 1% of claims are later rejected.
-    simpler: ask-one-place
     learn: [cap-and-coordination]
-    moves: *part-by-part
   ask-one-place:
     title: Coordination through a leader or quorum
-    part_of: [conflict-handling/coordinate, concurrency-guard]
     summary: >-
       The leader or quorum of {names(operation.written_stores)} accepts or rejects every {operation.name} request.
     supported:

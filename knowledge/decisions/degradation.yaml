@@ -157,47 +157,7 @@ options:
       - >-
         Clients must handle a pending status as well as success and failure, and must poll for the outcome or be
         notified of it.
-    steps:
-      - milestone: idempotency
-        do: >-
-          Before calling {names(operation.external_calls)}, have {operation.name} commit a record of the intended call,
-          with a unique key. Send the key with the call, and commit the outcome afterward. A call with no recorded
-          outcome may still have taken effect. Retry it with the same key if the callee supports idempotency keys;
-          otherwise, check its status first. If neither is possible (as with email), choose in advance between
-          at-least-once and at-most-once.
-        if: size(operation.acts_at) == 0
-      - milestone: timeouts-and-retries
-        do:
-          - say: >-
-              Reject {operation.name} immediately if {names(acting_services)} {pick(acting_services, 'is', 'are')} known
-              to be down and no work has been done yet. If a call gets no response, return a pending status and resolve
-              the request in the background.
-          - if: size(operation.acts_at) > 0 || operation.awaited
-            also: Allow the caller to look up the outcome by key.
-      - milestone: timeouts-and-retries
-        if: misses_its_target
-        do: >-
-          Lower the availability SLO of {operation.name} to what {names(less_available_services)}
-          {pick(less_available_services, 'allows', 'allow')}. To keep the current SLO, you would have to accept requests
-          while a dependency is down.
-        covers: [more-available-than-its-callee]
-    revisit:
-      - More than 1 in 1,000 responses have a pending status.
-    simpler: fail-fast
     learn: [resilience, transactions]
-    moves:
-      - steps:
-          - milestone: observe
-            do: >-
-              Count how often {operation.name} reports a failure even though its call to {names(acting_services)} took
-              effect.
-          - milestone: timeouts-and-retries
-            do: >-
-              Add a *pending* response and a way to look up the outcome by key. Update clients to support both before
-              you start returning it.
-          - milestone: timeouts-and-retries
-            do: Return *pending* on timeouts, and resolve those requests in the background.
-        back: Go back to the previous responses. Pending requests are still resolved in the background.
   serve-older-data:
     title: Serve stale data
     summary: "{operation.name} responds from an available cache or replica, and reports the age of the data."

@@ -18,6 +18,8 @@
             own, so that a slow $subject cannot block other work.
         - if: quota
           say: Keep $callers below the quota of $quota at $subject, with a token bucket that all instances share.
+        - if: [requests, background]
+          say: Reserve the share of $requests, and give $background only the rest, so that a backlog cannot block requests.
         - if: burst
           say: A burst of $burst from $bursting takes $drain at $share$workers.
         - if: [burst, others]

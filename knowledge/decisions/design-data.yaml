@@ -80,14 +80,19 @@
         - Work on a local copy in $store.
         - if: objects
           say: Keep the objects of $objects as files, and only their names in $store. The latency does not include them.
-        - if: syncs
+        - if: owner
+          say: >-
+            The location owns the rows that it writes, and enforces their invariants. The server only copies its changes.
+        - if: guest
           say: >-
             The server must check permissions and rules again when it receives a change. Until then, no other location sees
             the change, and nothing that the server derives from it is updated, not even at this location.
         - if: syncs
           say: >-
-            Commit each change with an entry in a local outbox. Send the entries after a reconnection, with backoff, and
-            keep each one until it is acknowledged.
+            Commit each change with an entry in a local outbox. All operations of a location share that log, and number
+            their entries from one counter. Send the entries in that order, in batches, each with its location and number.
+            Keep each one until it is acknowledged. The receiver applies only the next number, and stores it in the same
+            transaction.
         - if: shares
           say: Give each location a share of $shares. A location rejects requests when its share runs out.
       confirm: [{if: assumed, say: "$assumed is a device or a site, because its link can be down for an hour or more. Set its `kind`."}]
@@ -105,7 +110,9 @@
       operation.writes.all(d, size(d.invariants) == 0)
     blind: size(operation.read_then_write) == 0 && size(operation.calls) == 0 && size(operation.publishes) == 0
     # One row is planned for 400 updates a second, because each holds its lock until the commit.
-    is_hot: operation.writes.exists(d, known(d.hottest_key) && d.hottest_key * d.peak_writes > 400.0)
+    is_hot: >-
+      operation.writes.exists(d, known(d.hottest_key) ? d.hottest_key * d.peak_writes > 400.0 :
+      known(d.items) && d.items > 0 && d.peak_writes > 400.0 * double(d.items))
     tolerates_loss: >-
       operation.writes.all(d, known(d.data_loss) ? d.data_loss > duration('0s') :
       known(operation.requirements.data_loss) && operation.requirements.data_loss > duration('0s'))
@@ -160,7 +167,8 @@
       build:
         - >-
           Take up to 1,000 events or 1 s at a time, sum them by key, and add the sums in one transaction, in key order.
-          Acknowledge the events after the commit, so that a crash loses none.
+          Store the batch's position with the sums, so that a replay adds nothing, and acknowledge after the commit. If the
+          store has no transactions, keep each consumer's own totals and position in one row for each key instead.
     slotted-counter:
       title: Slotted counters
       phrase: slotted counters
@@ -198,6 +206,8 @@
     - size(operation.read_then_write) == 0 && operation.peak_rate >= 1000.0
     - operation.writes.all(d, known(d.class) && d.class in ['analytics', 'telemetry'])
     - "!operation.writes.exists(d, d.readers.exists(o, o.needs_latest || size(o.follows) > 0))"
+    # A loader inserts rows, but a register keeps only its latest value.
+    - "!operation.writes.exists(d, known(d.type) && d.type == 'register')"
   asks: How do the events of {operation.name} reach their store?
   options:
     direct-insert:
@@ -297,7 +307,12 @@
       title: A search store
       phrase: a separate search index
       summary: A search store holds a copy that follows the data.
-      excluded: [{if: operation.needs_latest, why: A search store lags behind its source.}]
+      excluded:
+        - {if: operation.needs_latest, why: A search store lags behind its source.}
+        - if: >-
+            searches.all(q, q.kind == 'location' && q.data.is_disposable && q.data.total_size > 0.0 &&
+            q.data.total_size < 5000000000.0)
+          why: A few positions that may be lost fit in a memory store, which also searches them.
       supported:
         - if: operation.peak_rate > 300.0 || searches.exists(q, q.data.total_size > 200000000000.0)
           strength: strong
@@ -442,7 +457,7 @@
   let:
     is_appended: data.is_log || known(data.class) && data.class in ['telemetry', 'audit-log']
   when:
-    - is_appended && data.total_size >= 2000000000000.0 && !data.readers.exists(o, o.can_be_called)
+    - is_appended && data.total_size >= 2000000000000.0
     - data.keep_for >= duration('8760h') || data.expires_after >= duration('8760h')
   asks: Where do the old rows of {data.name} live?
   options:
@@ -450,10 +465,15 @@
       title: All rows in one store
       summary: Rows stay where they were written.
       supported: [{if: "true", strength: moderate, why: Every row can be queried in place.}]
+      confirm:
+        - >-
+          Requests need the old rows of $subject in place. If they read only recent rows, move the others to an object
+          store, which costs far less.
     cold-tier:
       title: Cold tier
       phrase: a cold tier
       summary: Old rows move to an object store.
+      excluded: [{if: "data.readers.exists(o, o.can_be_called)", why: The spec does not say how old the rows are that requests read.}]
       supported:
         - {if: "!known(data.class) || !(data.class in ['analytics', 'telemetry'])", strength: strong, why: No request reads them.}
         - {if: "true", strength: weak, why: An object store costs a fraction of a database.}
@@ -481,8 +501,9 @@
         - if: [unique, indexed]
           say: >-
             A check before the write is not enough for $subject, because two requests can both pass it. Put a unique index
-            on the value, and treat a conflict as "taken". If ranges must not overlap, use an exclusion constraint where
-            the store has one, and otherwise a unique row for each slot.
+            on the value, and treat a conflict as "taken".
+        - if: [unique, indexed, booking]
+          say: If ranges must not overlap, use an exclusion constraint where the store has one, and otherwise a unique row for each slot.
         - if: [unique, keyed]
           say: Make the unique value the key of $subject, and write only if that key does not exist.
         - if: [unique, indexed, states]
@@ -584,18 +605,46 @@
       title: Lock on the tested row
       summary: The transaction holds a lock on the row whose state it depends on.
       rewrite: lock-tested-row
+      problem:
+        - if: shared
+          say: $subject tests one row of $item at $hot or more, and a row is planned for $limit.
       build:
         - if: exclusive
           say: Lock the row of $item when you test its state, in the transaction of the write, so that $changers cannot come between.
         - if: shared
           say: >-
-            Test the state of $item in the transaction of the write, and run both it and $changers at the serializable
-            level. Do not lock the row exclusively: it gets at least $hot, and such a lock allows about $limit.
+            Keep $copies copies of each row of $item, and test one of them
+            in the transaction of the write, chosen by the request's key. Have $changers change all copies in one
+            transaction, and run both at the serializable level.
+
+- topic: blueprint-races
+  for: operation
+  stage: safeguards
+  when: operation.is_write
+  asks: What keeps {operation.name} from racing with a blueprint?
+  options:
+    unchecked-race:
+      title: Race with a blueprint
+      summary: The operation and the blueprint are each checked alone.
+      rewrite: beside-blueprint
+      caveats:
+        - if: read
+          say: >-
+            The race between $subject and $read is not designed. The rows that it reads can change before it commits,
+            unless it takes the lock that the blueprint takes.
+        - if: [started, rivals]
+          say: >-
+            The race between $started and $rivals is not designed. They can run for the same row at once and call the
+            same services, so have $subject wait or refuse while the other one is unfinished.
 
 - topic: ordered-overwrites
   for: operation
   stage: safeguards
-  when: operation.can_be_called && operation.is_write && known(operation.requirements.ordering) && operation.requirements.ordering == 'per-key'
+  when:
+    - operation.can_be_called && operation.is_write
+    - known(operation.requirements.ordering) && operation.requirements.ordering == 'per-key'
+    # One version number would discard the edits of all but one author.
+    - "!operation.writes.exists(d, known(d.conflict) && d.conflict == 'merge')"
   asks: What keeps a delayed request of {operation.name} from replacing a newer value?
   options:
     versioned-write:
@@ -621,4 +670,5 @@
       problem: ["Several people edit $subject at once, and no edit may be lost or rejected."]
       build:
         - Store each edit as an operation of a sequence CRDT, such as Yjs or Automerge. Append it under its client's ID and counter, so that a repeat changes nothing.
+        - That suits text and lists. For any other field, keep both values of a conflict until a person chooses.
         - Load a document from its last snapshot and the operations since then, and compact it in the background.

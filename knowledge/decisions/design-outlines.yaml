@@ -291,7 +291,9 @@
           say: "This assumes that it stores an object. If it deletes one, set `update: delete` on that write."
       build:
         - if: adds
-          say: Insert a row into $table. Give the object a new key that contains the row's ID, so that nothing overwrites it.
+          say: >-
+            Insert a row into $table under the client's request ID, so that a repeated request finds it and adds nothing.
+            Give the object a new key that contains the row's ID, so that nothing overwrites it.
         - if: adds
           say: >-
             Store the object. If a client supplies the bytes, let it upload them with a signed URL that is valid for
@@ -431,7 +433,16 @@
       covers: [conflict-unresolved, invariant-not-mergeable, lww-lost-update]
       build:
         - Give each change its location's ID, a counter, and the version of the row that it was based on.
-        - The server applies each change once. If the row has a newer version, it keeps both changes until a rule combines them.
+        - if: merged-set
+          say: Merge them as an observed-remove set, in which a removal covers only the additions that it has seen.
+        - if: merged-map
+          say: Merge them by field. If both sides changed a field, keep both values until a person chooses.
+        - if: merged-counter
+          say: Keep a count for each location, and add them up.
+        - if: merged-register
+          say: If both sides changed a row, keep both values until a person chooses.
+        - if: unmerged
+          say: The server applies each change once. If the row has a newer version, it keeps both changes until a rule combines them.
       rules:
         - Do not let the later clock win, because a device's clock can be wrong and the earlier change is then lost silently.
         - if: bounded
@@ -439,8 +450,23 @@
         - if: contended
           say: No location can test the invariant of $subject alone, so the server can still refuse a change that was accepted offline.
       decide:
-        - >-
-          How two changes of one row combine: by merging, by a person's choice, or by refusing the second. Set `conflict` on
-          $subject.
+        - if: unmerged
+          say: >-
+            How two changes of one row combine: by merging, by a person's choice, or by refusing the second. Set `conflict` on
+            $subject.
         - if: bounded
           say: "Whether each location gets a share, or a bound may be exceeded and repaired later. For shares, set `escrow: true`."
+    owned-rows:
+      title: One owner for each row
+      summary: Only the owner of a row writes it, and the other side keeps a read-only copy.
+      page: local-copies
+      excluded:
+        - if: "!data.has_homes && (size(data.written_in) != 1 || known(data.conflict))"
+          why: The rows have no owner.
+      supported: [{if: "true", strength: strong, why: Changes from one writer cannot conflict.}]
+      covers: [conflict-unresolved, lww-lost-update]
+      build:
+        - Store the owner in each row, and test it in the transaction of each write.
+        - Apply the owner's changes to the copy in their order, without testing or merging them again.
+      rules: ["Hand a row over only while the link is up. The old owner stops writing before the new one starts."]
+      decide: [Whether and when a row changes its owner.]

@@ -42,17 +42,17 @@
         - {if: "true", strength: weak, why: It scales without a redesign.}
         - {if: is_large, strength: moderate, why: The data outgrows one primary.}
     distributed-sql:
-      title: Distributed SQL
+      title: Distributed SQL database
       summary: Partitions with a consensus group each.
       excluded: *special
       supported: &possible [{if: "true", strength: weak, why: It has transactions across partitions.}]
     documents: {title: Document store, summary: Documents with indexes., excluded: *special, supported: *possible}
     sharded-sql:
-      title: Sharded SQL
+      title: Sharded SQL database
       summary: A router in front of several primaries.
       excluded: *special
       supported: [{if: is_large, strength: weak, why: The data outgrows one primary.}]
-    unsharded: {title: Other single-primary database, summary: A document or graph database with one primary., excluded: *special}
+    unsharded: {title: Document or graph database, summary: A document or graph database with one primary., excluded: *special}
     memory:
       title: Memory store
       summary: Keys and structures in memory.
@@ -63,6 +63,7 @@
         - {if: "true", strength: weak, why: The data is short-lived or can be rebuilt.}
         - if: >-
             data.peak_writes + data.peak_reads > 5000.0 && (expires_soon || kind in ['feed', 'counter']) ||
+            data.peak_writes > 5000.0 && data.is_disposable && data.total_size > 0.0 && data.total_size < 5000000000.0 ||
             is_copy && known(data.type) && data.type == 'set'
           strength: strong
           why: Memory takes this load for a fraction of the cost.
@@ -115,7 +116,13 @@
   stage: stores
   asks: Which stores hold the data?
   options:
-    searched-stores: {title: Stores, summary: The search compares products and layouts for each group of items., rewrite: choose-stores}
+    searched-stores:
+      title: Stores
+      summary: The search compares products and layouts for each group of items.
+      rewrite: choose-stores
+      confirm:
+        - if: cloud
+          say: The stores are managed services on $cloud, because no region has a `provider`. Set it to your cloud, or to `own`.
 
 - topic: writes-to-several-stores
   for: operation
@@ -223,6 +230,11 @@
           say: Send $brokered through $broker. Key them by entity only if they need an order, because one key gets only one partition.
         - if: [resent, broker]
           say: Keep the sent rows of the outbox for 7 days, so that you can send them again if $broker loses them.
+      caveats: &reordering
+        - if: reordered
+          say: >-
+            The order of $reordered is not designed. The change feed of a partitioned store orders only the versions of
+            one row, so two events of one key can be swapped.
     events-in-queue:
       title: Events through a queue
       summary: A queue delivers each event to one consumer.
@@ -230,6 +242,7 @@
       rewrite: events-in-queue
       page: outbox
       build: *transport
+      caveats: *reordering
     events-in-log:
       title: Events through a log
       summary: A partitioned log keeps the events for every consumer.
@@ -237,6 +250,7 @@
       rewrite: events-in-log
       page: outbox
       build: *transport
+      caveats: *reordering
 
 - topic: read-source
   for: operation
@@ -300,10 +314,12 @@
         - if: [distant, trip]
           say: Clients of $subject in $distant are up to $trip from $primary, where the data is written.
       build:
-        - if: regions
+        - if: [regions, movable]
           say: >-
             Run the application in $regions too, route each client to its nearest region, and read in that region.
-        - if: trip
+        - {if: [regions, resident], say: "Read from the replica in the region that serves the request."}
+        - {if: regions, say: "If the local replica does not respond, as after the loss of its zone, read from $primary."}
+        - if: [trip, movable]
           say: >-
             Forward a request that writes to $primary as a whole, so that it pays the round trip of $trip once, and not
             for each statement.
@@ -337,8 +353,13 @@
         - if: near
           say: In $near, serve a miss from the local replica, with a read that may be stale.
         - >-
-          At a hit ratio of $ratio, $misses reach the store. Coalesce the misses of one key, and shed load while the
+          At an assumed hit ratio of $ratio, $misses reach the store. Coalesce the misses of one key, and shed load while the
           cache is cold.
+      caveats:
+        - if: sparse
+          say: >-
+            Within one TTL, $subject reads under a tenth of the rows of $sparse. Unless a few keys get most reads, nearly
+            all $rate miss the cache, and the store must be sized for that.
       confirm: [The hit ratio of $cache reaches $ratio. Measure it with real keys.]
     local-copy:
       title: Local copies
@@ -411,6 +432,8 @@
       summary: Each operation runs next to its data, in every zone.
       rewrite: servers
       confirm:
+        - if: peaks
+          say: You can start the servers for each peak an hour ahead, and stop them afterward. The price covers only that time.
         - if: long
           say: Each run of $long keeps one vCPU busy for its `duration`, which takes about $cores vCPUs at peak.
 
@@ -499,7 +522,7 @@
         - if: [size, lifetime]
           say: >-
             Partition $subject by $period, at about $size each, and drop each partition after $lifetime instead of
-            deleting rows.
+            deleting rows. If the store cannot partition a table, keep one table for each $period.
 
 - topic: expired-rows
   for: data

@@ -146,20 +146,6 @@ options:
         why: An outbox would reliably deliver events to a broker that loses them.
     costs:
       - Events are occasionally lost. The subscriber then sees the change only when it next polls.
-    steps:
-      - milestone: outbox
-        do: >-
-          Commit {names(operation.writes)} first, then publish only a notification that something has changed. Do not
-          fail {operation.name} if the notification is lost.
-        covers: [event-beside-the-write]
-      - milestone: outbox
-        do: >-
-          Have subscribers fetch everything after their last sequence number from {names(operation.written_originals)}
-          on connect, on each event and about once a minute. Overlap each fetch by a few seconds, because a lower number
-          can commit later, and discard duplicates.
-    revisit:
-      - >-
-        Every event must be processed once, even if its consumer was down (then use a durable broker fed by an outbox).
     learn: [event-publishing]
   outbox-polling:
     title: Transactional outbox with polling
@@ -536,15 +522,6 @@ options:
         sources: [{cite: klep17, at: "ch. 11"}]
     costs:
       - Other consumers may act on an event before its producer has applied it.
-    steps:
-      - milestone: outbox
-        do: >-
-          Publish {operation.name} events with a key, and consume them in order per key. Make the writes to the store
-          idempotent.
-        covers: [event-beside-the-write]
-    revisit:
-      - Clients ask why their changes are not visible yet.
-    simpler: outbox-polling
     learn: [event-publishing]
 examples:
   # The store has no log to tail, and the event rate is too high for a polled outbox.

@@ -42,13 +42,6 @@ options:
       - - if: is_yours
           say: The legacy component's limitations remain, and you must retain the engineers who know it.
         - say: The legacy component's limitations remain, and you maintain the facade.
-    steps:
-      - milestone: isolation
-        do: >-
-          Put a facade with a versioned contract in front of {names(old)}. Route every caller through the facade.
-          Translate the legacy data model there, so that legacy names do not spread to other code.
-    revisit:
-      - More than a third of the changes in a quarter are blocked by the legacy component.
     learn: [migration]
   strangler:
     title: Strangler fig migration

@@ -312,21 +312,7 @@ options:
         sources: [{cite: helland07}]
     costs:
       - Work that is still unfinished when the retries end must be reconciled with the callee.
-    steps:
-      - milestone: idempotency
-        covers: [retry-may-outlast-idempotency-window]
-        do: >-
-          Check how long {names(operation.external_calls)} {pick(operation.external_calls, 'keeps', 'keep')} idempotency
-          keys, and end the retries of {operation.name} before then. After that, look up the outcome instead.
-      - {milestone: observe, do: "Alert on the age of the oldest unfinished {operation.name} task."}
-    revisit:
-      - The callee changes how long it keeps idempotency keys.
     learn: [resilience]
-    moves:
-      - steps:
-          - {milestone: idempotency, do: "Add a job that looks up the outcome of each unfinished {operation.name} task."}
-          - {milestone: timeouts-and-retries, do: Lower the attempt limit so that the retries end before the key expires.}
-        back: Keep the lower limit, and look up unfinished tasks by hand.
 examples:
   - system:
       services: {bank: {external: true}}

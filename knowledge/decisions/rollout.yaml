@@ -177,27 +177,6 @@ options:
         sources: [{cite: sre16, at: ch. 27}]
     costs:
       - Old and new items coexist until the last batch completes.
-    steps:
-      - milestone: rollout
-        if: change.of == 'data'
-        do: >-
-          Apply {change.name} to 1% of the items first, and compare them with their previous state (counts, sums and a
-          sample). Then continue in batches, pausing between them. Keep the previous state until everything has been
-          compared.
-        covers: [change-reaches-everything-at-once]
-      - milestone: rollout
-        if: change.of == 'rules'
-        do: >-
-          Apply {change.name} to a few items, tenants or routes first, through a traffic peak, and compare its decisions
-          with the rest. Then expand it gradually, keeping the old rules until the last step.
-        covers: [change-reaches-everything-at-once, change-reaches-all-regions-at-once]
-      - milestone: rollout
-        if: change.of == 'rules'
-        do: >-
-          Before applying {change.name}, validate each value's type and range, and how much it changes. Evaluate the new
-          rules against yesterday's inputs.
-    revisit:
-      - The batches take longer than the previous state can be retained.
     learn: [resilience]
   canary-then-waves:
     title: Canary release, then staged rollout
@@ -311,45 +290,6 @@ options:
         sources: [{cite: rich18, at: ch. 13}]
     costs:
       - The change takes three rollouts instead of one. Both formats are written during the transition.
-    steps:
-      - milestone: rollout
-        if: change.of == 'schema'
-        do: >-
-          Expand: add the new schema elements to {names(change.affects)}. Use a method that does not lock or copy entire
-          tables in the version you run. Old code must be unaffected.
-        covers: [incompatible-versions-run-together]
-      - milestone: rollout
-        if: change.of == 'schema'
-        do: >-
-          Migrate in small batches by key, pausing between them, so that you can stop and resume. Write both formats
-          atomically, in one transaction or in a single write to an item that holds both. Keep reading the old format,
-          and compare.
-      - milestone: rollout
-        if: change.of == 'schema'
-        do: Switch reads to the new format, and keep writing both for one business cycle. Only then contract.
-      - milestone: rollout
-        if: change.of != 'schema'
-        do: >-
-          Expand: release a version of {names(change.affects)} that understands both formats but still sends the old
-          one. Deploy it to one failure domain at a time. This phase can be rolled back.
-        covers: [incompatible-versions-run-together, change-reaches-all-regions-at-once]
-      - milestone: rollout
-        if: change.of != 'schema'
-        do:
-          - if: change.affected_stores.exists(s, s.replication == 'bft')
-            say: >-
-              Migrate: switch all nodes to the new format at an agreed block height. Do this only after the version that
-              understands both formats runs everywhere and has replayed the production chain. After that height you
-              cannot roll back to the old version, and must fix forward.
-          - say: >-
-              Migrate: once that version runs everywhere, switch all instances to the new format together, using a
-              setting or an agreed log position.
-      - milestone: rollout
-        if: change.of != 'schema'
-        do: "Contract: remove the old format once no running code, stored data or distributed software uses it."
-    revisit:
-      - Any phase (expand, migrate or contract) takes longer than a release stays in use.
-    simpler: waves
     learn: [resilience, migration]
 examples:
   - system:

@@ -120,33 +120,8 @@ options:
     costs:
       - Multi-key transactions and queries become distributed.
       - A hot key remains hot.
-    steps:
-      - milestone: capacity
-        do: >-
-          Choose a shard key for {store.name} that keeps items that change together on the same shard. Create many more
-          logical shards than nodes (hundreds), and rebalance by moving them. Measure the hottest key's share of the
-          load.
-    revisit:
-      - One key uses more than half of a shard's capacity.
-    simpler: one-whole
     learn: [migration]
     skills: [sharding]
-    moves:
-      - steps:
-          - milestone: capacity
-            do: >-
-              Add the shard key to every {store.name} table and query before sharding. Find the queries that lack one.
-          - milestone: isolation
-            do: Route by logical shard, with all shards still on one node. No data moves yet.
-          - milestone: migration
-            do: >-
-              Replicate one logical shard to a second node and compare the data. Block its writes for the few seconds
-              needed to catch up, then switch the route with a higher epoch.
-          - milestone: capacity
-            do: Move the remaining shards one at a time, hottest first.
-        back: >-
-          Keep replicating a moved shard back to its old node until it has run successfully for a week. The routing
-          epoch determines which node accepts writes.
   cells:
     title: Cell-based sharding by tenant
     summary: >-

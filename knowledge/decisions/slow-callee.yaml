@@ -105,16 +105,7 @@ options:
         sources: [{cite: dean13}, {cite: bronson21}]
     costs:
       - It adds about 5% more requests, and without a budget, many more when everything is slow.
-    steps:
-      - milestone: timeouts-and-retries
-        do: >-
-          When a call from {operation.name} exceeds the p95 latency of the last few minutes, send a second request to
-          another instance. Hedge at most 5% of requests, and cancel the slower one.
-    revisit:
-      - The hedged request wins less than a fifth of the time.
-    simpler: deadline
     learn: [resilience]
-    moves: *one-caller-first
   breaker:
     title: Circuit breaker with deadlines and a concurrency limit
     edits: {circuit_breaker: true}

@@ -320,48 +320,7 @@ options:
         sources: [{cite: rich18, at: "ch. 4"}]
     costs:
       - The other participants are updated later, and clients can notice the delay.
-    steps:
-      - milestone: outbox
-        if: operation.writes.exists(d, size(d.stores.filter(s, s.role == 'source-of-truth')) > 1)
-        covers: [one-fact-written-to-two-stores]
-        do: >-
-          Choose one of {names(operation.written_originals)} as the source of truth for {names(operation.writes)}, and
-          have {operation.name} write only there.
-      - milestone: outbox
-        if: size(records) == 0
-        do:
-          - if: size(operation.calls) > 0
-            say: In the {operation.name} transaction, write the request for {names(operation.calls)} as an outbox row.
-          - say: In the {operation.name} transaction, write the message for the other participants as an outbox row.
-          - also: Have a relay resend the message until it is acknowledged.
-          - if: size(operation.calls) == 0 && size(operation.participants) < 2
-            also: Alternatively, use change data capture on {names(operation.participants)}.
-      - milestone: outbox
-        if: size(records) > 0
-        do: >-
-          Write {names(records)} as a row in the {operation.name} transaction. Have a relay copy the rows to
-          {names(object_stores)}, oldest first. Derive each object name from the row's sequence number, so that a retry
-          finds the existing object. Alert on the age of the oldest undelivered row.
-      - milestone: idempotency
-        if: size(operation.calls) > 0
-        do: Give each outbox row an idempotency key, and have the receiver store the key together with the effect.
-    revisit:
-      - A receiver starts to reject messages permanently.
-    simpler: local-transaction
     learn: [transactions, event-publishing]
-    moves:
-      - steps:
-          - milestone: outbox
-            do: >-
-              Add the outbox row to the {operation.name} transaction, and run the relay in log-only mode. Compare the
-              logged messages with those actually sent.
-          - milestone: idempotency
-            do: >-
-              Have each receiver store the outbox row's key together with the effect. A receiver can then safely get
-              both the old call and the relayed message.
-          - milestone: outbox
-            do: Enable sending in the relay, and stop the direct call. Alert on rows older than a minute.
-        back: Re-enable the direct call. Receivers deduplicate by key.
   data-then-entry:
     title: Write the blob first, then its metadata
     summary: >-
@@ -385,15 +344,6 @@ options:
         sources: [{cite: klep17, at: "ch. 7"}]
     costs:
       - Every interrupted execution leaves behind an orphaned blob that must be deleted later.
-    steps:
-      - milestone: transactions
-        do: >-
-          Have {operation.name} store the content under a unique name, then write its metadata to {names(entry_stores)}.
-          Delete content that has been orphaned for a day. If a retention lock prevents deletion, leave the content to
-          expire.
-    revisit:
-      - One execution has to make several metadata entries visible atomically.
-    simpler: local-transaction
     learn: [transactions]
   retry-forward:
     title: Forward recovery with idempotent steps
@@ -444,18 +394,6 @@ options:
         sources: [{cite: gms87}]
     costs:
       - Partial state is visible until the last step. Make readers find the data only through that step.
-    steps:
-      - milestone: idempotency
-        if: "!all_steps_repeat"
-        do: >-
-          Make each step in {operation.name} idempotent under one key. Put the step that makes the result visible last.
-      - milestone: transactions
-        do: >-
-          Use a durable mechanism to retry {operation.name} until it completes: a queue, a table of pending work, or the
-          client resending the same key.
-    revisit:
-      - A step is added that can be permanently rejected.
-    simpler: local-transaction
     learn: [transactions]
   record-around-the-call:
     title: Pending record (a minimal durable workflow)
@@ -490,32 +428,6 @@ options:
         sources: [{cite: rich18, at: "§4.3"}]
     costs:
       - Other operations can see the pending record and must not modify it.
-    steps:
-      - milestone: idempotency
-        do:
-          - say: >-
-              Have {operation.name} insert a `pending` record into {names(truths)}, in the same transaction as all its
-              reservations.
-          - if: "!operation.calls_know_no_repeat"
-            also: >-
-              Call {names(operation.external_calls)} with the record's ID as the idempotency key. If a record stays
-              `pending`, have a background job retry the call with the same key.
-          - if: operation.calls_know_no_repeat
-            also: >-
-              {names(keyless)} {pick(keyless, 'does', 'do')} not support idempotency keys, so send the record's ID as a
-              reference. If a record stays `pending`, have a background job look up that reference. Resend the call only
-              if it definitely did not take effect. Escalate unclear cases to an operator.
-          - also: >-
-              Record the outcome in a second transaction. If the call was rejected, release the reservations in that
-              transaction.
-        covers:
-          - effect-and-record-not-bound
-          - half-done-operation-forgotten
-          - repeat-does-steps-again
-          - refusal-without-way-back
-    revisit:
-      - A second external call or a second database is added.
-    simpler: local-transaction
     learn: [transactions]
   escrow:
     title: Escrow
@@ -553,26 +465,7 @@ options:
         sources: [{cite: balegas15}]
     costs:
       - A site can reject a request even though other sites have unused shares.
-    steps:
-      - milestone: conflicts-and-merges
-        do: >-
-          Give each region a share of the quantity, and limit its spending to that share. Rebalance when a share falls
-          below a fifth.
-    revisit:
-      - More than 1% of requests need a share from another site.
-    simpler: local-transaction
     learn: [transactions, conflict-free-data]
-    moves:
-      - steps:
-          - milestone: conflicts-and-merges
-            do: >-
-              Record each site's share alongside {names(operation.writes)} while one site still makes all decisions.
-              Count how often a share would have run out.
-          - milestone: conflicts-and-merges
-            do: >-
-              Enable spending from the local share at one site, then at the others. Keep a reserve that only the leader
-              allocates.
-        back: Each site returns its remaining share in one transaction, and the leader makes all decisions again.
   saga-orchestration:
     title: Orchestrated saga
     evidence: saga-crash
@@ -957,37 +850,8 @@ options:
       - >-
         Each commit waits for at least one round trip to a majority. In most databases, a commit that spans groups waits
         for two.
-    steps:
-      - milestone: migration
-        if: "!commits_by_majority"
-        do: >-
-          Move {names(operation.writes)} into one database that commits by majority. Migrate one operation at a time,
-          and compare the results.
-      - milestone: transactions
-        if: commits_by_majority
-        do: >-
-          Store {names(outside_it)} in {names([majority_store])} as well, and have {operation.name} make all its changes
-          there in one transaction. Treat the data left elsewhere as derived, and never base decisions on it.
-    revisit:
-      - The operation can be split so that each part involves only one region.
-    simpler: two-phase-commit
     learn: [transactions, replication-and-consensus]
     skills: [spanner, cockroachdb, foundationdb, yugabytedb]
-    moves:
-      - steps:
-          - milestone: migration
-            if: "!commits_by_majority"
-            do: >-
-              Evaluate candidate databases with this operation's keys, request rate and regions, and kill a node under
-              load.
-          - milestone: migration
-            do: >-
-              Replicate {names(operation.writes)} with change data capture, compare the data, and run the
-              {operation.name} reads against the new database.
-          - milestone: transactions
-            do: Move the {operation.name} writes one subset of keys at a time, replicating back to the old stores.
-        back: >-
-          The old stores are kept in sync for one business cycle. Each subset of keys can be moved back independently.
 examples:
   # What is made from a stream is written in one transaction of the store that holds it.
   - system:

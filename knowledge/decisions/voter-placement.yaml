@@ -202,25 +202,7 @@ options:
         sources: [{cite: paris86}]
     costs:
       - Only the data replicas count toward durability. You must pay for and monitor a third site.
-    steps:
-      - milestone: placement
-        do: >-
-          Add one {store.name} voter (a witness, if the product supports it) in a third zone or region that shares no
-          infrastructure with the other two.
-        if: "!must_survive_one_of_two_regions"
-        covers: [needed-quorum-lost-with-one-zone]
-      - milestone: placement
-        do: >-
-          Give {store.name} the same number of voters in {topology.regions[0].name} and {topology.regions[1].name}. Add
-          one more (a witness, if the product supports it) in a third site that shares no infrastructure with either. A
-          majority then survives the loss of either region.
-        if: must_survive_one_of_two_regions
-        covers: [needed-quorum-lost-with-one-zone, quorum-lost-with-one-region]
-    revisit:
-      - A third site can hold a full replica.
-    simpler: three-voters
     learn: [replication-and-consensus]
-    moves: *one-voter-at-a-time
   cluster-per-region:
     title: Per-region clusters with forwarding
     summary: >-

@@ -84,6 +84,7 @@
   let:
     over: service.overloads.filter(b, b.kind == 'pool' && (b.scenario == 'peak' || b.loss == 'node'))
     budget: over[0]
+    holders: service.operations.filter(o, o.steps.exists(c, size(c.calls) > 0 && known(c.transaction)))
   when:
     - size(service.overloads) > 0 && size(over) > 0
   pressing: budget.scenario == 'peak'
@@ -93,9 +94,14 @@
   why: >-
     By Little's law, the number in use is the arrival rate times the mean holding time. Above the limit, the queue grows
     until requests time out, and retries add to the load.
-  instead: >-
-    {budget.fix} Check that the database accepts that many. Alternatively, hold connections for less time, for example
-    by moving remote calls out of transactions.
+  instead:
+    - if: size(holders) > 0
+      say: >-
+        Move the remote call of {names(holders)} out of its transaction, so that it holds no connection while it waits.
+        Alternatively, enlarge the pool, although a slow callee then exhausts it again. {budget.fix}
+    - say: >-
+        {budget.fix} Check that the database accepts that many. Alternatively, hold connections for less time, for example
+        by moving remote calls out of transactions.
   points: [service.pools]
   sources: [{cite: sre16}]
   milestone: capacity
@@ -204,6 +210,7 @@
   let:
     over: data.overloads.filter(b, b.kind == 'hot-key' && b.scenario == 'peak')
     budget: over[0]
+    holders: data.writers.filter(o, o.steps.exists(c, size(c.calls) > 0 && known(c.transaction)))
   when:
     - size(data.overloads) > 0 && size(over) > 0
   pressing: budget.scenario == 'peak'
@@ -213,9 +220,12 @@
   why: >-
     One partition or one row lock serves a key, so more nodes, shards or connections do not help. Requests that wait or
     retry also use up capacity that other keys need.
-  instead: >-
-    {budget.fix} Alternatively, combine writes before they reach the store, cache reads, or admit requests at a rate
-    that the key sustains.
+  instead:
+    - if: size(holders) > 0
+      say: Move the remote call of {names(holders)} out of its transaction, so that it does not hold the row while it waits.
+    - say: >-
+        {budget.fix} Alternatively, combine writes before they reach the store, cache reads, or admit requests at a rate
+        that the key sustains.
   points: [data.hottest_key, data.items]
   sources: [{cite: ddb-guide}, {cite: sre16}]
   milestone: capacity
@@ -252,8 +262,10 @@
   why: >-
     The backlog grows for as long as the peak lasts. A partition or an ordered key is processed by one consumer at a
     time, so further consumers stay idle.
-  instead: >-
-    {budget.fix}
+  instead:
+    - say: "{budget.fix}"
+    - if: size(operation.calls) > 0 && budget.fix.contains('partition')
+      also: A consumer that mostly waits for a call can instead handle many messages of a partition at once, in order by key.
   except: >-
     Not a problem if the peak is short enough for the backlog to drain in time. Set `system.scale.peak_duration` to
     check that.
@@ -557,8 +569,10 @@
   message: >-
     Within a year, the data does not fit in {store.name}: {budget.sum}. {budget.basis}
   why: Resizing or splitting a large store takes longer than the time between a disk alert and a full disk.
-  instead: >-
-    {budget.fix}
+  instead:
+    - say: "{budget.fix}"
+    - if: store.data.exists(d, known(d.keep_for) && d.keep_for > duration('8784h'))
+      also: That covers one year. Each further year of `keep_for` needs as much again, or a cheaper tier.
   points: [store.disk]
   sources: [{cite: sre16}]
   milestone: capacity
@@ -632,8 +646,12 @@
   why: >-
     A run that outlasts its interval overlaps or delays the next one. A run that the platform or a deployment stops
     leaves its work partially completed, and a retry starts from the beginning.
-  instead: >-
-    {budget.fix}
+  instead:
+    - say: "{budget.fix}"
+    - if: known(operation.polls)
+      also: >-
+        A longer interval lowers the throughput, so raise the batch with it and work on its rows concurrently. It is also
+        enough to skip a start while a run is active.
   points: [operation.duration]
   sources: [{cite: sre16}]
   milestone: timeouts-and-retries

@@ -347,6 +347,8 @@
   instead:
     - if: in_memory
       say: Give {data.name} a TTL and a maximum size.
+    - if: known(data.keep_for)
+      say: Delete or archive {data.name} once its `keep_for` has passed, with a TTL, partition drops or a batched cleanup job.
     - say: Set a retention period for {data.name}, and enforce it with a TTL, partition drops or a batched cleanup job.
   except: "Not a problem if the items are in a store that can hold them all. If they are permanent, set `keep_for: forever`."
   points: [data.pruned]

@@ -386,11 +386,14 @@
         Give each {data.name} item a single owner, and allocate every unit there with a conditional write.
         Alternatively, use escrow: give each site a share of the units to sell without coordination, so that it
         coordinates only to get more.
-    - if: data.writers.exists(o, known(o.requirements.on_partition) && o.requirements.on_partition == 'refuse')
-      say: Give each {data.name} item a single owner, and check the limit there on every write.
+    - if: >-
+        data.writers.exists(o, known(o.requirements.on_partition) && o.requirements.on_partition == 'refuse') ||
+        known(data.key) && !data.writers.exists(o, known(o.requirements.on_partition))
+      say: Give each {data.name} item a single owner, such as a home region, and change it there with a conditional write.
     - say: >-
         Give each site a share of {data.name} to spend without coordination, and rebalance unused shares between sites
-        (escrow, or a bounded counter). Alternatively, route every change through a single owner.
+        (escrow, or a bounded counter). Spend from a share with a conditional write, because two requests at one site can
+        also race. Alternatively, route every change through a single owner.
   except: No bound is needed if overselling is corrected later and its cost is accepted.
   points: [data.invariants, data.conflict]
   sources: [{cite: balegas15}, {cite: escrow86}, {cite: bailis15, at: "table 2"}]

@@ -371,6 +371,10 @@
       say: >-
         Add more nodes, including some in other regions. Whether commits must wait for them depends on how much data
         loss is acceptable if {names(store.regions)} is lost.
+    - if: topology.regions.exists(r, r.name in store.regions && size(r.zones) == 2)
+      say: >-
+        Add a node in the other zone and a voter at a third site, with each commit replicated and failover decided by a
+        majority. Two zones alone cannot keep a majority after the loss of either one.
     - say: >-
         Add two nodes in other zones, with each commit replicated to one of them and failover decided by a majority.
         Alternatively, use a managed database that does this.

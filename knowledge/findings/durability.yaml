@@ -34,9 +34,12 @@
       say: >-
         Require at least two replicas to acknowledge each write to {store.name}, and allow only a replica that has the
         write to become leader.
+    - if: >-
+        store.nodes == 2 && store.region_count == 2 &&
+        store.operations.exists(o, known(o.requirements.survive) && o.requirements.survive == 'region')
+      say: Add a standby of {store.name} in a third region, and make each commit wait for either standby.
     - if: store.nodes == 2
-      say: >-
-        Make each commit wait for the standby. Writes then block while the standby is down, unless you add a second one.
+      say: Add a second standby of {store.name}, and make each commit wait for either one.
     - say: Make each commit wait for either of two standbys in other failure domains.
     - if: store.role != 'broker' && !store.lacks_synchronous_standby
       also: >-
@@ -805,7 +808,9 @@
         Keep three replicas of each item in {store.name}, and require two of them to acknowledge each write.
     - say: Flush the {store.name} log to disk on every commit. Group commit keeps throughput high.
     - if: store.copies == 1 && 'replication.factor' in store.settings && !(known(store.nodes) && store.nodes == 1)
-      also: Use `replication.factor=3` and `min.insync.replicas=2`. Existing topics need a partition reassignment.
+      also: >-
+        Use `replication.factor=3` and `min.insync.replicas=2`, with `acks=all` and without unclean leader election.
+        Existing topics need a partition reassignment.
   points: [store.settings, store.guarantees.flush]
   sources: [{cite: mysql-vars}, {cite: redis-pers}]
   milestone: replication

@@ -639,7 +639,8 @@
     - if: is_refused
       say: >-
         If {names(operation.external_calls)} {pick(operation.external_calls, 'keeps', 'keep')} rejecting a message, it
-        is redelivered to {operation.name} again and again, and blocks all later messages with the same key.
+        is redelivered to {operation.name} again and again, and blocks all later messages with the same key. In a
+        partitioned log, it blocks the whole partition.
     - if: is_awaited
       say: >-
         If {operation.name} can never process a message, the message is redelivered after every restart and blocks all

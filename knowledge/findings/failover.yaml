@@ -33,12 +33,6 @@
   caution:
     - if: store.nodes == 2 && accepts_on_both_sides && !known(store.failover.mode)
       also: This requires a third node, because neither of two nodes has a majority on its own.
-    - if:
-        - store.nodes == 2 && known(store.failover.mode)
-        - store.operations.exists(o, known(o.requirements.recovery_time) && o.requirements.recovery_time < duration('10m'))
-      also: >-
-        Manual failover has its own risk: it meets the RTO only while an operator is available (see
-        `people-slower-than-recovery-time`).
   message: >-
     If a network partition separates the {store.name} replicas, a new leader is promoted while the old one keeps
     running. Both accept writes, and the writes on one side are later discarded.
@@ -49,6 +43,12 @@
   instead:
     - if: store.nodes == 2 && accepts_on_both_sides && !known(store.failover.mode)
       say: Add a tiebreaker node at a third site, and configure the side without a majority to stop accepting writes.
+    - if:
+        - store.nodes == 2
+        - store.operations.exists(o, known(o.requirements.recovery_time) && o.requirements.recovery_time < duration('10m'))
+      say: >-
+        Power off the old leader of {store.name} before each promotion, and have a voter at a third site decide. An
+        operator would be too slow for the `recovery_time`.
     - if: store.nodes == 2 && !(known(store.failover.fencing) && store.failover.fencing != 'none')
       say: >-
         Disable automatic failover, and have an operator fail over by following a short runbook. To fail over

@@ -360,7 +360,9 @@
       - if:
           - size(operation.acts_at) > 0 || operation.is_write
           - "!(known(operation.requirements.on_partition) && operation.requirements.on_partition == 'refuse')"
-        to: Record the request durably, respond with `pending`, and complete it when {weakest.name} recovers.
+        to: >-
+          Record the request durably, respond with `pending`, and complete it when {weakest.name} recovers, if it may take
+          effect that late.
         favours: availability
         cost: Clients must handle a pending response.
       - to: Agree on an SLO below the combined availability of {names(weaker)}.

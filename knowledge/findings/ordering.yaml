@@ -24,8 +24,8 @@
     With parallel consumers, redelivery after a timeout or a second channel, a later message can be processed before an
     earlier one with the same key. Older state then overwrites newer state.
   instead: >-
-    Partition by key, with one consumer per partition at a time. Alternatively, include a per-key sequence number, and
-    reject any write that is not newer.
+    Have the source number the changes of each key, and reject any write that is not newer. Partitioning by key, with one
+    consumer per partition at a time, is enough only if no retry or dead-letter replay can reorder the messages.
   except: Handlers that produce the same result in any order need no ordering. In that case, remove the requirement.
   points: [operation.consumes, operation.requirements.ordering]
   sources: [{cite: klep17, at: "ch. 11"}, {cite: lamport78}]

@@ -380,8 +380,8 @@
     overwhelm it.
   why: The backing store gets one read per waiting client instead of one per key, just when the cache cannot help.
   instead: >-
-    Have one reader fetch each {store.name} key while the others wait or use the stale value. Add 10 to 25% jitter to
-    TTLs.
+    Have one reader fetch each {store.name} key while the others wait or use the stale value. Shorten each TTL by a random 10
+    to 25%.
   points: [store.cache]
   sources: [{cite: huang22}, {cite: bronson21}]
   milestone: overload

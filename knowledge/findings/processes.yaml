@@ -7,6 +7,9 @@
   for: data
   let:
     home: data.stores[0]
+    is_forwarded: &forwarded >-
+      size(data.readers) > 0 &&
+      data.readers.all(o, known(o.fires_on) && o.fires_on == 'every-instance' && size(o.calls) > 0)
     is_count: known(data.class) && data.class == 'counter' || known(data.type) && data.type == 'counter'
     is_marker: >-
       known(data.class) && data.class == 'uniqueness' || 'unique' in data.invariants ||
@@ -21,6 +24,7 @@
     - none: is_brief_cache
     # Each process flushes its own buffer.
     - none: data.drained_by.exists(o, known(o.fires_on) && o.fires_on == 'every-instance')
+    - none: is_forwarded
     - none: known(data.class) && data.class in ['telemetry', 'analytics'] && size(data.readers) == 0
     - home.has_separate_copies
   unless:
@@ -69,20 +73,31 @@
   for: data
   let:
     home: data.stores[0]
+    is_forwarded: *forwarded
+    # The buffer grows for as long as its receiver cannot be reached.
+    must_keep_backlog: >-
+      is_forwarded && data.writers.exists(o, known(o.requirements.data_loss) && o.requirements.data_loss < duration('1h'))
   when:
     - size(data.stores) == 1 && home.in_process && home.role != 'cache'
     - size(data.derived_from) == 0 && size(data.writers) > 0 && size(data.readers) > 0
-    - none:
-        - known(data.class) && data.class in ['telemetry', 'analytics', 'counter']
-        - home.is_disposable
-        # The data-loss budget compares the flush interval with the RPO.
-        - size(data.drained_by) > 0 && home.may_lose_recent_writes
-        # Covered by state-not-shared.
-        - known(home.has_separate_copies) && home.has_separate_copies
+    - any:
+        - must_keep_backlog
+        - none:
+            - known(data.class) && data.class in ['telemetry', 'analytics', 'counter']
+            - home.is_disposable
+            # The data-loss budget compares the flush interval with the RPO.
+            - size(data.drained_by) > 0 && home.may_lose_recent_writes
+            # Covered by state-not-shared.
+            - known(home.has_separate_copies) && home.has_separate_copies
   harm: After a deployment or a crash, {names(data.readers)} no longer {pick(data.readers, 'finds', 'find')} {data.name}.
   message: "{data.name} is kept only in {home.name}, in process memory, and has no source to rebuild it from."
   why: A process is replaced on every deployment, and whenever the platform moves it.
-  instead: Keep {data.name} in a durable store. If it can be rebuilt, name its source in `derived_from`.
+  instead:
+    - if: is_forwarded
+      say: >-
+        Keep {data.name} on a local disk until the receiver has acknowledged it, with room for the longest outage. A
+        restart during an outage otherwise loses the whole backlog.
+    - say: Keep {data.name} in a durable store. If it can be rebuilt, name its source in `derived_from`.
   points: [data.store]
   sources: [{cite: twelve-factor, at: VI}]
   milestone: recovery

@@ -22,7 +22,7 @@
     Each of {names(operation.participants)} commits independently. After a crash, rejected write or timeout, the first
     part is committed and the rest is not, and nothing records that.
   instead:
-    - if: own_participants <= 1
+    - if: own_participants <= 1 || size(operation.effect_calls) > size(operation.external_calls)
       say: >-
         Run {operation.name} as a saga with durable progress and a compensation for each step before the point of no
         return.

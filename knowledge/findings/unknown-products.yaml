@@ -17,9 +17,7 @@
     durability, failover and isolation were not checked.
   why: >-
     An unknown store triggers no findings, so a misspelled product name would pass checks that the correct name fails.
-  instead: >-
-    Use the product name shown by `dsdesign products list`. If the product is not listed, declare `guarantees` for
-    {store.name}.
+  instead: Declare the `guarantees` of {store.name}, or correct its product if `dsdesign products list` has it.
   points: [store.product]
   sources: [{cite: hermitage}]
   milestone: observe

@@ -460,7 +460,9 @@
   why: >-
     A row moves on only while a message, a webhook or a poll still leads to it. Once its last message is acknowledged or
     dropped, no error shows that the work is unfinished.
-  instead: Add a job that polls for old rows in this state, and resumes their work or marks them as failed.
+  instead: >-
+    Add a job that polls for old rows in this state, and resumes their work or marks them as failed. If another party may
+    have acted, have the job ask it for the outcome first.
   sources: [{cite: helland07}]
   milestone: transactions
   examples:

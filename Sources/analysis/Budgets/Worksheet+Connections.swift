@@ -38,9 +38,12 @@ extension Worksheet {
       addPoolerBudgets(of: store, pooler)
     } else if let limit {
       add(.connections, store, degraded: [.deploy]) { scenario in
-        let (demand, text, shrinking) = connections(to: store, scenario)
-        let smaller = shrinking(limit.value.high)
-        var fix = sentence(smaller + [raising(limit, to: demand.low)])
+        let (demand, text, _) = connections(to: store, scenario)
+        // A fix must also hold while a deployment runs old and new instances.
+        let surging = connections(to: store, .deploy)
+        let worst = surging.demand.low > demand.low ? surging : connections(to: store, scenario)
+        let smaller = worst.shrinking(limit.value.high)
+        var fix = sentence(smaller + [raising(limit, to: worst.demand.low)])
         if smaller.isEmpty, scenario == .peak,
           let client = self.clients(of: store, .peak).max(by: { $0.total < $1.total })
         {

@@ -105,6 +105,13 @@ extension Worksheet {
       // Show the sum of the limit that is known to be tightest, with the range of all of them.
       let all = bottlenecks.map { budget($0, after: delay) }
       var slowest = all.max { $0.demand.low < $1.demand.low } ?? budget(nil, after: delay)
+      // Lifting the tightest limit is not enough if another one misses the deadline too.
+      for (bottleneck, other) in zip(bottlenecks, all)
+      where other.demand.low > limit.low && other.demand.low < slowest.demand.low
+        && !slowest.fix.contains(other.fix)
+      {
+        slowest.fix += " That alone is not enough, because of \(bottleneck.note). \(other.fix)"
+      }
       for other in all { slowest.demand = slowest.demand.raised(to: other.demand) }
       return [slowest]
     }

@@ -55,6 +55,7 @@ package enum Designer {
       }
     }
     if design.isProposal, design.obstacles.isEmpty {
+      design.undeployedReason = design.ownDefect
       design.lazyVerdict = Once { [design] in ProposalVerdict(design) }
     }
     let spec = analysis.description
@@ -84,11 +85,18 @@ package enum Designer {
     var search = Search(brief)
     search.searchSubsystems()
     search.mergeStores()
+    search.repairPlainest()
     var finalists: [(design: TargetDesign, candidate: Candidate)] = []
-    for candidate in search.ranking.prefix(finalistLimit).map({ search.candidates[$0] }) {
-      // A candidate cannot get better by being checked.
-      if finalists.contains(where: { !candidate.score.isBetter(than: $0.design.score) }) { break }
-      guard var design = TargetDesign(candidate, brief) else { continue }
+    let plainest = search.plainest
+    for index in unique(search.ranking.prefix(finalistLimit) + [plainest].compactMap(\.self)) {
+      let candidate = search.candidates[index]
+      // Checking adds problems, but the fix of a setting can save the design with plainer stores.
+      let isRepairable =
+        index == plainest && !candidate.score.flaws.contains { $0.kind == .overloaded }
+      guard
+        isRepairable || finalists.allSatisfy({ candidate.score.isBetter(than: $0.design.score) }),
+        var design = TargetDesign(candidate, brief)
+      else { continue }
       design.applyFixes(first: nil)
       finalists.append((design, candidate))
     }
@@ -106,6 +114,12 @@ package enum Designer {
       (other, checked.first { $0.0 == other.sketch.tree }?.1)
     }
     design.alternatives = Alternative.all(others, losingTo: winner, checked: design.score, brief)
+    let rivals = others.map { ($0, $1 ?? $0.score) }
+    let ranked = Score.ranking(rivals.map(\.1)).map { rivals[$0] }
+    for index in design.stores.indices {
+      let departure = design.score.departures.first { $0.store == design.stores[index].name }
+      design.stores[index].departure = departure?.reason(in: design, ranked, brief)
+    }
     // A blueprint states its own limits, which the planning figures do not know.
     if brief.spec.uses.isEmpty {
       design.lazyGrowth = Once { [winner] in GrowthLimit(of: winner, brief) }

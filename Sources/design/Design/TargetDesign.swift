@@ -34,6 +34,9 @@ package struct TargetDesign: Sendable {
   package internal(set) var declined: [Declined] = []
   /// The uses of blueprints, on the target's stores.
   package internal(set) var blueprints: [BlueprintDesign] = []
+  /// Why the best deployment of a proposal is not fit to be built, as a sentence. If there is a reason,
+  /// only `placements` and the decisions hold, and not the products, sizes or prices.
+  package internal(set) var undeployedReason: String?
   var broken: [String] = []
   var lazyGrowth = Once<GrowthLimit?> { nil }
   var lazyVerdict = Once<ProposalVerdict?> { nil }

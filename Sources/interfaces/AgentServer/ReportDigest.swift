@@ -13,9 +13,11 @@ struct ReportDigest {
   var findings: [JSONValue] { report.at("findings").items }
 
   /// The top-level findings, which are not grouped under another finding, each with its number in
-  /// the full list.
+  /// the full list. They are in the order of the report's steps.
   private var problems: [(Int, JSONValue)] {
-    zip(1..., findings).filter { $0.1.at("told_with") == .null }
+    zip(1..., findings).filter { $0.1.at("told_with") == .null }.sorted {
+      $0.1.at("step").number ?? .infinity < $1.1.at("step").number ?? .infinity
+    }
   }
 
   /// The fixes that the summary recommends.
@@ -157,9 +159,11 @@ struct ReportDigest {
   }
 
   private func conflict(_ conflict: JSONValue) -> JSONValue {
-    .record([
+    let ways = conflict.at("relaxations").items.map { $0.at("to") }
+    let recommended = ways.enumerated().first { Double($0.offset) == conflict.at("settled").number }
+    return .record([
       "about": conflict.at("subject"), "because": conflict.at("because"),
-      "ways_out": .array(conflict.at("relaxations").items.map { $0.at("to") }),
+      "ways_out": .array(ways), "recommended": recommended?.element ?? .null,
     ])
   }
 

@@ -29,7 +29,8 @@ public struct AnalysisResult: Sendable {
   public var verdict: String {
     let report = Report(analysis)
     let proposal = Designer.needsProposal(analysis) ? TargetSections(report) : nil
-    return proposal?.verdict ?? FindingSummary.verdict(of: report)
+    return proposal.map { $0.verdict(withPrice: $0.isPriceWanted) }
+      ?? FindingSummary.verdict(of: report)
   }
 
   /// The edits that close one of `findings`, add no more severe finding and weaken no guarantee, or
@@ -63,27 +64,23 @@ public struct AnalysisResult: Sendable {
     if [.markdown, .json, .html].contains(format) {
       report = report.describingTarget(replacesSpec: format != .json)
       report.evidence = EvidenceSource(report).evidence(
-        options,
-        isBrief: options.detail == .short
-          && format == .markdown)
-      if format != .json, options.detail == .short || report.target?.obstacles.isEmpty == false,
-        let proposal = try MarkdownReport(report, isForPage: format == .html)
-          .renderProposal(BuiltIn.proposalTemplate)
-      {
-        guard format == .html else { return [proposal] }
-        return [try HTMLReport(report, files: BuiltIn.page).page(markdown: proposal)]
-      }
+        options, withCounterexamples: format == .json)
     }
     let paths = RepositoryPaths(options.repositoryPaths)
     switch format {
     case .json:
       let comparison = options.baselineName.map { BaselineJSON(fileName: $0, triage) }
       return JSONReport(report, comparison: comparison).pieces()
-    case .markdown where options.detail == .short:
-      return [try MarkdownReport(report).renderShort(BuiltIn.shortTemplate)]
-    case .markdown: return [try MarkdownReport(report).render(BuiltIn.analysisTemplate)]
+    case .markdown:
+      let markdown = MarkdownReport(report, isFull: options.detail == .full)
+      return [try markdown.render(BuiltIn.analysisTemplate)]
     case .html:
-      return [try HTMLReport(report, files: BuiltIn.page).analysis(BuiltIn.analysisTemplate)]
+      // The page of an existing system has filters instead of limits.
+      let isFull = options.detail == .full || !report.isProposal
+      return [
+        try HTMLReport(report, files: BuiltIn.page).analysis(
+          BuiltIn.analysisTemplate, isFull: isFull)
+      ]
     case .sarif:
       let log = SARIFReport(
         report, triage: triage, version: Session.version, paths: paths,

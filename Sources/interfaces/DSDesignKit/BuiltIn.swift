@@ -45,17 +45,8 @@ package enum BuiltIn {
   /// Starts loading `coreKnowledge` on another core, so that it loads while the spec is being read.
   package static func prefetchKnowledge() { Background { coreKnowledge.load() } }
 
-  /// The template for the full report.
-  package static var analysisTemplate: ReportTemplate { report("analysis") }
-
-  /// The template for the default report.
-  package static var shortTemplate: ReportTemplate { report("short") }
-
-  /// The template for the default report on a system that has no architecture yet.
-  static var proposalTemplate: ReportTemplate { report("proposal") }
-
-  private static func report(_ name: String) -> ReportTemplate {
-    ReportTemplate(template("report/\(name).mustache"), partials: partials)
+  package static var analysisTemplate: ReportTemplate {
+    ReportTemplate(template("report/analysis.mustache"), partials: partials)
   }
 
   /// The sections that the reports, the review and custom templates share, by name.

@@ -48,11 +48,24 @@ public struct DesignResult: Sendable {
 
   /// What a user must know before using the target, as Markdown.
   package var notes: String {
+    if let reason = target.undeployedReason {
+      let lead = "**The deployment is not designed, so do not build this target.** \(reason)\n"
+      let rows = target.placements.map {
+        "- \($0.items.map(MarkdownText.code).joined(separator: ", ")): \($0.decision). \($0.kind).\n"
+      }
+      return (unmet.map { $0 + "\n" } + [lead, rows.joined()] + answer).joined(separator: "\n")
+    }
     let open = (target.verdict?.findings ?? []).prefix(10).map {
       "Open (\($0.rule.severity.rawValue)): \($0.label.phrase)"
     }
-    let lines = sections.relaxations + (target.isProposal ? [] : sections.atRisk) + open
-    let headline = target.isProposal ? "\(sections.verdict) \(sections.summary)" : sections.summary
+    let departures = target.stores.compactMap { store in
+      store.departure.map { "Why \(store.product) for \(MarkdownText.code(store.name)): \($0)" }
+    }
+    let lines =
+      departures + sections.relaxations + (target.isProposal ? [] : sections.atRisk) + open
+    let headline =
+      target.isProposal
+      ? "\(sections.verdict(withPrice: true)) \(sections.summary)" : sections.summary
     let list = lines.isEmpty ? [] : [lines.map { "- \($0)\n" }.joined()]
     return ((unmet + [headline]).map { $0 + "\n" } + list + answer).joined(separator: "\n")
   }

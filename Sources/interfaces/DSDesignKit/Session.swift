@@ -71,7 +71,8 @@ public struct Session: Sendable {
     return AnalysisResult(
       analysis: analysis,
       warnings: warnings + SettingCheck.diagnostics(spec, in: file, knowledge: knowledge)
-        + AcceptedRiskCheck.diagnostics(analysis) + analysis.commentWarnings)
+        + AcceptedRiskCheck.diagnostics(analysis) + analysis.commentWarnings
+        + RetiredRewrites.warnings(in: knowledge))
   }
 
   /// Collects the errors and warnings of a spec without producing findings.

@@ -16,7 +16,7 @@ struct ContextSection {
   var context: Review.Context {
     let shown = analysis.operations.indices.prefix(ReviewBuilder.rowLimit)
     let conflicts = builder.findingSections.conflicts
-    let assumptions = MarkdownReport(builder.report).assumptionLines(Self.assumptionLimit)
+    let assumptions = analysis.assumptionLines(Self.assumptionLimit)
     let remarks = [borderline, builder.numbers.boundNote].compactMap(\.self)
     return .init(
       text: ContextParagraph(analysis: analysis).details, goals: shown.map(goal),

@@ -153,7 +153,8 @@ struct DesignDecisions {
     let isReversible = [.reads, .workers, .recovery].contains(topic.use?.stage)
     let benchmarks = comparisons.indices.filter { index in
       choices.contains {
-        ($0.id, $0.subject) == (comparisons[index].option, comparisons[index].subject)
+        comparisons[index].topic.decisions.contains($0.topic)
+          && $0.subject == comparisons[index].subject
       }
     }
     let variants = benchmarks.prefix(rivals.isEmpty ? 1 : 0).flatMap { comparisons[$0].rows }

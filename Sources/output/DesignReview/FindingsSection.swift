@@ -74,12 +74,12 @@ struct FindingsSection {
 
   private func body(_ finding: PresentedFinding, _ index: Int) -> String {
     guard hasRoom else {
-      let fix = finding.fixBlocks.filter { !$0.hasPrefix("```") }.joined(separator: " ")
+      let fix = finding.fixBlocks().filter { !$0.hasPrefix("```") }.joined(separator: " ")
       let problem = [finding.problem, finding.evidenceParagraph].compactMap(\.self)
       return [finding.placeLine, problem.joined(separator: " "), fix].joined(separator: "\n\n")
     }
     return finding.markdown(
-      diagram: finding.evidence?.trace.map { trace in
+      diagram: finding.evidence.map(\.trace).map { trace in
         builder.isForPage
           ? PageAnchor.trace(index).mark
           : SequenceDiagram(trace).markdown(builder.report.diagramStyle)

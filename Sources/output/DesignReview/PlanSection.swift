@@ -15,12 +15,12 @@ struct PlanSection {
       report: builder.report, prose: builder.prose, notes: builder.notes)
     return .init(
       phases: PlanPhases(builder: builder).phases, milestones: milestones,
-      sagas: sections.sagaTexts.shown.map { text in
+      sagas: sections.sagaTexts.map { text in
         .init(
           title: titled(id(text.decision), text.title), steps: text.steps,
           notes: text.notes.map { .init($0) })
       },
-      migrations: sections.migrationTexts.shown.map { text in
+      migrations: sections.migrationTexts.map { text in
         .init(
           title: titled(builder.numbering.id(text.group), text.title),
           steps: text.steps.map { .init($0) }, back: text.back)

@@ -30,6 +30,10 @@ package struct Review: Sendable {
   package let target: TemplateValue?
   /// The values for the partials of a proposal; `nil` unless `isProposal`.
   package let proposal: TemplateValue?
+  /// The report's table of decisions, as Markdown blocks.
+  package let decisionTable: String?
+  /// The values for the partial with the report's failure table.
+  package let failures: TemplateValue?
   /// A diagram of where each component runs.
   package let topology: Diagram
   /// The reads, writes, calls and events of each operation.

@@ -17,7 +17,7 @@ extension Review {
     let analysis = report.analysis
     name = MarkdownText.inline(analysis.description.system.value.name.value)
     file = MarkdownText.code(report.sourceName)
-    counts = MarkdownReport(report).counts
+    counts = analysis.sizeText
     date = analysis.options.today.map { MarkdownText.inline($0) }
     // Build the sections in document order, because footnotes are listed in order of first use.
     summary = SummarySection(builder: builder, checklistGaps: checklist?.unownedGaps ?? 0).summary
@@ -25,7 +25,11 @@ extension Review {
     let sections = builder.design?.sections
     design = sections.map { Design($0, findings: builder.presented) }
     isProposal = report.isProposal
-    target = sections?.view(operationLimit: ReviewBuilder.rowLimit, withDiagram: true).templateValue
+    target = sections?.view.templateValue
+    decisionTable =
+      DecisionTable(report, steps: builder.presented, isFull: isFull) { Numbering.list("F", $0) }
+      .markdown
+    failures = FailureRows(report, isFull: isFull).view?.templateValue
     (mainBenchmark, furtherBenchmarks) = builder.benchmarks
     proposal = builder.proposal?.templateValue
     topology = TopologyDiagram(analysis: analysis).diagram
@@ -142,24 +146,16 @@ final class ReviewBuilder {
 
   /// The comparisons that the body of the review shows, and those for its appendix.
   var benchmarks: (main: String?, further: String?) {
-    let all = report.evidence.comparisons
-    let key = all.indices.filter { all[$0].isKey }
-    let main = key.isEmpty ? Array(all.indices.prefix(1)) : key
-    let section = ComparisonSection(report)
-    return (
-      section.full(isForPage: isForPage, only: main),
-      section.full(isForPage: isForPage, only: all.indices.filter { !main.contains($0) })
-    )
+    (ComparisonSection(report).full(isForPage: isForPage), nil)
   }
 
   /// The sections of the proposal itself, with only the main comparisons.
   var proposal: TemplateParts? {
     guard report.isProposal, let sections = design?.sections else { return nil }
-    var view = ProposalReport(report: report, sections: sections, isForPage: isForPage).view
+    var view = MarkdownReport(report, isFull: isFull, isForPage: isForPage).view
     guard sections.target.obstacles.isEmpty else { return view }
     view["comparisons"] = benchmarks.main
     view["targets"] = ContextSection(builder: self).targets
-    view["failures"] = numbers.failureSummary
     // The review's own figures include those of the proposal.
     view["figure"] = nil
     return view

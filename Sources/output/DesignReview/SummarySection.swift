@@ -33,7 +33,7 @@ struct SummarySection {
   }
 
   private var verdict: String {
-    if let proposal { return proposal.verdict }
+    if let proposal { return proposal.verdict(withPrice: builder.isFull || proposal.isPriceWanted) }
     let advice =
       switch builder.report.verdict.status {
       case .notReady: "**Do not approve as specified.**"

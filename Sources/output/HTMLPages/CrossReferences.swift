@@ -2,11 +2,14 @@ import Markup
 
 /// Turns a document's references to its own parts into links.
 ///
-/// A reference is a short ID (`F3`, `D1`), `section 4`, `finding 2`, a rule ID in a code span, or the title of a
+/// A reference is a short ID (`F3`, `D1`), `section 4`, `finding 2`, `step 2`, a rule ID in a code span, or the title of a
 /// section or finding in italics or bold. A reference without a target stays text.
 struct CrossReferences {
   /// The prefix that identifies a mark whose name becomes an element ID.
   static let targetPrefix = "target "
+
+  /// The kind of heading that a word before a number refers to.
+  private static let nouns = ["section": "section", "finding": "finding", "step": "finding"]
 
   /// The element ID for each short ID and for each numbered heading.
   private var labels: [String: String] = [:]
@@ -160,9 +163,9 @@ struct CrossReferences {
     while let start = text[next...].firstIndex(where: isInWord) {
       var label = String(word(from: start))
       next = word(from: start).endIndex
-      if ["section", "finding"].contains(label.lowercased()), text[next...].first == " " {
+      if let noun = Self.nouns[label.lowercased()], text[next...].first == " " {
         let number = word(from: text.index(after: next))
-        (label, next) = ("\(label.lowercased()) \(number)", number.endIndex)
+        (label, next) = ("\(noun) \(number)", number.endIndex)
       }
       guard let id = labels[label], !own.contains(id) else { continue }
       if done < start { pieces.append(.text(String(text[done..<start]))) }

@@ -40,8 +40,8 @@ package struct HTMLReport {
   ///
   /// - Parameter template: The template for the Markdown document.
   /// - Throws: If the template has a syntax error.
-  package func analysis(_ template: ReportTemplate) throws -> String {
-    page(markdown: try MarkdownReport(report, isForPage: true).render(template))
+  package func analysis(_ template: ReportTemplate, isFull: Bool = true) throws -> String {
+    page(markdown: try MarkdownReport(report, isFull: isFull, isForPage: true).render(template))
   }
 
   /// Renders any document about the report. Its first bold paragraph becomes the verdict, and each
@@ -49,7 +49,7 @@ package struct HTMLReport {
   package func page(markdown: String) -> String {
     let parts = PageParts(report)
     var document = BlockReader.read(markdown)
-    document.bringFindingsFirst(parts)
+    document.markVerdict()
     return render(document, parts, isFolded: !report.isProposal)
   }
 

@@ -4,35 +4,18 @@ import Reporting
 
 /// Arranges a Markdown document for a page.
 extension BlockDocument {
-  /// The heading of the chapter that comes first and is not collapsed.
-  static let findingsTitle = "Findings"
-
-  /// Moves the topology map next to the verdict, and moves the findings before the first chapter.
-  mutating func bringFindingsFirst(_ parts: PageParts) {
-    var findings: [Block] = []
-    var others: [Block] = []
-    var isInFinding = false
-    let (map, filter) = (
-      Block.figure(PageAnchor.topology.text), Block.figure(PageAnchor.findingsFilter.text)
-    )
-    for block in blocks where block != map && block != filter {
-      if case .heading(let level, let text) = block {
-        isInFinding = level > 2 && parts.finding(in: text) != nil
-      }
-      if isInFinding { findings.append(block) } else { others.append(block) }
-    }
-    let first = others.firstIndex { if case .heading(2, _) = $0 { true } else { false } }
-    var lead = Array(others[..<(first ?? others.endIndex)])
-    let rest = Array(others[lead.count...])
-    for (index, block) in lead.enumerated() {
+  /// Makes the first bold paragraph a banner with the topology map below it, and ends the printed
+  /// summary before the first chapter.
+  mutating func markVerdict() {
+    for (index, block) in blocks.enumerated() {
       guard case .paragraph(let text) = block, case .strong? = text.first else { continue }
-      lead.replaceSubrange(index...index, with: [.paragraph(text + [.mark(Review.banner)]), map])
+      blocks.replaceSubrange(
+        index...index,
+        with: [.paragraph(text + [.mark(Review.banner)]), .figure(PageAnchor.topology.text)])
       break
     }
-    if !findings.isEmpty {
-      findings.insert(contentsOf: [.heading(level: 2, [.text(Self.findingsTitle)]), filter], at: 0)
-    }
-    blocks = lead + [.figure(Review.overview)] + findings + rest
+    let chapter = blocks.firstIndex { if case .heading(2, _) = $0 { true } else { false } }
+    blocks.insert(.figure(Review.overview), at: chapter ?? blocks.endIndex)
   }
 
   /// Inserts an excerpt of the spec into each finding, after the finding's first paragraph.

@@ -81,11 +81,6 @@ package struct PageParts {
       figures[PageAnchor.evidence(index).text] =
         EvidenceFigure(comparison: comparison, index: index).figure?.html
     }
-    for (index, example) in report.evidence.counterexamples.enumerated()
-    where !example.isModelChecked {
-      figures[PageAnchor.counterexample(index).text] =
-        CounterexampleFigure(example: example, index: index).figure.html
-    }
     let operations = OperationRows(analysis: analysis).shown.map {
       analysis.operations[$0].subject.name
     }
@@ -96,8 +91,8 @@ package struct PageParts {
         index: index, rules: finding.rules, titles: titles + [finding.name],
         severity: finding.severity, operations: concerns.operations(of: finding.findings))
       findings[PageAnchor.finding(index).text] = tag
-      figures[PageAnchor.trace(index).text] = finding.evidence?.trace.map {
-        SequenceFigure(trace: $0, index: index).figure.html
+      figures[PageAnchor.trace(index).text] = finding.evidence.map {
+        SequenceFigure(trace: $0.trace, index: index).figure.html
       }
       // Show excerpts only from a spec, because deployment files can contain secrets.
       guard report.hasSpec else { continue }
@@ -109,7 +104,6 @@ package struct PageParts {
       severities: Severity.allCases.reversed().filter { severity in
         presented.contains { $0.severity == severity }
       }, operations: operations, count: presented.count)
-    figures[PageAnchor.glanceFilter.text] = filter.html("Filter the findings overview")
     figures[PageAnchor.findingsFilter.text] = filter.html("Filter the detailed findings")
   }
 

@@ -21,7 +21,7 @@ package struct PageWriter {
   private let parts: PageParts
   private let document: BlockDocument
   private let inlines: InlineWriter
-  /// Whether chapters and findings are collapsible.
+  /// Whether the findings and the references are collapsible.
   private let isFolded: Bool
   private var markup = HTMLBuilder()
   private var anchors = Anchors()
@@ -113,15 +113,14 @@ package struct PageWriter {
     heading = id
     let finding = parts.finding(in: text)
     let title = "<h\(level) id=\"\(id)\">\(inlines.html(text))</h\(level)>"
-    let isFolded =
-      isFolded && (finding != nil || level == 2 && text.plain != BlockDocument.findingsTitle)
+    let isFolded = isFolded && finding != nil
     let name = isFolded ? "details" : "section"
     markup.open(
       name,
       [
         "class": finding.map { "finding \($0.severity.rawValue)" }, "aria-labelledby": id,
         "data-severity": finding?.severity.rawValue, "data-operations": finding?.list,
-        "open": isFolded && finding != nil ? "" : nil,
+        "open": isFolded ? "" : nil,
       ])
     markup.addMarkup(isFolded ? "\n<summary>\(title)</summary>\n" : "\n\(title)\n")
     open.append((level, name))

@@ -1,19 +1,20 @@
 import Analysis
+import Design
 import Knowledge
 import Markup
 import SystemGraph
 
-/// A description of what an analysis checked and what it could not check. It is shown after a
-/// verdict that reports no serious problem, because the absence of findings does not prove that a
+/// What an analysis checked and what it could not check. The absence of findings does not prove that a
 /// design is correct.
 package struct AnalysisScope {
   private let analysis: Analysis
   private let coverage: String
-  private let unknown: [String]
+  private let verdict: Verdict
+  private let proposal: TargetDesign?
 
   package init(_ report: Report) {
     analysis = report.analysis
-    unknown = report.verdict.unknownGuarantees
+    (verdict, proposal) = (report.verdict, report.isProposal ? report.target : nil)
     let verification = analysis.verification
     let hasUnreported = verification.violations.contains { !$0.isReported }
     let note =
@@ -22,7 +23,13 @@ package struct AnalysisScope {
   }
 
   package var text: String {
-    [checked, coverage, "Not checked: \(unchecked.joined(separator: "; "))."].joined(separator: " ")
+    let general = [
+      analysis.keyQuestionCount == 0 ? nil : "risks that depend on open questions",
+      "whether the implementation matches the spec",
+    ]
+    let all = unchecked(limit: .max) + general.compactMap(\.self)
+    return [checked, coverage, "Not checked: \(all.joined(separator: "; "))."].joined(
+      separator: " ")
   }
 
   private var checked: String {
@@ -38,9 +45,73 @@ package struct AnalysisScope {
       : "The rules checked \(Phrasing.joined(parts)) for unmet requirements and known design errors."
   }
 
-  private var unchecked: [String] {
+  /// What the analysis leaves open about this system, as clauses, with the most important first.
+  func unchecked(limit: Int) -> [String] {
+    let all = [lockedRows, outages] + (proposal.map(unchecked(in:)) ?? uncheckedInSpec)
+    let clauses = all.compactMap(\.self)
+    return clauses.count - 1 > limit
+      ? clauses.prefix(limit) + ["and \(clauses.count - limit) more things (`--detail full`)"]
+      : clauses
+  }
+
+  /// The model has one row of each item, so a lock on any row seems to protect an insert.
+  private var lockedRows: String? {
+    let pairs = analysis.facts.graph.operations.filter { operation in
+      proposal?.blueprints.owning(operation.name) == nil
+        && operation.plan.steps.contains {
+          ($0.guardKind.value ?? operation.plan.guardKind.value) == .rowLock
+        }
+    }.flatMap { operation in
+      operation.plan.writes.filter {
+        $0.update.value == .append && $0.item.isBounded
+          && operation.reads.contains(identical: $0.item)
+      }.map { (operation.name, $0.item.name) }
+    }
+    return clause(unique(pairs.map(\.0))) {
+      "which row \($0) locks. A row lock does not stop an insert, so the bound on \(Phrasing.subjects(unique(pairs.map(\.1)), limit: 3, style: MarkdownText.code)) holds only if all runs that share a bound lock the same row before they count"
+    }
+  }
+
+  /// A deadline is checked against failovers and load, but not against an outage that lasts.
+  private var outages: String? {
+    let graph = analysis.facts.graph
+    let hasOutage = graph.description.topology?.value.links.values.contains { $0.outage != nil }
+    let exposed = graph.operations.filter { operation in
+      operation.plan.requirements.deadline != nil && proposal == nil
+        && (hasOutage == true || operation.calls.contains(where: \.isExternal))
+    }
+    return clause(exposed.map(\.name)) {
+      "the `deadline` of \($0) while \(hasOutage == true ? "a link" : "an external service") is down, so alert on the age of the oldest work"
+    }
+  }
+
+  private func unchecked(in proposal: TargetDesign) -> [String?] {
+    [
+      proposal.undeployedReason.map { _ in "the deployment, its price and its availability" },
+      clause(proposal.choices.outlinedOperations) {
+        "races with \($0), until the spec has the steps"
+      },
+      proposal.verdict?.undecidedChecks ?? 0 == 0
+        ? nil : "the checks that `dsdesign verify` on the target spec shows as undecided",
+      proposal.hasProse ? "any need that is only in the summary or a comment" : nil,
+    ]
+  }
+
+  private var uncheckedInSpec: [String?] {
     let (stores, operations) = (analysis.facts.all(.store), analysis.operations)
-    let unplaced = analysis.facts.graph.stores.filter { !$0.isPlaced && !$0.isInProcess }
+    let graph = analysis.facts.graph
+    let unplaced = graph.stores.filter { !$0.isPlaced && !$0.isInProcess }
+    let waiting = graph.stores.filter {
+      $0.provided[.waitsFor] == "only-standby" && $0.scheme.isAutomatic == true
+        && $0.nodes.nodes.count > 2
+    }
+    let restarting = graph.services.filter { service in
+      !service.value.run.recoversWith.isEmpty
+        && service.operations.contains { $0.plan.requirements.onPartition?.value == .continue }
+    }
+    // Any other verdict names them itself.
+    let undecided = verdict.status == .notReady ? verdict.undecided : []
+    let budgets = unique(BudgetsJSON.grouped(analysis.budgets.unchecked).map(\.needs))
     let unmodeled = analysis.verification.unmodeled
     let ignoring = (stores + operations.map(\.subject)).filter {
       if case .list(let ignored)? = $0.record["settings_without_effect"] {
@@ -53,7 +124,13 @@ package struct AnalysisScope {
       if case .bool(false)? = $0.subject.record["age_bounded"] { true } else { false }
     }
     return [
-      clause(unknown) { "the consistency of \($0) (store guarantees unknown)" },
+      clause(verdict.unknownGuarantees) { "the consistency of \($0) (store guarantees unknown)" },
+      clause(waiting.map(\.name)) {
+        "whether the failover of \($0) replaces its only listed standby, whose loss otherwise blocks every commit"
+      },
+      clause(restarting.map(\.name)) {
+        "a restart of \($0) while its link is down, which needs a local copy of what it loads"
+      },
       clause(unplaced.map(\.name)) { "node and zone failures of \($0) (no `replicas`)" },
       clause(ignoring.map(\.name)) { "unrecognized settings of \($0)" },
       clause(unenforced.map(\.subject.name)) {
@@ -63,9 +140,13 @@ package struct AnalysisScope {
         ? nil
         : ViolationSections.markdown(unmodeled.joined(separator: "; "))
           + " (`dsdesign test` can run the real statements)",
-      analysis.keyQuestionCount == 0 ? nil : "risks that depend on open questions",
-      "whether the implementation matches the spec",
-    ].compactMap(\.self)
+      clause(unique(undecided.map(\.name))) {
+        "\($0) for \(Phrasing.subjects(unique(undecided.map(\.subject)), limit: 2, style: MarkdownText.code)) (the spec says too little)"
+      },
+      budgets.isEmpty
+        ? nil
+        : "capacity that depends on \(Phrasing.subjects(budgets, limit: 3, style: MarkdownText.code))",
+    ]
   }
 
   private func clause(_ names: [String], _ text: (String) -> String) -> String? {

@@ -1,5 +1,6 @@
 import Analysis
 import Expressions
+import SystemGraph
 import SystemModel
 import Markup
 
@@ -13,8 +14,17 @@ package struct ContextParagraph {
 
   package var text: String { [purpose, details].compactMap(\.self).joined(separator: " ") }
 
-  /// The system's purpose, or its location if no purpose is specified.
-  package var short: String { purpose ?? place ?? "" }
+  /// The stores and the locations, which decide most of the design.
+  var short: String {
+    let stores = analysis.facts.graph.stores.filter { !$0.isInProcess }.prefix(100).map { store in
+      MarkdownText.code(store.name)
+        + (store.product.map { " (\(MarkdownText.inline($0.name)))" } ?? "")
+    }
+    let count = Phrasing.capitalized(Phrasing.count(analysis.operations.count, "operation"))
+    let uses =
+      "\(count) \(analysis.operations.count > 1 ? "use" : "uses") \(Phrasing.subjects(stores, limit: 4) { $0 })."
+    return [purpose, stores.isEmpty ? nil : uses, place].compactMap(\.self).joined(separator: " ")
+  }
 
   /// The paragraph without the sentence about the system's purpose.
   package var details: String {

@@ -4,7 +4,7 @@ import Expressions
 import Knowledge
 import Markup
 
-/// The Recommended Approach section: one subsection per decision, with changes first.
+/// The texts of the decisions that the target design makes, for the review and its records.
 package struct DecisionSections {
   package let report: Report
   package let prose: Prose
@@ -30,23 +30,12 @@ package struct DecisionSections {
     report.decisionGroups.filter { $0.current == $0.choice }
   }
 
-  package var changed: [TemplateParts] { ranked.prefix(MarkdownReport.rowLimit).map(section) }
-
   /// The decisions that change the design, followed by those that the spec leaves open. Within each
   /// of the two groups, decisions are ranked by the most severe finding about their subjects.
   package var ranked: [DecisionGroup] {
     let groups = DecisionRanking(report).ranked(changing)
     return groups.filter { $0.changes(in: analysis) } + groups.filter { !$0.changes(in: analysis) }
   }
-
-  /// One line for each unchanged decision, giving the choice, its reasons and the closest
-  /// alternative. These decisions need no action, so the lines are short.
-  var kept: [String] { lines(unchanged, reasons: 2, rivals: 1) }
-
-  /// One line per straightforward decision.
-  var straightforwardLines: [String] { lines(straightforward, reasons: 4, rivals: 2) }
-
-  var optionalLines: [String] { lines(optional, reasons: 2, rivals: 0) }
 
   private func isStraightforward(_ group: DecisionGroup) -> Bool {
     group.current == nil && !group.isOptional
@@ -56,94 +45,12 @@ package struct DecisionSections {
       }
   }
 
-  private func lines(_ groups: [DecisionGroup], reasons limit: Int, rivals: Int) -> [String] {
-    groups.prefix(MarkdownReport.rowLimit).map { group in
-      let rejected = reasons(against: group, limit: rivals).shown.map {
-        "*\($0.title)*: \($0.reason)"
-      }
-      return
-        "**\(MarkdownText.fragment(group.topic.title)) for \(group.subjectNames): \(MarkdownText.fragment(group.option.title)).**\(sufficiencyNote(group)) \(why(group, limit: limit))"
-        + (against(group, limit: 1).map { " Drawback: \($0)" } ?? "")
-        + (rejected.isEmpty ? "" : " Not chosen: \(rejected.joined(separator: " "))")
-    }
-  }
-
-  /// Returns a note on the consistency model that the operations get, if it differs from the model
-  /// that they need.
-  private func sufficiencyNote(_ group: DecisionGroup) -> String {
-    guard group.topic.decides == .consistency, group.current == group.choice else { return "" }
-    let names = Set(group.decisions.map(\.subject.name))
-    let provided = Set(
-      analysis.operations.filter { names.contains($0.subject.name) }.map { $0.provided ?? [] })
-    guard provided.count == 1, let models = provided.first, !models.isEmpty,
-      models != [group.option.id]
-    else { return "" }
-    let gets = names.count == 1 ? "It gets" : "They get"
-    // Merging does not preserve order. To preserve it, each event must carry a clock value.
-    if group.option.id == "causal-plus", Self.unordered.isSuperset(of: models) {
-      return
-        " \(gets) \(Phrasing.joined(models.map(MarkdownText.code))); the event-ordering mechanism preserves the order."
-    }
-    let until =
-      models.contains("linearizable")
-        && group.decisions.contains { Self.canLoseWritesOnFailover($0.subject) }
-      ? " unless a failover loses writes" : ""
-    let callsOthers = group.decisions.contains { !$0.subject.names(of: "external_calls").isEmpty }
-    let reach = callsOthers ? " Store guarantees do not cover external calls." : ""
-    return
-      " \(gets) \(Phrasing.joined(models.map(MarkdownText.code))), which is enough\(until).\(reach)"
-  }
-
-  private static let unordered: Set = [
-    "eventual", "strong-eventual", "read-your-writes", "monotonic-reads",
-  ]
-
   /// Whether the operation writes to a store that can lose acknowledged writes on failover.
   static func canLoseWritesOnFailover(_ subject: Subject) -> Bool {
     subject.record.records("written_stores").contains {
       $0.string("loses_acknowledged") == "failover"
         && $0.records("default_writers").contains(identical: subject.record)
     }
-  }
-
-  /// The conditions for revisiting the decisions that are shown in one line. A decision that has
-  /// its own subsection lists its conditions there.
-  var revisits: [String] {
-    (straightforward + unchanged).flatMap { group -> [String] in
-      let bindings = analysis.facts.bindings(group.decisions[0].subject)
-      return group.option.revisit.map { template in
-        "\(MarkdownText.fragment(group.option.title)) for \(group.subjectNames): when \(condition(template, bindings))."
-      }
-    }.uniqued().prefix(12).map(\.self)
-  }
-
-  private func section(_ group: DecisionGroup) -> TemplateParts {
-    let first = group.decisions[0]
-    let bindings = analysis.facts.bindings(first.subject)
-    func text(_ template: TextTemplate) -> String { prose.full(template, bindings) }
-    var view: TemplateParts = [
-      "title":
-        "\(MarkdownText.fragment(group.topic.title)) for \(group.subjectNames): \(MarkdownText.fragment(group.option.title))",
-      "question":
-        "\(text(group.topic.asks)) \(text(group.option.summary))",
-      "why": why(group),
-    ]
-    view["against"] = against(group)
-    if let current = group.current {
-      view["now"] = currentChoice(group, current)
-    } else {
-      view["now"] = group.described(in: analysis, prose: prose).map { "\($0)." }
-    }
-    view["rejected"] = rejected(group)
-    let costs = group.option.costs.map { text($0) }
-    view["costs"] = costs.isEmpty ? nil : costs.joined(separator: " ")
-    let revisit = group.option.revisit.map { condition($0, bindings) }
-    view["revisit"] = revisit.isEmpty ? nil : revisit.joined(separator: "; or ") + "."
-    view["simpler"] = simpler(group)
-    view["confidence"] = confidence(group)
-    view["protocols"] = NumbersSections(analysis: analysis)
-      .options(for: group.decisions.map(\.subject), topic: group.topic)
-    return view
   }
 
   /// The simpler fallback option, unless it is in use or there is an argument against it.
@@ -294,13 +201,6 @@ package struct DecisionSections {
     return (shown, further.count > 4 ? further.prefix(3) + ["\(further.count - 3) more"] : further)
   }
 
-  private func rejected(_ group: DecisionGroup) -> String? {
-    let (shown, others) = reasons(against: group, limit: 4)
-    guard !shown.isEmpty else { return nil }
-    return shown.map { "*\($0.title)*: \($0.reason)" }.joined(separator: " ")
-      + (others.isEmpty ? "" : " Also considered: \(others.joined(separator: "; ")).")
-  }
-
   private func hasReason(_ group: DecisionGroup, _ option: Int) -> Bool {
     group.decisions.prefix(8).contains {
       !$0.verdicts[option].excluded.isEmpty || !$0.verdicts[option].opposed.isEmpty
@@ -315,29 +215,10 @@ package struct DecisionSections {
     return opposed.isEmpty ? nil : opposed.joined(separator: " ")
   }
 
-  private func currentChoice(_ group: DecisionGroup, _ current: Int) -> String {
-    let option = MarkdownText.lowercasingFirst(
-      MarkdownText.fragment(group.topic.options[current].title))
-    // If the current option was inferred from its guarantees, the spec did not choose it by name.
-    let uses =
-      group.topic.options[current].met == nil ? "The spec uses" : "As specified, it gets"
-    let today = group.described(in: analysis, prose: prose) ?? "\(uses) \(option)"
-    let reason =
-      reason(group, current)
-      ?? "The current design is viable, but the case for changing it is stronger."
-    return "\(today). \(reason)"
-  }
-
   /// Formats a condition so that it can follow the word "when", with no initial capital or final
   /// period.
   package func condition(_ template: TextTemplate, _ bindings: [Value]) -> String {
     MarkdownText.lowercasingFirst(String(prose.part(template, bindings).trimmingSuffix(".")))
-  }
-
-  private func confidence(_ group: DecisionGroup) -> String? {
-    uncertainty(group).map {
-      "\(Phrasing.capitalized(group.decisions[0].confidence.rawValue)): \($0)"
-    }
   }
 
   /// Describes what could change the choice, which is either a close runner-up or a fact that the

@@ -8,11 +8,8 @@ package struct FindingSections {
   package let report: Report
   package let prose: Prose
   package let notes: Footnotes
-  /// Whether to add anchors for the HTML page.
-  let isForPage: Bool
 
-  package init(report: Report, prose: Prose, notes: Footnotes, isForPage: Bool = false) {
-    self.isForPage = isForPage
+  package init(report: Report, prose: Prose, notes: Footnotes) {
     self.report = report
     self.prose = prose
     self.notes = notes
@@ -24,65 +21,8 @@ package struct FindingSections {
   }
 
   package var conflicts: [ConflictSection] {
-    ChoiceSection.all(in: analysis, prose: prose).map(\.conflict)
+    ChoiceSection.all(in: report, prose: prose).map(\.conflict)
   }
-
-  /// Returns a section for each finding. A section has the usual layout, plus the reasoning and the
-  /// related rules.
-  func sections(_ findings: [PresentedFinding]) -> [TemplateParts] {
-    // A trace that demonstrates several findings is shown under the first one.
-    var shown: [String: String] = [:]
-    return findings.enumerated().map { index, finding in
-      let texts = finding.groups.enumerated().map { place, group in
-        var text = section(group)
-        // The HTML page draws one trace for each section.
-        let trace =
-          isForPage && place > 0
-          ? nil
-          : ViolationSections(report: report).counterexample(
-            group, &shown, anchor: isForPage ? .trace(index) : nil)
-        text.counterexample =
-          trace
-          ?? EvidenceSections(report: report).counterexample(group, &shown, isForPage: isForPage)
-        return text
-      }
-      var parts = texts[0].parts
-      parts["number"] = "\(index + 1)"
-      parts["title"] = finding.title
-      parts["place"] = finding.placeLine
-      let others = distinct(finding.groups[0].findings.prefix(3).map { prose.full($0.message) })
-      parts["problem"] = ([finding.problem] + others.dropFirst()).joined(separator: " ")
-      parts["fix"] = finding.fixBlocks.joined(separator: "\n\n")
-      parts["advice"] = furtherAdvice(finding.groups[0], beside: finding)
-      parts["related"] = zip(texts, finding.groups).dropFirst().map {
-        text, group -> TemplateParts in
-        var related = text.parts
-        // Set each missing value to an empty list, so that the template does not fall back on the
-        // value in the enclosing section.
-        for name in ["counterexample", "except"] where related[name] == nil {
-          related[name] = [String]()
-        }
-        let advice: [String] = [furtherAdvice(group, beside: finding)].compactMap(\.self)
-        related["advice"] = advice
-        return related
-      }
-      if isForPage { parts["mark"] = PageAnchor.finding(index).mark }
-      return parts
-    }
-  }
-
-  /// Returns the parts of the rule's advice that the presented fix does not already include.
-  /// Returns `nil` if the model checker verified a fix, because the advice could contradict that
-  /// fix.
-  private func furtherAdvice(_ group: FindingGroup, beside finding: PresentedFinding) -> String? {
-    guard finding.changes.allSatisfy({ $0.verifiedStates == nil }) else { return nil }
-    let advice = distinct(group.findings.prefix(8).map { prose.full($0.instead) })
-      .flatMap(Sentences.split).filter { !finding.fix.contains($0.dropFirst()) }
-    let texts = advice + distinct(group.findings.prefix(3).compactMap(RemedyText.notes))
-    return texts.isEmpty ? nil : texts.joined(separator: " ")
-  }
-
-  package var accepted: [String] { accepted(limit: MarkdownReport.rowLimit) }
 
   func accepted(limit: Int) -> [String] {
     let findings = report.findingGroups.filter(\.isAccepted).flatMap(\.findings)
@@ -90,7 +30,7 @@ package struct FindingSections {
       let until = finding.accepted?.until.map { " until \(MarkdownText.inline($0))" } ?? ""
       let because = finding.accepted?.because.map { ": \(MarkdownText.inline($0))" } ?? ""
       return
-        "\(finding.rule.severity.rawValue) · `\(finding.rule.id)` for \(MarkdownText.code(finding.subject.name)) at \(LocationText.text(report.location(of: finding))), accepted\(until)\(because)"
+        "**Accepted risk** · \(finding.rule.severity.rawValue) · `\(finding.rule.id)` for \(MarkdownText.code(finding.subject.name)) at \(LocationText.text(report.location(of: finding))), accepted\(until)\(because)"
     }
     let more = findings.count - lines.count
     return more > 0 ? lines + ["\(ValueText.grouped(Int64(more))) more in the JSON report"] : lines
@@ -118,7 +58,7 @@ package struct FindingSections {
       subjects: Phrasing.joined(places) + ".", message: messages.joined(separator: " "),
       why: prose.full(first.why) + notes.marks(group.rule.sources),
       instead: remedies.joined(separator: " "), remedy: RemedyText.text(group.findings),
-      except: except, premises: premises(first), counterexample: nil)
+      except: except, premises: premises(first))
   }
 
   /// The facts that triggered the rule, with their line numbers.
@@ -147,8 +87,6 @@ package struct ConflictSection {
     self.title = title
     self.text = text
   }
-
-  package var parts: TemplateParts { ["title": title, "text": text] }
 }
 
 /// The details of a finding. Each part is one line of Markdown.
@@ -166,16 +104,4 @@ package struct FindingText {
   package let except: String?
   /// The facts that triggered the rule.
   let premises: String
-  package var counterexample: TemplateParts?
-
-  package var parts: TemplateParts {
-    var parts: TemplateParts = [
-      "severity": severity, "title": title, "rule": rule, "subjects": subjects, "message": message,
-      "why": why, "instead": instead, "premises": premises,
-    ]
-    parts["remedy"] = remedy
-    parts["except"] = except
-    parts["counterexample"] = counterexample
-    return parts
-  }
 }

@@ -41,16 +41,6 @@ package struct GapSections {
     }
   }
 
-  /// The entries of `histories` as template values, with numbered steps.
-  var violations: [TemplateParts] {
-    histories.map { history in
-      [
-        "text": history.text,
-        "lines": history.steps.enumerated().map { "\($0.offset + 1). \($0.element)" },
-      ]
-    }
-  }
-
   /// Notes on consistency models that add latency although no operation needs them.
   package var excess: [String] {
     analysis.operations.lazy.filter { !$0.excess.isEmpty && $0.missing.isEmpty }.prefix(6).map {

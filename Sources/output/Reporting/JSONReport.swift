@@ -61,7 +61,8 @@ package final class JSONReport: Sendable {
     let estimates = Background { self.numbers.system }
     let open = Background { _ = (self.analysis.assumptions, self.analysis.questions) }
     // Grouping copies the findings, so it runs first, and the sections reuse its memory.
-    let toldWith = FindingSummary(report: report, prose: Prose(analysis)).groupedWith
+    let summary = FindingSummary(report: report, prose: Prose(analysis))
+    let (toldWith, stepNumbers) = (summary.groupedWith, summary.stepNumbers)
     if let scan { add("scan", scan) }
     add("system", system)
     add("counts", counts)
@@ -77,7 +78,9 @@ package final class JSONReport: Sendable {
     if let target { add("target", target.json) }
     addAll("decisions", analysis.decisions) { self.decision($0) }
     if let comparison { add("baseline", comparison.value(analysis.findings)) }
-    addAll("findings", analysis.findings) { self.finding($0, toldWith: toldWith[$0.fingerprint]) }
+    addAll("findings", analysis.findings) {
+      self.finding($0, toldWith: toldWith[$0.fingerprint], step: stepNumbers[$0.fingerprint])
+    }
     addAll("questions", analysis.questions) { self.question($0) }
     let clashes = analysis.clashes.map(numbers.clash)
     addAll("conflicts", clashes + analysis.ruleConflicts.map(conflict)) { $0 }
@@ -372,7 +375,7 @@ package final class JSONReport: Sendable {
     ]
   }
 
-  private func finding(_ finding: Finding, toldWith: String?) -> JSONValue {
+  private func finding(_ finding: Finding, toldWith: String?, step: Int?) -> JSONValue {
     var object: JSONObject = [:]
     object["rule"] = .string(finding.rule.id)
     object["fingerprint"] = .string(finding.fingerprint)
@@ -399,6 +402,7 @@ package final class JSONReport: Sendable {
       "requirement": text(cause.requirement?.rawValue),
     ]
     if let toldWith { object["told_with"] = .string(toldWith) }
+    object["step"] = step.map { JSONValue($0) }
     object["caused_by"] = report.cause(of: finding).map { .string($0.fingerprint) }
     if let presumption = finding.presumption {
       object["presumption"] = [

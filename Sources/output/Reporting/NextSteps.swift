@@ -3,7 +3,7 @@ import Knowledge
 import Markup
 import TextFormatting
 
-/// The Next Steps section: what to do first, which questions to answer and what to read.
+/// The first steps of the JSON report, and the texts of the open questions.
 package struct NextSteps {
   package let report: Report
   /// Renders a text from the knowledge base as complete sentences about its subject.
@@ -107,19 +107,6 @@ package struct NextSteps {
     return "Most severe remaining findings: \((shown + more).joined(separator: "; "))."
   }
 
-  package var questions: TemplateParts? {
-    guard !analysis.questions.isEmpty else { return nil }
-    let limit = 10
-    let items = questionLines(limit).enumerated().map { index, text -> TemplateParts in
-      ["number": "\(index + 1)", "text": text]
-    }
-    var view: TemplateParts = ["items": items]
-    if analysis.questions.count > limit {
-      view["more"] = "\(analysis.questions.count - limit) more questions are in the JSON report."
-    }
-    return view
-  }
-
   /// The most important questions, each with the consequences of its answers.
   package func questionLines(_ limit: Int) -> [String] {
     analysis.questions.prefix(limit).map(line)
@@ -150,8 +137,7 @@ package struct NextSteps {
     let words =
       question.words.map(text)
       ?? "What is \(MarkdownText.code(question.facts[0]))? \(plain(question.meaning))"
-    let facts = Phrasing.subjects(question.facts, limit: 2, style: MarkdownText.code)
-    return "\(words) \(question.others == 0 ? "(\(facts))" : "The question applies to \(facts).")"
+    return "\(words) (\(Phrasing.subjects(question.facts, limit: 1, style: MarkdownText.code)))"
   }
 
   /// The consequences of each answer.
@@ -204,49 +190,6 @@ package struct NextSteps {
         + "The answer could change the recommendation for \(Phrasing.joined(question.couldChange.prefix(3).map { "`\($0.id)`" }))."
     }
     return text
-  }
-
-  /// Returns suggested reading on the recommended options that the team has no experience with,
-  /// ordered by the severity of the related findings.
-  package func learning(_ notes: Footnotes) -> [String] {
-    var seen: Set<String> = []
-    var lines: [String] = []
-    // Stop at the limit instead of truncating afterward, which would leave unreferenced footnotes.
-    for group in DecisionRanking(report).ranked(report.decisionGroups)
-    where group.current != group.choice {
-      for id in group.option.learn where lines.count < 4 && !isMastered(group.option) {
-        guard seen.insert(id).inserted,
-          let topic = analysis.knowledge.learning.first(where: { $0.id == id }), isRelevant(id)
-        else { continue }
-        let resources = topic.resources.prefix(3).map { resource in
-          MarkdownText.fragment(String(resource.gain.trimmingSuffix(".")))
-            + notes.marks([resource.source]) + (resource.takes.map { " (\($0))" } ?? "")
-        }
-        lines.append(
-          "**\(MarkdownText.fragment(topic.title))**, for \(MarkdownText.fragment(group.option.title)): \(resources.joined(separator: "; "))."
-        )
-      }
-    }
-    return lines
-  }
-
-  /// Whether a topic is relevant. A product topic is skipped if the spec uses only other products
-  /// of the same family.
-  private func isRelevant(_ topic: String) -> Bool {
-    guard let product = analysis.knowledge.product(id: topic) else { return true }
-    let used = analysis.description.stores.entries.compactMap { store in
-      store.value.product.flatMap { analysis.knowledge.product(named: $0.value) }
-    }
-    return !used.contains { $0.family == product.family && $0.id != product.id }
-      || used.contains { $0.id == product.id }
-  }
-
-  private func isMastered(_ option: DecisionOption) -> Bool {
-    guard let skills = analysis.description.team?.value.skills else { return false }
-    return option.skills.contains { name in
-      guard let skill = skills[name]?.value else { return false }
-      return skill == .working || skill == .expert
-    }
   }
 }
 

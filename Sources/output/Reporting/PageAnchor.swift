@@ -12,13 +12,9 @@ package struct PageAnchor: Hashable {
   package static let candidateChart = PageAnchor(text: "candidateChart")
   package static let latency = PageAnchor(text: "latency")
   package static let staleness = PageAnchor(text: "staleness")
-  package static let glanceFilter = PageAnchor(text: "glanceFilter")
   package static let findingsFilter = PageAnchor(text: "findingsFilter")
 
   package static func finding(_ index: Int) -> PageAnchor { PageAnchor(text: "finding-\(index)") }
-  package static func counterexample(_ index: Int) -> PageAnchor {
-    PageAnchor(text: "counterexample-\(index)")
-  }
   package static func lifecycle(_ index: Int) -> PageAnchor {
     PageAnchor(text: "lifecycle-\(index)")
   }
@@ -32,7 +28,7 @@ package struct PageAnchor: Hashable {
   /// Markers by template variable name. A marker on its own line is replaced by a chart or control.
   package static let figures = Dictionary(
     uniqueKeysWithValues: [
-      topology, dataFlow, candidateChart, latency, staleness, glanceFilter, findingsFilter,
+      topology, dataFlow, candidateChart, latency, staleness, findingsFilter,
     ]
     .map {
       ($0.text, $0.mark)

@@ -14,6 +14,11 @@ package enum Phrasing {
 
   package static func capitalized(_ text: String) -> String { English.capitalized(text) }
 
+  /// Steps by their indices, such as `step 1` or `steps 2 and 4`.
+  package static func steps(_ indices: [Int]) -> String {
+    (indices.count == 1 ? "step " : "steps ") + joined(indices.map { "\($0 + 1)" })
+  }
+
   /// A truncated list, such as "`a`, `b` and 7 more".
   package static func subjects(_ names: [String], limit: Int, style: (String) -> String) -> String {
     guard names.count > limit + 1 else { return joined(names.map(style)) }

@@ -19,17 +19,12 @@ package struct PlanSections {
 
   // MARK: Sagas
 
-  var sagas: TemplateParts? {
-    let texts = sagaTexts
-    return section(texts.shown.map(\.parts), texts.more)
-  }
-
   /// The plans of all sagas as Markdown.
-  package var sagaTexts: (shown: [SagaText], more: String?) {
+  package var sagaTexts: [SagaText] {
     let planned = report.analysis.decisions.compactMap { decision in
       decision.saga.map { (decision, $0) }
     }
-    return shown(planned, "saga plan") { decision, plan in
+    return planned.prefix(Self.limit).map { decision, plan in
       SagaText(
         decision: decision, title: "Saga for \(MarkdownText.code(decision.subject.name))",
         steps: plan.steps.indices.map { row(plan, $0) },
@@ -152,13 +147,8 @@ package struct PlanSections {
 
   // MARK: Migrations
 
-  var migrations: TemplateParts? {
-    let texts = migrationTexts
-    return section(texts.shown.map(\.parts), texts.more)
-  }
-
   /// The migrations as Markdown, ordered by finding severity.
-  package var migrationTexts: (shown: [MigrationText], more: String?) {
+  package var migrationTexts: [MigrationText] {
     let worst = DecisionRanking(report)
     // Skip a migration that differs from an earlier one only in names.
     var distinct = DistinctTexts()
@@ -168,7 +158,7 @@ package struct PlanSections {
     }.filter { _, migration in
       distinct.isNew(migration.steps.map { prose.full($0.words) }.joined(separator: " "))
     }
-    return shown(moving, "migration") { group, migration in
+    return moving.prefix(Self.limit).map { group, migration in
       let from = group.current.map { title(group.topic.options[$0]) } ?? "the current design"
       return MigrationText(
         group: group, title: "From *\(from)* to *\(title(group.option))*: \(group.subjectNames)",
@@ -181,22 +171,6 @@ package struct PlanSections {
   private func title(_ option: DecisionOption) -> String {
     MarkdownText.lowercasingFirst(MarkdownText.fragment(option.title))
   }
-
-  private func shown<Item, Text>(_ items: [Item], _ noun: String, _ text: (Item) -> Text)
-    -> (shown: [Text], more: String?)
-  {
-    let more =
-      items.count > Self.limit
-      ? "\(Phrasing.count(items.count - Self.limit, "more \(noun)")) in the JSON report." : nil
-    return (items.prefix(Self.limit).map(text), more)
-  }
-
-  private func section(_ items: [TemplateParts], _ more: String?) -> TemplateParts? {
-    guard !items.isEmpty else { return nil }
-    var section: TemplateParts = ["items": items]
-    section["more"] = more
-    return section
-  }
 }
 
 package struct SagaText {
@@ -205,20 +179,6 @@ package struct SagaText {
   package let title: String
   package let steps: [SagaStepText]
   package let notes: [String]
-
-  package var parts: TemplateParts {
-    var parts: TemplateParts = [
-      "title": title,
-      "steps": steps.map { step -> TemplateParts in
-        [
-          "number": step.number, "step": step.step, "at": step.at, "role": step.role,
-          "refused": step.refused, "silent": step.silent,
-        ]
-      },
-    ]
-    if !notes.isEmpty { parts["notes"] = ["items": notes] as TemplateParts }
-    return parts
-  }
 }
 
 extension DecisionGroup {
@@ -243,15 +203,6 @@ package struct MigrationText {
   package let title: String
   package let steps: [String]
   package let back: String
-
-  package var parts: TemplateParts {
-    [
-      "title": title, "back": back,
-      "steps": steps.enumerated().map { index, step -> TemplateParts in
-        ["number": "\(index + 1)", "step": step]
-      },
-    ]
-  }
 }
 
 package struct SagaStepText: Sendable {

@@ -104,6 +104,23 @@ struct DistinctTexts {
   /// that it contains.
   mutating func isNew(_ text: String) -> Bool { seen.insert(Self.shape(of: text)).inserted }
 
+  /// Combines the texts that differ only in the name with which they start.
+  static func merged(_ texts: [String]) -> [String] {
+    let parts = texts.map { text -> (name: String, rest: String) in
+      guard let first = MarkdownText.pieces(text).first(where: { !$0.text.isEmpty }), first.isCode
+      else {
+        return ("", text)
+      }
+      return (String(first.text), String(text.dropFirst(first.text.count)))
+    }
+    return parts.groups(by: \.rest).map { alike in
+      let others = alike.dropFirst().map(\.name)
+      return alike[0].name + alike[0].rest
+        + (others.isEmpty
+          ? "" : " The same holds for \(Phrasing.subjects(others, limit: 6) { $0 }).")
+    }
+  }
+
   /// The text with each code span, or list of code spans, replaced by one placeholder.
   static func shape(of text: String) -> String {
     var shape = ""

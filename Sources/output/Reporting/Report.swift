@@ -121,7 +121,11 @@ package struct Report: Sendable {
         report.sourceMap = SourceMap(from: target.analysis.facts.file, to: analysis.facts.file)
       }
     }
-    report.analysis = target.withDecisions(report.analysis)
+    // If requirements conflict, the recommended way decides, and not what the target still does.
+    let conflicted = Set(report.analysis.choices.joined().map(\.subject.path))
+    report.analysis = target.withDecisions(report.analysis).choosing {
+      $0.topic.decides != nil && conflicted.contains($0.subject.path) ? nil : $0.choice
+    }
     report.decisionGroups = DecisionGroup.groups(report.analysis.decisions)
     report.describesTarget = true
     return report

@@ -2,16 +2,20 @@
 enum Sentences {
   static func first(_ text: String) -> String { split(text)[0] }
 
-  /// Returns the first sentence of a piece of advice, and any following sentences that continue the
-  /// instruction. If the first sentence is very short, the second one usually explains how to
-  /// follow it.
+  /// Returns a piece of advice without its alternatives.
   static func instruction(_ text: String) -> String {
-    let sentences = split(text)
-    let isShort = sentences[0].utf8.count { $0 == UInt8(ascii: " ") } < 9
-    return sentences.enumerated().filter { index, sentence in
-      index == 0 || index == 1 && isShort && !sentence.hasPrefix("Alternatively")
-        || ["Then ", "Then, ", "First ", "Also "].contains(where: sentence.hasPrefix)
-    }.map(\.element).joined(separator: " ")
+    split(text).prefix { !$0.hasPrefix("Alternatively") }.joined(separator: " ")
+  }
+
+  /// Whether most words of a sentence also occur in another text.
+  static func isRepeated(_ sentence: String, in text: String) -> Bool {
+    func words(_ text: String) -> Set<Substring> {
+      Set(text.lowercased().split { " ,.:;".contains($0) })
+    }
+    let own = words(sentence)
+    let known = words(text)
+    return own.allSatisfy { known.contains($0) || !$0.contains("`") }
+      && 10 * own.intersection(known).count >= 7 * own.count
   }
 
   /// Splits a text into sentences, and always returns at least one. A sentence has at least four

@@ -286,7 +286,7 @@ a set that merges across regions:
 a quorum across regions:
   spec:
     requirements: {survive: region, data_loss: none, recovery_time: 1m}
-    topology: {regions: {a: {zones: [a, b, c]}, b: {zones: [a, b, c]}, c: {zones: [a, b, c]}}}
+    topology: {regions: {a: &own {zones: [a, b, c], provider: own}, b: *own, c: *own}}
     stores: {db: {}}
     data: {names: {store: db, class: uniqueness, invariants: [unique]}}
     operations: {claim: {writes: {names: {update: insert}}, rate: 20/s}}

@@ -24,7 +24,7 @@ a stream has shards for its bytes:
 
 Patroni gets its coordination store:
   spec:
-    topology: {regions: {dc: {zones: [a, b, c]}}}
+    topology: {regions: {dc: {zones: [a, b, c], provider: own}}}
     requirements: {survive: zone}
     constraints: {required: [patroni]}
     data: &orders {orders: {class: order}}
@@ -48,7 +48,7 @@ no point-in-time recovery for a product without it:
 
 every home region has voters:
   spec:
-    topology: {regions: {a: {zones: [a, b, c]}, b: {zones: [a, b, c]}, c: {zones: [a, b, c]}, d: {zones: [a, b, c]}}}
+    topology: {regions: {a: &own {zones: [a, b, c], provider: own}, b: *own, c: *own, d: *own}}
     requirements: {survive: region, data_loss: none, recovery_time: 1m}
     data: {accounts: {class: money, home: per-item}}
     operations: {put: {writes: [accounts], from: [a, b, c, d], rate: 10/s}}

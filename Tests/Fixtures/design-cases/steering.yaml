@@ -15,7 +15,7 @@ a required engine:
   target: {stores: {db: {settings: {engine: mysql}}}}
 
 a required product on the team's own machines:
-  spec: {topology: &own {regions: {dc: {zones: [a, b, c]}}}, constraints: {required: [sql server]}, data: *orders, operations: *put}
+  spec: {topology: &own {regions: {dc: {zones: [a, b, c], provider: own}}}, constraints: {required: [sql server]}, data: *orders, operations: *put}
   target: {stores: {db: {product: sqlserver, settings: {AVAILABILITY_MODE: SYNCHRONOUS_COMMIT}}}}
 
 a forbidden engine, in any service that runs it:
@@ -77,7 +77,7 @@ a queue that holds the records of a running system is replaced:
   stores: {stock: sql}
 
 a budget that no design meets:
-  spec: {constraints: {budget: $20/month}, data: *orders, operations: *put}
+  spec: {constraints: {budget: $5/month}, data: *orders, operations: *put}
   misses: [budget]
 
 the priorities settle a conflict:

@@ -63,15 +63,14 @@ import Testing
     }
   }
 
-  @Test func `a partition's text gives its duration and the clients' side`() throws {
+  @Test func `a partition's text names its sides`() throws {
     let builder = try builder()
     let orders = try builder.run(RunTarget(.store("orders-db", operation: "buy")))
-    #expect(
-      orders.partitionText == "here/a and here/b for 60 s, with the clients on the side of here/a")
+    #expect(orders.partitionSidesText == "here/a and here/b")
     let stock = try builder.run(RunTarget(.store("stock-db", operation: nil)))
     #expect(!stock.canBePartitioned)
     let regions = try self.builder(Sample.etcd).run(RunTarget(.store("keys", operation: "put")))
-    #expect(regions.partitionText == "a and b, c for 60 s")
+    #expect(regions.partitionSidesText == "a and b, c")
   }
 
   @Test func `majority protocols use the same voters, and a pair gets a third`() throws {

@@ -37,6 +37,9 @@ extension Alternative {
     {
       return refutation(of: Score(full).cost, given: winner.cost)
     }
+    if reason.hasPrefix("No limit or requirement calls for") {
+      return Score(full).distance > winner.distance ? nil : "its stores are as plain"
+    }
     if reason.hasPrefix("It has no protocol for") {
       let outlined = Score(full).outlines.outlinedOperations
       return outlined.count > winner.outlines.outlinedOperations.count

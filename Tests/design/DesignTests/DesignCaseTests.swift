@@ -13,7 +13,7 @@ import YAMLDocument
 struct DesignCase: Sendable, CustomTestStringConvertible {
   private static let keys: Set = [
     "spec", "uses", "avoids", "stores", "target", "figures", "misses", "broken", "needs",
-    "findings",
+    "findings", "departures", "undeployed", "placements", "costs_under",
   ]
   private static let header: YAMLValue = [
     "dsdesign": "1", "system": ["name": "Test", "stage": "greenfield"],
@@ -69,6 +69,28 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
         "\($0) is not in '\(text)'"
       }
     }
+    for part in entry["departures"]?.entries ?? [] {
+      let reason = proposal.store(of: part.key)?.departure ?? "none"
+      if !reason.contains(part.value.text ?? "") {
+        problems.append("\(part.key) departs: \(reason)")
+      }
+    }
+    for part in entry["placements"]?.entries ?? [] {
+      let row = target.placements.first { $0.items.contains(part.key) }
+      if row?.decision != part.value.text { problems.append("\(part.key): \(row?.decision ?? "")") }
+    }
+    if let limit = entry["costs_under"]?.text.flatMap({ Double($0) }),
+      target.score.cost.total >= limit
+    {
+      problems.append("it costs \(target.score.cost.total)")
+    }
+    if let expected = entry["undeployed"]?.text {
+      let isMet = proposal.needs.values.contains { $0.status == .met }
+      return problems + (isMet ? ["a need is met without a deployment"] : [])
+        + (target.undeployedReason?.contains(expected) == true
+          ? [] : [target.undeployedReason ?? "it is deployed"])
+    }
+    problems += [target.undeployedReason].compactMap(\.self)
     let misses = Set(proposal.misses.map(\.requirement))
     if misses != Set(list("misses")) { problems.append("it misses \(misses.sorted())") }
     for need in entry["needs"]?.entries ?? []
@@ -112,6 +134,11 @@ struct DesignCaseTests {
 
   @Test(arguments: try DesignCase.all(in: "restraint"))
   func `a mechanism is chosen only for a need`(_ example: DesignCase) throws { try example.check() }
+
+  @Test(arguments: try DesignCase.all(in: "defaults"))
+  func `the design leaves the default only for a reason`(_ example: DesignCase) throws {
+    try example.check()
+  }
 
   @Test(arguments: try DesignCase.all(in: "steering"))
   func `the design obeys the constraints and the declared stores`(_ example: DesignCase) throws {

@@ -32,7 +32,7 @@ struct DesignCatalogTests {
   }
 
   @Test func `every pattern is expected by a design case`() throws {
-    let cases = try ["protocols", "data-paths", "steering"].flatMap(DesignCase.all(in:))
+    let cases = try ["protocols", "data-paths", "steering", "defaults"].flatMap(DesignCase.all(in:))
     let patterns = Set(try options().filter { $0.recipe.page != nil }.map(\.id))
     // `events-in-table` falls back on the same brokers, so these two win only on cost.
     let rivals = ["events-in-log", "events-in-queue"]

@@ -23,6 +23,21 @@ struct DesignLaws {
       try analyze(design.text).facts.graph.data.allSatisfy { !$0.stores.isEmpty }, "\(design.text)")
   }
 
+  @Test(arguments: seeds) func `cost alone never rules out the relational database`(seed: Int)
+    throws
+  {
+    let design = try Self.designs[seed].get()
+    for store in design.target.stores
+    where ["key-value", "distributed-sql"].contains(store.archetype) {
+      let reason = try #require(store.departure, "\(design.text)")
+      #expect(!reason.contains(/a month more|more work|no better|lower\. $/), "\(design.text)")
+    }
+    let placed = design.target.placements.flatMap(\.items)
+    #expect(
+      placed.sorted()
+        == design.spec["data"]?.keys.filter { design.given["data", $0] != nil }.sorted())
+  }
+
   @Test(arguments: seeds) func `designing a target again changes nothing`(seed: Int) throws {
     let design = try Self.designs[seed].get()
     let again = try Proposal(design.text)

@@ -56,8 +56,8 @@ struct SteeringTests {
 
   @Test func `a budget buys a cheaper design`() throws {
     let free = try Proposal(spec()).target.score.cost.total
-    let limited = try Proposal(spec("constraints: {budget: $\(Int(0.8 * free))/month}"))
-    #expect(limited.target.score.cost.total <= 0.8 * free)
+    let limited = try Proposal(spec("constraints: {budget: $\(Int(0.65 * free))/month}"))
+    #expect(limited.target.score.cost.total <= 0.65 * free)
     #expect(limited.target.score.isSound)
   }
 

@@ -106,34 +106,27 @@ import Testing
     operations: {take: {writes: [stock], from: [east]}}
     """
 
-  @Test func `the command in a report reproduces the figures of its comparison`() throws {
+  @Test func `bench reproduces the table of a report, and adds CPU times`() throws {
     func rows(_ arguments: [String]) throws -> [[String]] {
       let lines = try Tool.run(arguments, input: Data(Self.regional.utf8)).output
-        .split(separator: "\n").drop { !$0.hasPrefix("| Option |") }.prefix { $0.hasPrefix("|") }
+        .split(separator: "\n").drop { !$0.hasPrefix("| Commit waits for |") }
+        .prefix { $0.hasPrefix("|") }
       return lines.map { $0.split(separator: "|").map(String.init) }
     }
     let report = try rows(["analyze", "-", "--seed", "2", "--evidence", "quick"])
-    let bench = try rows(["bench", "--system", "-", "--seed", "2", "--format", "markdown"])
-    try #require(report.count > 4 && bench.count >= report.count)
-    let columns = try report[0].map { try #require(bench[0].firstIndex(of: $0)) }
-    #expect(report == bench.prefix(report.count).map { row in columns.map { row[$0] } })
-    #expect(report[2][0] == " **Raft** ")
-    let latency = try #require(Double(report[2][1].filter { $0.isNumber || $0 == "." }))
+    let bench = try rows([
+      "bench", "--system", "-", "--seed", "2", "--format", "markdown", "--rounds", "1",
+    ])
+    try #require(report.count == 4 && bench.count == 4)
+    #expect(report == bench.map { Array($0.dropLast()) })
+    #expect(bench[0].last == " CPU " && bench[3].last?.contains(" ns") == true)
+    let latency = try #require(Double(report[3][1].filter { $0.isNumber || $0 == "." }))
     #expect((20.0...27).contains(latency), "a commit must wait for another region")
   }
 
-  @Test func `bench prints the figures of a proposal, and verify accepts them`() throws {
-    let spec = "Tests/Fixtures/designs/view-counts.yaml"
-    func table(_ arguments: [String]) throws -> [Substring] {
-      try Tool.run(arguments).output.split(separator: "\n").drop { !$0.hasPrefix("| Option |") }
-        .prefix { $0.hasPrefix("|") }.map(\.self)
-    }
+  @Test func `verify accepts the figures of a proposal under their own seed`() throws {
+    let spec = "Tests/Fixtures/designs/outgoing-webhooks.yaml"
     let analyze = ["analyze", spec, "--evidence", "quick"]
-    let bench = ["bench", "--system", spec, "--format", "markdown"]
-    let proposal = try table(analyze + ["--seed", "2"])
-    #expect(proposal.count == 4 && proposal[2].hasPrefix("| **Buffer for 30 s** |"))
-    #expect(try table(bench + ["--seed", "2"]) == proposal && table(bench) != proposal)
-
     let folder = try TemporaryFolder()
     let saved = folder.url.appending(path: "report.json")
     let json = try Tool.run(analyze + ["--seed", "2", "--format", "json"]).output

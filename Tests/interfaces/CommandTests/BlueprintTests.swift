@@ -68,7 +68,7 @@ import Testing
     let target = try Tool.run("design", "-", input: Self.receipts).output
     let report = try Tool.run("analyze", "-", "--evidence", "none", input: target).output
     #expect(report.contains("**It misses** `deadline` for `receipts`"))
-    #expect(report.contains("Its blueprints miss 1 need.") && !report.contains("Change nothing"))
+    #expect(!report.contains("No changes are needed"))
     let review = try Tool.run("review", "-", "--evidence", "none", input: target).output
     #expect(review.contains("**It misses** `deadline`") && !review.contains("**Approve.**"))
   }
@@ -150,7 +150,7 @@ import Testing
   }
 
   @Test func `a deadline is missed if the peak exceeds the quota`() throws {
-    #expect(try proposal(Self.jobs).contains("| `deadline: 5m` for `jobs` | Met |"))
+    #expect(try !proposal(Self.jobs).contains("`deadline: 5m`"))
     let overloaded = try proposal(
       Self.jobs.replacing("rate: 5/s", with: "rate: 60/s, per_day: 1000"))
     #expect(overloaded.contains("| `deadline: 5m` for `jobs` | **Missed** |"))
@@ -181,7 +181,7 @@ import Testing
     let report = try proposal(saga + "operations: {tenants.run: {requirements: {deadline: 45m}}}")
     #expect(report.contains("| `deadline: 45m` for `tenants.run` | Not designed |"))
     let opening = report.components(separatedBy: "\n## ")[0]
-    #expect(opening.contains("- **Not designed:** `deadline: 45m` for `tenants.run`."))
+    #expect(opening.contains("**Not designed:** `deadline: 45m` for `tenants.run`."))
   }
 
   @Test func `all data of a use stays in the tenant's home`() throws {
@@ -195,7 +195,10 @@ import Testing
 
   @Test func `own hardware gets no managed service, and a CDN is billed for its traffic`() throws {
     #expect(try !fixture("staff-chat").contains("| Managed "))
-    #expect(try fixture("video-publishing").contains(/\| `cdn` \|[^|]* served/))
+    let full = try Tool.run(
+      "analyze", Tool.root.appending(path: "Tests/Fixtures/blueprints/video-publishing.yaml").path,
+      "--detail", "full", "--evidence", "none")
+    #expect(full.output.contains(/\| `cdn` \|[^|]* served/))
   }
 
   @Test

@@ -91,8 +91,10 @@ import Testing
   }
 
   @Test func `the page of a proposal is unfolded, and has charts and the fault grid`() throws {
-    let page = try Tool.run("analyze", Self.starter, "--format", "html", "--evidence", "quick")
-      .output
+    let page = try Tool.run(
+      "analyze", Self.starter, "--format", "html", "--evidence", "quick", "--detail", "full"
+    )
+    .output
     #expect(page.contains("Dependency faults") && page.contains("class=\"bars"))
     #expect(!page.contains("<summary><h2"))
   }

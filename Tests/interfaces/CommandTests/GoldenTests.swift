@@ -73,7 +73,7 @@ import TestScale
           #/(?s)\n(\| you asked.*?)\n\n/#,
         ]
       ),
-      ("finding", [#/(?s)\n[#]{3} 1\. (.*?)\n\*\*Cost/#]),
+      ("finding", [#/(?s)\n[#]{3} 1\. (.*?)\n[#]{2,3} /#]),
     ]
     try #require(specs.count == excerpts.count)
     var expected = readme

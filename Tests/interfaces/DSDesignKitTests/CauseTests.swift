@@ -33,8 +33,8 @@ struct CauseTests {
     #expect(steps(result).count == 1 && step.places.map(\.subject) == ["hold"])
     #expect(step.changes.flatMap(\.edits) == ["operations.hold.writes.loan.from: asked"])
     #expect(step.consequencesParagraph?.contains("`ledger`") == true)
-    let text = try result.report()
-    #expect(text.contains("account") && !text.contains(/[a-z]@[a-z]/))
+    let text = try result.report(options: .init(detail: .full))
+    #expect(text.contains("`ledger`") && !text.contains(/[a-z]@[a-z]/))
   }
 
   @Test func `a folded finding stays in JSON and SARIF, with a link to its cause`() throws {

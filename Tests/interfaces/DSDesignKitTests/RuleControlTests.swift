@@ -106,7 +106,8 @@ import Testing
     let result = try analyze(text)
     let sentence = result.counts.sentence
     #expect(sentence.contains("1 accepted risk") && sentence.contains("1 suppressed finding"))
-    for format in [ReportFormat.markdown, .sarif, .github, .junit] {
+    #expect(try result.report().contains("It has 1 accepted risk and 1 suppressed finding."))
+    for format in [ReportFormat.sarif, .github, .junit] {
       let report = try result.report(format, options: .init(evidence: .none))
       #expect(report.replacing("**", with: "").contains(sentence), "\(format)")
     }

@@ -40,7 +40,8 @@ extension FuzzTarget {
   } check: { input, _, trial in
     guard let analysis = trial.report(of: input)?.0.analysis else { return }
     // Not timed: its budget is counted in events and takes many times longer than an analysis.
-    let report = Report(analysis, evidence: EvidencePlanner(analysis, depth: .quick).report())
+    var report = Report(analysis)
+    report.evidence = EvidencePlanner(report.recommendations, depth: .quick).report(for: analysis)
     trial.output("evidence", JSONReport(report).text())
   }
 
@@ -76,7 +77,7 @@ extension FuzzCheck {
   /// Renders the full report and one other format.
   fileprivate mutating func render(_ report: Report, _ json: JSONValue, _ dice: inout FuzzRandom) {
     let full = BuiltIn.analysisTemplate
-    let markdown = timed { try? MarkdownReport(report).render(full) } ?? ""
+    let markdown = timed { try? MarkdownReport(report, isFull: true).render(full) } ?? ""
     output("Markdown", markdown)
     expectSameNumbers(markdown, json)
     let triage = Triage(report.analysis.findings)
@@ -84,12 +85,7 @@ extension FuzzCheck {
     let page = HTMLReport.Files(
       page: FuzzFixtures.template("report/page.mustache"), style: "", script: "")
     let forms: [(String, () throws -> String)] = [
-      (
-        "the short report",
-        {
-          try MarkdownReport(report).renderShort(BuiltIn.shortTemplate)
-        }
-      ),
+      ("the short report", { try MarkdownReport(report).render(full) }),
       ("the page", { try HTMLReport(report, files: page).analysis(full) }),
       (
         "the review",

@@ -31,6 +31,6 @@ struct AvailabilityCeilingTests {
         operations:
           pay: {service: api, calls: [bank], from: [us], requirements: {availability: 99.9%}}
         """))
-    #expect(text.contains("availability target to less than 99.49%"))
+    #expect(text.contains("availability target of this operation to less than 99.49%"))
   }
 }

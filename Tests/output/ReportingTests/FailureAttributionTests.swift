@@ -5,7 +5,7 @@ import Testing
 /// The failure table attributes each outage and data loss to the component that causes it.
 struct FailureAttributionTests {
   private func summary(_ spec: String) throws -> String {
-    try Sample.short(Sample.report("dsdesign: 1\nsystem: {name: Shop}\n" + spec))
+    try Sample.failures(Sample.report("dsdesign: 1\nsystem: {name: Shop}\n" + spec))
   }
 
   @Test func `a health check fails where the instances cannot reach the leader`() throws {
@@ -18,8 +18,8 @@ struct FailureAttributionTests {
       data: {page: {store: db}}
       operations: {show: {service: api, reads: [page], reads_from: follower, from: [s]}}
       """)
-    #expect(text.contains("| region `r` | `show`: down (health check) |"))
-    #expect(text.contains("| network partition `r–s` | `show`: down (health check) |"))
+    #expect(text.contains("egion `r` | `show`: down (health check)"))
+    #expect(text.contains("| Network partition `r–s` | `show`: down (health check) |"))
   }
 
   @Test func `a poller that copies from a follower does not need the leader`() throws {
@@ -38,13 +38,13 @@ struct FailureAttributionTests {
           reads_from: follower
           writes: [page]
       """)
-    #expect(text.contains("| zone `r/b` | `copy`: down unless reads fall back to the leader |"))
-    #expect(text.contains("| region `r` | `copy`: down | – |"))
+    #expect(text.contains("| Zone `r/b` | `copy`: down unless reads fall back to the leader |"))
+    #expect(text.contains("| Region `r` | All operations: down. You did not ask to survive this |"))
   }
 
   @Test(arguments: [
-    ("polls: {data: page}, writes: [page]", "`job` (after a manual failover)"),
-    ("polls: {data: page, cursor: timestamp}, steps: [{do: index, writes: [page]}]", "–"),
+    ("polls: {data: page}, writes: [page]", "The latest writes to `db`, if a replica is promoted"),
+    ("polls: {data: page, cursor: timestamp}, steps: [{do: index, writes: [page]}]", "None"),
   ])
   func `a poller needs its source, and writes to it unless it has a cursor`(
     work: String, loss: String
@@ -58,7 +58,7 @@ struct FailureAttributionTests {
       data: {page: {stores: [db, lake]}}
       operations: {job: {\(work)}}
       """)
-    #expect(text.contains("| zone `r/a` | `job`: down | \(loss) |"))
+    #expect(text.contains("zone `r/a` | `job`: down | \(loss) |"))
   }
 
   @Test(arguments: [3, 1])
@@ -76,11 +76,12 @@ struct FailureAttributionTests {
       data: {page: {store: db}}
       operations: {save: {writes: [page], publishes: {Saved: {to: log, via: outbox}}}}
       """)
-    #expect(text.contains("| zone `r/a` | `save`: down |") && !text.contains("| zone `r/b`"))
+    #expect(text.contains("zone `r/a` | `save`: down |") && !text.contains("one `r/b`"))
   }
 
   @Test(arguments: [
-    ("dynamodb", "`save` (if the outage is permanent)"), ("cloudflare-kv", "`save`: unknown"),
+    ("dynamodb", "`db`, if it never returns and no backup is elsewhere"),
+    ("cloudflare-kv", "Unknown for `save`"),
   ])
   func `a managed store is lost with the only region, unless it may span regions`(
     product: String, loss: String
@@ -93,6 +94,6 @@ struct FailureAttributionTests {
       data: {page: {store: db}}
       operations: {save: {service: api, writes: [page]}}
       """)
-    #expect(text.contains("| region `r` | `save`: down | \(loss) |"))
+    #expect(text.contains("You did not ask to survive this | \(loss) |"))
   }
 }

@@ -21,9 +21,9 @@ struct FailureConditionTests {
     """
 
   @Test func `the summary qualifies lost followers and manual failovers`() throws {
-    let text = try Sample.short(Sample.report(Self.system))
-    #expect(text.contains("| zone `r/b` | `show`: down unless reads fall back to the leader |"))
-    #expect(text.contains("| `save` (after a manual failover) |"))
+    let text = try Sample.failures(Sample.report(Self.system))
+    #expect(text.contains("| Zone `r/b` | `show`: down unless reads fall back to the leader |"))
+    #expect(text.contains("| The latest writes to `db`, if a replica is promoted |"))
   }
 
   @Test func `a lock store that no operation is known to use is listed as omitted`() throws {

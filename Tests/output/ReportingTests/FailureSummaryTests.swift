@@ -35,8 +35,7 @@ struct FailureSummaryTests {
 
   @Test func `an unclean election loses nothing while an in-sync replica is left`() throws {
     let text = try Self.text(settings: ", unclean.leader.election.enable: true")
-    #expect(text.contains("| zone `r/a`, `r/b` or `r/c` | `take`: down for 9 s | – |"))
-    #expect(text.contains("| region `r` | `take`: down | `take` (if the outage is permanent) |"))
+    #expect(text.contains("`r/a`, `r/b` or `r/c` | `take`: down for about 9 s | None |"))
   }
 
   @Test func `a partition loses conflicting writes only if both sides accept them`() throws {

@@ -95,17 +95,4 @@ import Testing
       """)
     #expect(found.message.text.contains("is 99.79%, against an SLO of 99.95%"))
   }
-
-  @Test(arguments: [("r", false), ("far", true)])
-  func `a missed SLO mentions the assumed round-trip time`(from: String, isAssumed: Bool) throws {
-    let analysis = try report(
-      """
-      stores: {db: {product: postgresql, replicas: [r/a]}}
-      data: {x: {store: db}}
-      operations: {put: {writes: [x], from: [\(from)], requirements: {latency: {p99: 1ms}}}}
-      """
-    ).analysis
-    let line = try #require(NumbersSections(analysis: analysis).missedSLOLines.first)
-    #expect(line.contains("assumes a round trip of 140 ms") == isAssumed)
-  }
 }

@@ -78,8 +78,7 @@ import Testing
       String($0.output.2).replacing(#/<[^>]*>/#, with: "")
     }
     #expect(found[0] == HTMLText.escape(report.analysis.description.system.value.name.value))
-    #expect(found[1] == "Findings", "findings come first")
-    #expect(found[2...].sorted() == (headings[1...] + ["References"]).sorted())
+    #expect(found[1...] == headings[1...] + ["References"])
     let rows = document.blocks.reduce(0) { sum, block in
       if case .table(_, let rows) = block { sum + rows.count } else { sum }
     }
@@ -152,7 +151,7 @@ import Testing
   @Test func `findings are tagged with their severity and affected operations`() throws {
     let page = try Rendered.page("order-platform")
     let options = page.matches(of: #/<option value="([0-9]+)">([^<]*)</#).map(\.output)
-    #expect(options.count == 10)
+    #expect(options.count == 5)
     let names = Dictionary(
       options.map { (String($0.1), String($0.2)) }, uniquingKeysWith: { first, _ in first })
     func concerned(_ rule: String) throws -> [String] {
@@ -168,13 +167,11 @@ import Testing
     #expect(
       try concerned("unfenced-automatic-failover")
         == ["place-order", "ship-order", "return-goods", "view-orders"])
-    let sections = page.components(of: "<details class=\"finding ")
-    #expect(page.components(of: "<tr data-severity=") == sections)
-    #expect(page.components(of: "<form class=\"filter\" hidden=\"\"") == 2)
+    #expect(page.components(of: "<form class=\"filter\" hidden=\"\"") == 1)
   }
 
   @Test func `each cell of the failure table has a class that matches its text`() throws {
-    let page = try Rendered.page("order-platform")
+    let page = try Rendered.reviewPage("order-platform")
     for (style, words) in [
       ("good", "up|recovers"), ("aged", "stale reads"), ("lost", "<strong>data loss</strong>"),
       ("partly", "<strong>down</strong> in"),
@@ -207,7 +204,7 @@ import Testing
     #expect(page.utf8.count < 1_000_000)
     #expect(page.contains("22 more regions not shown."))
     #expect(page.contains("and 52 more"))
-    #expect(page.components(of: "<option value=\"4") == 2)
+    #expect(page.components(of: "<option value=\"4") == 1)
   }
 
   @Test func `a spec without locations has no map`() throws {

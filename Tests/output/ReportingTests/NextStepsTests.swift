@@ -4,29 +4,17 @@ import Testing
 
 @testable import Reporting
 
-/// The next steps match the plan and can be taken right away.
+/// The next steps of the JSON report match the plan and can be taken right away.
 @Suite struct NextStepsTests {
-  private static func sections(_ report: Report) throws -> (plan: [Substring], next: [Substring]) {
-    let lines = try Sample.markdown(report).split(separator: "\n")
-    let plan = try #require(lines.firstIndex { $0 == "## Implementation Steps" })
-    let findings = try #require(lines.firstIndex { $0 == "## Trade-offs and Considerations" })
-    let next = try #require(lines.firstIndex { $0 == "## Next Steps" })
-    return (Array(lines[plan..<findings]), Array(lines[next...]))
+  private static func next(_ report: Report) -> [String] {
+    NextSteps(report: report, text: \.sentence, plain: { $0 }, name: { "`\($0)`" }).steps
   }
 
   @Test(arguments: Sample.starters)
-  func `the first step is the plan step that fixes the most severe finding`(_ starter: String)
-    throws
-  {
+  func `the first step fixes the most severe finding`(_ starter: String) throws {
     let report = try Sample.starter(starter)
-    let (plan, next) = try Self.sections(report)
-    let firstStep = try #require(next.first { $0.hasPrefix("- First: ") }).trimmingPrefix(
-      "- First: ")
-    #expect(plan.contains("  - \(firstStep)"), "\(firstStep)")
-    #expect(!plan.contains { $0.hasPrefix("1. **") })
     let finding = try #require(report.analysis.findings.max { $0.rule.severity < $1.rule.severity })
-    let worst = "`\(finding.rule.id)`"
-    #expect(firstStep.contains(worst))
+    #expect(Self.next(report)[0].contains("`\(finding.rule.id)`"))
   }
 
   @Test func `setting changes come before code changes`() throws {
@@ -35,32 +23,32 @@ import Testing
   }
 
   @Test func `a finding that the first step fixes is not repeated`() throws {
-    let next = try Self.sections(Sample.starter("order-platform")).next
-    let first = next.filter { $0.hasPrefix("- First") || $0.hasPrefix("- Then") }
+    let next = try Self.next(Sample.starter("order-platform"))
+    let first = next.filter { $0.hasPrefix("First") || $0.hasPrefix("Then") }
     #expect(first.count == 3)
     #expect(first.count { $0.contains("`orders-db`") && $0.contains("loses-writes`") } == 1)
   }
 
   @Test func `the most severe remaining findings are listed`() throws {
-    let next = try Self.sections(Sample.starter("order-platform")).next
-    let rest = try #require(next.first { $0.hasPrefix("- Most severe remaining findings: ") })
+    let next = try Self.next(Sample.starter("order-platform"))
+    let rest = try #require(next.first { $0.hasPrefix("Most severe remaining findings: ") })
     #expect(rest.contains("(`") && !rest.contains("retry storm"))
     #expect(!rest.contains("replication is asynchronous"))
   }
 
   @Test func `a design without findings has no first step`() throws {
-    let next = try Self.sections(
+    let next = try Self.next(
       Sample.report("dsdesign: 1\nsystem: {name: Shop}\noperations: {look: {}}")
-    ).next
-    #expect(!next.contains { $0.hasPrefix("- First") })
-    #expect(next.contains { $0.hasPrefix("- No urgent problems.") })
+    )
+    #expect(!next.contains { $0.hasPrefix("First") })
+    #expect(next.contains { $0.hasPrefix("No urgent problems.") })
   }
 
   @Test(arguments: [("399ms", true), ("100ms", false)])
   func `a missed SLO is reported even if no rule fires`(
     callee: String, isMissed: Bool
   ) throws {
-    let next = try Self.sections(
+    let next = try Self.next(
       Sample.report(
         """
         dsdesign: 1
@@ -73,8 +61,8 @@ import Testing
           look:
             {service: shop, calls: [bank], from: [r], timeout: 3s, requirements: {latency: {p99: 400ms}}}
         """)
-    ).next
-    #expect(next.contains { $0.hasPrefix("- `look` is estimated to miss its") } == isMissed)
+    )
+    #expect(next.contains { $0.hasPrefix("`look` is estimated to miss its") } == isMissed)
   }
 
   @Test func `a step shows only the first sentence of a fix`() {

@@ -41,13 +41,12 @@ import Testing
   @Test func `an infeasible availability SLO is shown with its calculation`() throws {
     let text = try Sample.markdown(Sample.report(Self.system))
     #expect(text.contains("`pay` must be more available than a service that it waits for"))
-    #expect(text.contains("lower the availability target to less than 99.5%"))
+    #expect(text.contains("lower the availability target of this operation to less than 99.5%"))
     #expect(text.contains("respond with `pending`"))
   }
 
   @Test func `each failure has a column, and estimates list their assumptions`() throws {
-    let text = try Sample.markdown(Sample.report(Self.system))
-    #expect(text.contains("### Failure impact"))
+    let text = try ReviewTests.document(Sample.report(Self.system))
     #expect(text.contains("| region `us` |"))
     #expect(text.contains("**down** in `eu`"))
     #expect(text.contains("recovers with its data"))
@@ -56,7 +55,7 @@ import Testing
   }
 
   @Test func `a failure names the stores if they lose different things`() throws {
-    let text = try Sample.markdown(
+    let text = try ReviewTests.document(
       Sample.report(
         """
         dsdesign: 1
@@ -77,11 +76,6 @@ import Testing
       text.contains(
         "Without the replica in `us/b`, a write to `kept` waits for the one in `eu/a` and takes 76 ms instead of"
       ))
-  }
-
-  @Test func `a lease outage estimate includes its assumptions`() throws {
-    let text = try Rendered.markdown("order-platform")
-    #expect(text.contains("plus an assumed 2 s for the next holder to start"))
   }
 
   @Test func `the JSON has the conflict with its values and the heat map cells`() throws {

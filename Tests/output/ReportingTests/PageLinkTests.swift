@@ -30,11 +30,10 @@ import Testing
     for target in ["finding-1", "section-5"] { #expect(page.contains("<a href=\"#\(target)\">")) }
   }
 
-  @Test func `a report links each rule and top entry to its card`() throws {
+  @Test func `a report links each rule, and each step of its decisions, to its card`() throws {
     let report = try Sample.starter("order-platform")
     let page = try HTMLReportTests.page(report)
-    let header = try #require(page.components(separatedBy: "</header>").first)
-    for number in 1...3 { #expect(header.contains("<a href=\"#finding-\(number)\"><strong>")) }
+    #expect(page.contains(/<td[^>]*>[^\n]*<a href="#finding-1">/))
     let outside = page.replacingOccurrences(
       of: #"(?s)<details class="finding.*</details>\n</section>"#, with: "",
       options: .regularExpression)

@@ -11,7 +11,7 @@ import Testing
   }
 
   @Test func `a migration lists only the subjects that its steps apply to`() throws {
-    let text = try Sample.markdown(
+    let text = try ReviewTests.document(
       Sample.report(
         """
         dsdesign: 1
@@ -28,8 +28,8 @@ import Testing
         """))
     let way = "### From *asynchronous replication* to "
     #expect(Self.count(way, in: text) == 2)
-    #expect(text.contains("\(way)*synchronous replication*: `one` and `two`\n"))
-    #expect(text.contains("\(way)*in-sync replica (ISR) replication*: `log`\n"))
+    #expect(text.contains("\(way)*synchronous replication*: `one` and `two`"))
+    #expect(text.contains("\(way)*in-sync replica (ISR) replication*: `log`"))
     #expect(Self.count("for one database role first", in: text) == 1)
   }
 
@@ -49,13 +49,6 @@ import Testing
       $0.option.title == "Broker transaction" && $0.current == $0.choice
     }
     #expect(used.count == 2)
-  }
-
-  @Test func `each revisit condition appears once`() throws {
-    let text = try Rendered.markdown("order-platform")
-    #expect(Self.count("partitions make `place-order` unavailable for longer", in: text) == 1)
-    #expect(
-      Self.count("you add an invariant on `cart` that merging cannot preserve", in: text) == 1)
   }
 
   @Test(arguments: Sample.starters)

@@ -44,9 +44,8 @@ import Testing
     // The model checker supplies the fix that merges the changes.
     let report = try Sample.verified(Sample.starter("order-platform").analysis.facts.file)
     let steps = Review(report).plan.phases.flatMap(\.steps).map(\.text)
-    let merge = try #require(steps.firstIndex { $0.contains("CRDT") })
-    let deploy = try #require(steps.firstIndex { $0.contains("Deploy `checkout`") })
-    #expect(merge < deploy)
+    let deploy = try #require(steps.first { $0.contains("Deploy `checkout`") })
+    #expect(deploy.contains(/First fix .* in `cart`/), "\(deploy)")
   }
 
   @Test func `a missed SLO gets no step of its own if another step removes it`() throws {
@@ -58,19 +57,5 @@ import Testing
   @Test func `the default report does not list the choices that are kept`() throws {
     let text = try Sample.short(Sample.starter("social-feed"))
     #expect(!text.contains("No alternative is proposed"))
-  }
-
-  @Test func `the target table qualifies a missed SLO`() throws {
-    let distant = """
-      dsdesign: 1
-      system: Notes
-      topology: {regions: {east: [a], west: [a]}, links: [{between: [east, west], rtt: 70ms}]}
-      services: {app: {runs_in: [east, west]}}
-      stores: {db: {product: postgresql, replicas: [east/a]}}
-      data: {cash: {store: db, class: money}}
-      operations:
-        pay: {service: app, from: west, reads: cash, writes: cash, guard: none, requirements: {latency: {p99: 40ms}}}
-      """
-    #expect(try Sample.short(Sample.report(distant)).contains("(misses its SLO)"))
   }
 }

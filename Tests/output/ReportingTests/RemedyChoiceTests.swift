@@ -72,7 +72,7 @@ struct RemedyChoiceTests {
       operations:
         leave: {service: api, from: [us], writes: {login: {update: delete}}, settings: {write_consistency: \(level)}}
       """)
-    let choices = ChoiceSection.all(in: report.analysis, prose: Prose(report.analysis))
+    let choices = ChoiceSection.all(in: report, prose: Prose(report.analysis))
     #expect(
       choices.map { $0.reason.contains("write_consistency: \(level)") }
         == (level == "LOCAL_QUORUM" ? [] : [true]))

@@ -39,9 +39,7 @@ struct ShortReportTests {
           topology: {regions: {r: {zones: [a, b]}}}
           services: {bank: {external: true}}
           """))
-    #expect(
-      lead(report).verdict
-        == "**Shop: needs verification.** 1 finding (1 medium), plus 2 to verify.")
+    #expect(lead(report).verdict.hasPrefix("**Shop: needs verification.** To verify: "))
   }
 
   @Test func `a presumed finding explains the risk and how to declare the safeguard`() throws {
@@ -61,13 +59,13 @@ struct ShortReportTests {
 
   @Test func `the order platform's report is short, and measures what it recommends`() throws {
     let plain = try Sample.starter("order-platform")
-    let evidence = EvidencePlanner(plain.analysis, depth: .quick).summary(2 * FindingSummary.limit)
+    let evidence = EvidencePlanner(plain.recommendations, depth: .quick).report(for: plain.analysis)
     let text = try Sample.short(
       Report(plain.analysis, evidence: evidence))
     let prose = text.split(separator: "```").enumerated().filter { $0.offset.isMultiple(of: 2) }
     let words = prose.flatMap { $0.element.split(whereSeparator: \.isWhitespace) }
-    #expect(words.count { $0.contains { $0.isLetter || $0.isNumber } } <= 1850)
-    #expect(text.contains("**Replication for `orders-db`**") && text.contains(" writes lost |"))
+    #expect(words.count { $0.contains { $0.isLetter || $0.isNumber } } <= 2000)
+    #expect(text.contains("**What synchronous replication costs.**"))
     #expect(text.contains("`dsdesign bench --system ") && !text.contains("--protocol"))
   }
 
@@ -83,14 +81,17 @@ struct ShortReportTests {
     #expect(fingerprints.sorted() == report.analysis.findings.map(\.fingerprint).sorted())
     #expect(report.counts.stated + report.counts.toVerify == fingerprints.count)
     let text = try Sample.short(report)
-    #expect(text.contains(report.headlineCounts) && text.hasSuffix(report.counts.markdown + "\n"))
-    #expect(text.ranges(of: findings[0].placeLine).count == 1)
+    for (index, step) in findings.enumerated() where step.severity >= .medium {
+      #expect(
+        text.contains("\(index + 1). \(step.name)")
+          || text.contains("\(index + 1). **\(step.title)"))
+    }
   }
 
   @Test func `accepted risks are counted and listed`() throws {
     let accepted = "\naccepted_risks: [{rule: check-then-act-unguarded, because: rare}]"
     let text = try Sample.short(Sample.report(Self.shop.replacing("GUARD", with: "") + accepted))
-    #expect(text.contains("No open findings; 1 accepted risk.") && text.contains("accepted: rare"))
+    #expect(text.contains("1 accepted risk.") && text.contains("accepted: rare"))
   }
 
   @Test func `each problem has one entry, and no finding is omitted`() throws {

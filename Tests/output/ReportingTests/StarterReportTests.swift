@@ -10,7 +10,7 @@ import Testing
   func `each of three regions is partitioned, and those with the same outcome share a column`()
     throws
   {
-    let text = try Sample.markdown(
+    let text = try ReviewTests.document(
       Sample.report(
         """
         dsdesign: 1
@@ -32,20 +32,9 @@ import Testing
     let analysis = try Sample.starter("iot-telemetry").analysis
     let index = try #require(analysis.operations.firstIndex { $0.subject.name == "raise-alarm" })
     #expect(analysis.numbers.operations[index].losses.contains { $0.outcome.isStarved })
-    let text = try Rendered.markdown("iot-telemetry")
+    let text = try Rendered.fullReview("iot-telemetry")
     #expect(text.contains(" and `raise-alarm` | **no new messages** | down for 9 s |"))
     #expect(text.contains("`readings-log` and `readings` acknowledge writes before flushing them"))
-  }
-
-  @Test(arguments: Sample.starters)
-  func `findings at a glance are sorted by severity`(starter: String) throws {
-    let text = try Rendered.markdown(starter)
-    let order = ["critical", "high", "medium", "low", "note"]
-    let rows = text.split(separator: "\n").compactMap { line in
-      order.firstIndex { line.hasPrefix("| \($0) ") }
-    }
-    #expect(rows == rows.sorted())
-    #expect(!rows.isEmpty)
   }
 
   @Test(arguments: [
@@ -53,7 +42,6 @@ import Testing
       "payments-ledger", "rejected as a duplicate, the later steps may still be unfinished",
       "so acknowledge it and stop"
     ),
-    ("payments-ledger", "background job look up that reference", "finish it in the same way"),
     ("payments-ledger", "Synchronous replication (in use)", "a leader and a majority"),
     (
       "payments-ledger", "Assign sequence numbers to `journal-entry` after commit",
@@ -64,12 +52,12 @@ import Testing
       "`invite-member` requests to the new path"
     ),
     (
-      "collaborative-editor", "Conditional writes without a lock",
+      "collaborative-editor", "fence the previous holder",
       "Enable pre-vote"
     ),
     ("social-feed", "LWW-element set", "Shorten the expiry"),
     (
-      "settlement-network", "Lower the availability SLO",
+      "settlement-network", "Lower the availability target",
       "without waiting for the services it calls"
     ),
   ])
@@ -78,7 +66,7 @@ import Testing
   )
     throws
   {
-    let text = try Rendered.markdown(starter)
+    let text = try Rendered.fullReview(starter)
     #expect(text.contains(right) && !text.contains(wrong))
   }
 }

@@ -25,7 +25,7 @@ struct StatementTests {
       services: {up: {external: true}}
       operations: {go: {calls: [up], retries: {attempts: unbounded, backoff: constant}}}
       """)
-    let patch = try #require(ShortReport(report).findings.compactMap(\.patch).first)
+    let patch = try #require(MarkdownReport(report).steps.compactMap(\.patch).first)
     #expect(
       patch.ranges(of: "@@ ").count == 1 && patch.contains("backoff: exponential, jitter: true"))
   }
@@ -83,7 +83,7 @@ struct StatementTests {
     let row = OperationRows(analysis: report.analysis).rows.first { $0.name == "compact-document" }
     #expect(row?.verdict == "**high** risk in `compaction-leader`")
     let tree = try #require(
-      ShortReport(report).findings.first { $0.rules.contains("last-writer-drops-members") })
+      MarkdownReport(report).steps.first { $0.rules.contains("last-writer-drops-members") })
     #expect(tree.changes.flatMap(\.edits) == ["data.folder-tree.conflict: merge"])
   }
 

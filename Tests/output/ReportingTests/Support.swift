@@ -60,7 +60,12 @@ enum Sample {
   }
 
   static func short(_ report: Report) throws -> String {
-    try MarkdownReport(report).renderShort(template("short"))
+    try MarkdownReport(report).render(template("analysis"))
+  }
+
+  /// The full report, whose failure table merges and omits nothing.
+  static func failures(_ report: Report) throws -> String {
+    try MarkdownReport(report, isFull: true).render(template("analysis"))
   }
 
   static func partials() throws -> [String: String] {
@@ -87,7 +92,7 @@ enum Sample {
   static func starter(_ name: String) throws -> Report { try starterReports(name) }
 
   static func markdown(_ report: Report) throws -> String {
-    try MarkdownReport(report).render(template("analysis"))
+    try MarkdownReport(report, isFull: true).render(template("analysis"))
   }
 
   static let starters = [

@@ -18,7 +18,7 @@ struct TypedFixTests {
     var file = try Sample.file(path)
     for _ in 0..<20 {
       let report = try Sample.verified(file)
-      let serious = ShortReport(report).findings.filter { $0.severity >= .high }
+      let serious = MarkdownReport(report).steps.filter { $0.severity >= .high }
       let fixes = serious.flatMap(\.changes).flatMap(\.fixes).map(\.fix)
       guard let batch = report.fixChecker.scopes.value.batches(fixes).first else {
         // Only the user can relax a requirement.

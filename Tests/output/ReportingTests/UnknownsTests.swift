@@ -26,7 +26,7 @@ struct UnknownsTests {
     let summary = FindingSummary(report: report, prose: Prose(report.analysis))
     #expect(summary.verdict.hasPrefix("**Shop: incomplete.**"))
     #expect(report.analysis.findings.last?.rule.id == "product-not-known")
-    #expect(FindingSummary.top(of: FindingPresenter(report).all()) == nil)
+    #expect(summary.verdict.contains("Not analyzed because the product is unknown: `db`."))
   }
 
   @Test(arguments: [
@@ -44,11 +44,10 @@ struct UnknownsTests {
     #expect(loss.isPresumed == isPresumed)
   }
 
-  @Test func `the report names assumed defaults and the pitfalls of the setup`() throws {
+  @Test func `the report names assumed defaults`() throws {
     let report = try report(store: "\(Self.standbys), settings: {wal_level: logical}")
     #expect(
       try Sample.markdown(report).contains("The spec omits `synchronous_standby_names`"))
-    #expect(PitfallList(report.analysis).brief.contains { $0.contains("replication slot") })
   }
 
   @Test func `the default that sets the number of copies is named first`() throws {

@@ -8,7 +8,7 @@ import Verification
 
 struct VerdictTests {
   /// A spec with one store and six operations whose requirements are chosen at random.
-  private static func generated(seed: UInt64) -> String {
+  static func generated(seed: UInt64) -> String {
     var state = seed
     func pick(_ choices: String...) -> String {
       state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
@@ -83,7 +83,6 @@ struct VerdictTests {
       let spec = Self.generated(seed: seed)
       let analysis = try Sample.report(spec).analysis
       let rows = OperationRows(analysis: analysis).rows
-      let missedSLOs = NumbersSections(analysis: analysis).missedSLOLines.joined()
       for (index, operation) in analysis.operations.enumerated() {
         let name = operation.subject.name
         // A finding on the store, the service or the data can explain an operation's problem.
@@ -105,7 +104,7 @@ struct VerdictTests {
           let least: Severity = operation.missing.isEmpty || isSpecified ? .medium : .low
           #expect(severities.contains { $0 >= least }, "\(name) in\n\(spec)")
         }
-        if missedSLOs.contains("`\(name)`") {
+        if status.contains("SLO missed") {
           #expect(severities.contains { $0 >= .low }, "\(name) in\n\(spec)")
         }
       }
@@ -121,9 +120,9 @@ struct VerdictTests {
     let verification = analysis.verification
     let report = Report(analysis)
     let verdict = FindingSummary.verdict(of: report)
-    #expect(verdict.hasPrefix("**Generated: incomplete.** No findings. The spec does not say "))
+    #expect(verdict.hasPrefix("**Generated: incomplete.** The spec does not say "))
     #expect(
-      verdict.contains(
+      AnalysisScope(report).text.contains(
         ". \(Coverage(verification).sentence) Not checked: the consistency of `show`"))
   }
 

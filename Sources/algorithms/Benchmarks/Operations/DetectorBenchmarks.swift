@@ -1,6 +1,22 @@
 import ReferenceAlgorithms
 
 extension OperationBenchmarks {
+  static let missedHeartbeats = AlgorithmBenchmarks(
+    "missed-heartbeats", "Recording a heartbeat, and checking it against a fixed timeout.",
+    by: "members", [1]
+  ) { _ in
+    let monitor = { @Sendable in MissedHeartbeats(interval: 1_000_000_000, missed: 3) }
+    return BenchmarkSubject([
+      OperationBenchmark("heartbeat", state: monitor) { monitor, count in
+        for beat in 0..<count {
+          let now = Int64(beat) * 1_000_000_000
+          keep(monitor.suspects(at: LocalTime(nanoseconds: now + jitter(beat))))
+          monitor.recordHeartbeat(at: LocalTime(nanoseconds: now))
+        }
+      }
+    ])
+  }
+
   static let phiAccrual = AlgorithmBenchmarks(
     "phi-accrual", "Recording a heartbeat, and computing φ with the exact normal tail.",
     by: "intervals", [10, 100, 1_000]

@@ -2,8 +2,8 @@
 package enum OperationBenchmarks {
   /// All operation benchmarks, in the order in which tables list them.
   package static let all: [AlgorithmBenchmarks] =
-    clocks + convergentStates + [phiAccrual, raft, multiPaxos, pbft, twoPhaseCommit, lease, saga]
-    + [outbox]
+    clocks + convergentStates + [missedHeartbeats, phiAccrual, raft, multiPaxos, pbft]
+    + [primaryBackup, leaderlessQuorum, twoPhaseCommit, lease, saga, outbox]
 
   /// An empty loop, which measures the overhead of the harness.
   package static let harness = AlgorithmBenchmarks(

@@ -19,7 +19,7 @@ public struct FailureCase: Sendable, Hashable {
   public internal(set) var isExpected = false
   /// The name of the affected store or service, if the failure is limited to one node of that
   /// component or to the only zone in which it runs.
-  var component: String?
+  package var component: String?
   var isLeader = false
 }
 
@@ -78,6 +78,8 @@ public struct FailureOutcome: Sendable, Hashable {
   public var loses: DataLoss?
   /// The data loss in each store. The array is empty if all stores have the same loss.
   public internal(set) var losesIn: [StoreLoss] = []
+  /// The data loss in each store, even if it is the same in all.
+  package var storeLosses: [StoreLoss] = []
   /// Whether the caches that the operation reads are empty after they restart.
   public var isCold = false
   /// Whether a power loss discards data that this operation reads and other operations wrote, even

@@ -583,7 +583,7 @@ final class SurvivalModel {
       if regional.contains(index) { loss = .everyCopy }
       return loss.map { FailureOutcome.StoreLoss(store: names[index], loses: $0) }
     }
-    outcome.loses = losses.map(\.loses).max()
+    (outcome.loses, outcome.storeLosses) = (losses.map(\.loses).max(), losses)
     outcome.isLossUnknown =
       outcome.loses == nil && kept.contains { store($0, world)?.isLossUnknown == true }
     if losses.contains(where: { $0.loses != outcome.loses }) { outcome.losesIn = losses }

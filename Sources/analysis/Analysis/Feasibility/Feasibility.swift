@@ -270,7 +270,7 @@ struct FeasibilityModel: Sendable {
           " (\(ceilingText(lower)) with the \(percent(share)) assumed for \(ValueText.joined(demands.unratedCalls)))"
       }
       return (
-        "lower the availability target to less than \(ceilingText(option.ceiling))\(unrated)",
+        "lower the availability target of this operation to less than \(ceilingText(option.ceiling))\(unrated)",
         option.ceiling
       )
     case .clients: return ("", nil)
@@ -301,7 +301,8 @@ struct FeasibilityModel: Sendable {
 
   private func design(_ option: DesignOption) -> String {
     switch option.shape {
-    case .regional(let leader): " (leader and quorum in \(leader))"
+    case .regional(let leader):
+      " (leader and quorum in \(leader)\(regions.count > 1 ? ", with asynchronous replicas elsewhere" : ""))"
     case .spread(let leader): " (leader in \(leader), quorum across regions)"
     case .leaderless(let voters):
       " (leaderless, with a majority of \(voters.isEmpty ? "the regions" : ValueText.joined(voters)))"
@@ -339,6 +340,9 @@ struct FeasibilityModel: Sendable {
     }
     var text =
       "No design on this topology can provide \(ValueText.joined(parts))\(parts.count > 1 ? " at the same time" : "")"
+    if clash.contains(.latency), clash.contains(.consistency), demands.clients.count > 1 {
+      text += ", unless each item is used from one region and has its home there"
+    }
     if clash.contains(.availability), !demands.ceilingParts.isEmpty {
       text += " while the operation waits for \(ValueText.joined(demands.ceilingParts))"
     }

@@ -192,11 +192,12 @@ public struct OperationNumbers: Sendable {
       component: loss.component.map(named), isLeader: loss.isLeader)
   }
   private func named(_ outcome: FailureOutcome) -> FailureOutcome {
-    guard !outcome.losesIn.isEmpty else { return outcome }
+    guard !outcome.storeLosses.isEmpty else { return outcome }
     var outcome = outcome
-    for index in outcome.losesIn.indices {
-      outcome.losesIn[index].store = named(outcome.losesIn[index].store)
+    for index in outcome.storeLosses.indices {
+      outcome.storeLosses[index].store = named(outcome.storeLosses[index].store)
     }
+    if !outcome.losesIn.isEmpty { outcome.losesIn = outcome.storeLosses }
     return outcome
   }
 }

@@ -73,11 +73,6 @@ extension OperationInputs {
   package var recoveryMilliseconds: Double? {
     node.plan.requirements.recoveryTime?.value.inMilliseconds
   }
-  /// The lowest latency target at or above the median.
-  package var latencyTargetMilliseconds: Double? {
-    node.plan.requirements.latency?.value.entries.filter { $0.percent.fraction >= 0.5 }
-      .map(\.duration.value.inMilliseconds).min()
-  }
   /// Whether the operation can respond without its dependencies.
   package var hasFallback: Bool { node.value.fallback?.value.isPresent ?? false || node.canWait }
   /// Whether the spec says how long the operation or one of its steps takes.
@@ -123,12 +118,6 @@ package struct DataInputs: Sendable {
         && node.writers.allSatisfy { $0.plan.update.value == .increment }
   }
 
-  /// Whether every write creates a new record, so that no write overwrites another.
-  package var isAppendOnly: Bool {
-    type == .log
-      || !node.writers.isEmpty && node.writers.allSatisfy { $0.plan.update.value == .insert }
-  }
-
   /// How concurrent writes are resolved, or `nil` if the spec does not say and its stores have one
   /// writer per item.
   package var conflict: ConflictHandling? {
@@ -154,6 +143,4 @@ package struct DataInputs: Sendable {
 
 extension SimulationInputs {
   package var data: [DataInputs] { graph.data.map { DataInputs(node: $0, inputs: self) } }
-  package var coordinationNames: [String] { graph.coordination.map(\.name) }
-  package var detectionNames: [String] { graph.detections.map(\.name) }
 }

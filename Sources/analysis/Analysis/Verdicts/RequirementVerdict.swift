@@ -101,8 +101,11 @@ package struct RequirementVerdicts: Sendable {
       for (checked, verdict) in zip(operations[index].verdicts, self[index])
       where verdict.isStated && verdict.status == .notMet {
         // The other gaps come from estimates, or from failures that the operation need not survive.
+        let isSurvived =
+          verdict.event == "failover" && graph.operations[index].plan.requirements.survive != nil
         let isCertain =
           checked.status == .notMet || [.survive, .onPartition].contains(verdict.kind)
+          || verdict.kind == .dataLoss && isSurvived
         guard let threat = verdict.threat, isCertain || threat.rule.severity >= .high else {
           continue
         }

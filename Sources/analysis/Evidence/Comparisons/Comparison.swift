@@ -1,145 +1,144 @@
+import Analysis
 import Benchmarks
 
-/// One choice of a design beside its alternatives, measured on the design's own placement. All
-/// texts are plain text.
+/// The costs of a recommended option and of the one that it beats, measured on the spec's topology.
+///
+/// Names in its sentences are delimited by `ValueText.nameMarks`.
 package struct Comparison: Sendable {
-  package struct Column: Sendable {
-    package var title: String
-    /// Whether the default report shows the column.
-    package var isKey = true
-  }
-
   /// One measured value.
   package struct Figure: Sendable {
     /// The metric's ID in JSON.
     package var id: String
-    /// The value, or `nil` if there is none or if an outage outlasted the run.
-    package var value: Double?
+    package var value: Double
     package var unit: String
     package var text: String
-    /// What the value measures, if its cell has several.
-    package var label = ""
-    /// The total that a count is out of.
-    var of: Int?
     /// The simulation that produced the value; `nil` unless it ran a protocol.
     var trial: Trial?
-
-    /// Whether the figure counts lost, repeated or misordered work.
-    package var isHarm: Bool { id.hasPrefix("harm:") && value ?? 0 > 0 }
-  }
-
-  package struct Cell: Sendable {
-    package var text: String
-    package var figures: [Figure]
   }
 
   package struct Row: Sendable {
     package var title: String
-    /// The algorithm's name in `bench` and `simulate`, or else the ID of the option or variant.
+    /// The algorithm's name in `bench` and `simulate`.
     package var algorithm: String
-    /// Whether the design chooses this option. Today's option does not count as chosen while a
-    /// finding advises against it.
+    /// Whether the report recommends this option.
     package var isChosen = false
-    /// Whether the system uses this option today.
+    /// Whether the spec of an existing system uses this option.
     package var isInUse = false
     /// The locations of nodes that the option needs in addition to those in the spec.
     package var added: [String] = []
-    /// One cell for each column.
-    package var cells: [Cell]
+    /// One figure for each column, or `nil` where the option has none.
+    package var figures: [Figure?]
+    /// The operation benchmark that times the algorithm.
+    package var work: Work?
+  }
 
-    package var figures: [Figure] { cells.flatMap(\.figures) }
+  package struct Work: Sendable {
+    package var benchmark: String
+    /// The names of the operations to look for, in order of preference.
+    var operations: [String]
+    var size: Int
   }
 
   package var topic: ComparisonTopic
-  /// The name of the store, operation or other element that the choice is about.
+  /// The name of the store, operation or other element that the decision is about.
   package var subject: String
-  /// What was run, as a phrase such as `one write on 5 nodes`.
+  /// The lead, such as `What a commit in a second region costs`.
+  package var title: String
+  /// What was run, as a sentence.
   package var setup: String
-  package var columns: [Column]
-  /// The rows, with the chosen option first.
+  /// The heading of the column that names the options.
+  package var heading: String
+  package var columns: [String]
+  /// The option that loses, and then the recommended one.
   package var rows: [Row]
-  /// A sentence that the table cannot be understood without.
-  package var remark: String?
-  /// The method and its limits, one sentence each.
-  package var notes: [String] = []
-  /// The results that contradict the analysis, one sentence each.
-  package var contradictions: [String] = []
-  /// The number of the analysis's claims that the results were checked against.
-  package var checkedClaims = 0
+  /// What the figures mean for the stated requirement, as a sentence.
+  package var conclusion: String
   package var parameters: [ParameterInUse] = []
-  /// Whether a default proposal shows the comparison.
-  package var isKey = false
-  /// The ID of the pattern that a proposal's comparison is about; empty for other comparisons.
-  package var option = ""
-  /// A description of the network partition, if one is simulated.
-  var partitionText = ""
 
-  /// The chosen option's results as a sentence, followed by any contradictions.
-  package var verdict: String {
-    guard let row = rows.first(where: { $0.isChosen || $0.isInUse }) else { return remark ?? "" }
-    let results = zip(columns, row.cells).filter(\.0.isKey).map { "\($0.title): \($1.text)." }
-    return (["\(row.title)."] + results + contradictions).joined(separator: " ")
+  /// The row of the report's table of decisions that the comparison justifies.
+  package var decision: String { topic.decision }
+
+  /// The conclusion as plain text.
+  package var verdict: String { ValueText.unmarked(conclusion) }
+
+  /// The comparison as a table for a terminal.
+  package var table: BenchmarkTable {
+    let assumed = parameters.filter { $0.assumption != nil && $0.affectsTimings }
+      .map { "\($0.name) \($0.value)" }
+    return BenchmarkTable(
+      ValueText.unmarked(title), remark: ValueText.unmarked(setup),
+      columns: ([heading] + columns).map { .init($0, isNumber: false) },
+      rows: rows.map { row in
+        [row.title + (row.isInUse ? " (today)" : "") + (row.isChosen ? " *" : "")] + row.cells
+      }, notes: [verdict] + (assumed.isEmpty ? [] : ["Assumed: \(ValueText.joined(assumed))."]))
   }
 
-  /// The comparison with only the columns of the default report.
-  var keyColumnsOnly: Comparison {
-    var brief = self
-    brief.columns = columns.filter(\.isKey)
-    for index in rows.indices {
-      brief.rows[index].cells = zip(columns, rows[index].cells).filter(\.0.isKey).map(\.1)
+  /// Adds a column with each row's CPU time, at the smallest recorded size that is at least the row's
+  /// size. Nothing is added if no row has a time.
+  func adding(_ timings: OperationReport) -> Comparison {
+    let times = rows.map { row -> Figure? in
+      guard let work = row.work,
+        let result = timings.results.first(where: { $0.id == work.benchmark }),
+        let measured = result.sizes.first(where: { $0.size >= work.size }) ?? result.sizes.last,
+        let time = work.operations.compactMap({ measured[$0] }).first
+      else { return nil }
+      var text = "\(BenchmarkNumber.decimal(time.median)) ns"
+      if result.sizes.count > 1 { text += " (\(time.name), \(measured.size) \(result.parameter))" }
+      return Figure(id: "cpu", value: time.median / 1e6, unit: "ms", text: text)
     }
-    return brief
+    guard times.contains(where: { $0 != nil }) else { return self }
+    var comparison = self
+    comparison.columns.append("CPU")
+    for index in rows.indices { comparison.rows[index].figures.append(times[index]) }
+    return comparison
   }
 }
 
-/// The choices that are compared. The raw value is the ID of the decision topic, if there is one.
+extension Comparison.Row {
+  package var cells: [String] { figures.map { $0?.text ?? "–" } }
+}
+
+extension Comparison.Figure {
+  /// Returns `nil` if the trial has no value for the metric.
+  init?(_ metric: Metric, _ trial: Trial, _ results: TrialResults) {
+    let measured = MetricValue(metric, trial, results)
+    guard let value = measured.value else { return nil }
+    self.init(id: metric.id, value: value, unit: metric.unit, text: measured.text, trial: trial)
+  }
+
+  init(metadataBytes bytes: Int) {
+    self.init(
+      id: Metric.metadata.id, value: Double(bytes), unit: "B",
+      text: "\(BenchmarkNumber.grouped(bytes)) B")
+  }
+}
+
+/// The decisions that are compared. The raw value is the ID of the decision topic.
 package enum ComparisonTopic: String, Sendable, CaseIterable {
   case replication
   case transaction = "transaction-pattern"
   case conflicts = "conflict-handling"
-  case publishing = "event-publishing"
-  case lock = "leader-election"
   case clock = "clocks-and-ordering"
   case detection = "failure-detection"
-  case calls = "remote-calls"
-  case hotWrites = "hot-writes"
-  case reads = "read-source"
-  case races = "concurrency-guard"
-  case requests = "repeated-requests"
-  case ingestion, redundancy, backups
 
-  package var title: String {
+  var decision: String {
     switch self {
-    case .replication: "Replication"
-    case .transaction: "Transaction pattern"
-    case .conflicts: "Conflict resolution"
-    case .publishing: "Event publishing"
-    case .lock: "Locking"
-    case .clock: "Clock"
-    case .detection: "Failure detection"
-    case .calls: "Crash recovery"
-    case .hotWrites: "Hot row"
-    case .reads: "Read path"
-    case .races: "Concurrency control"
-    case .requests: "Idempotency"
-    case .ingestion: "Batch loading"
-    case .redundancy: "Redundancy"
-    case .backups: "Backups"
+    case .replication, .detection: rawValue
+    case .transaction: "transactions"
+    case .conflicts: "conflicts"
+    case .clock: "clocks"
     }
   }
 
   /// The categories of the findings that advise against the option in use.
   var categories: [String] {
     switch self {
-    case .replication: ["ack-write-loss", "spof", "too-few-replicas"]
-    case .transaction: ["two-phase-commit-misuse"]
+    case .replication:
+      ["ack-write-loss", "quorum-shared-domain", "too-few-replicas", "even-voters", "spof"]
+    case .transaction: ["two-phase-commit-misuse", "saga-no-compensation", "atomicity-missing"]
     case .conflicts: ["lww-lost-update", "conflict-unresolved", "invariant-not-mergeable"]
-    case .publishing: ["dual-write"]
-    case .lock: ["lock-without-fencing"]
-    case .clock: ["wall-clock-ordering"]
-    case .detection: ["gray-failure-blind"]
-    // Only proposals have these comparisons, and nothing is in use yet.
-    case .calls, .hotWrites, .reads, .races, .requests, .ingestion, .redundancy, .backups: []
+    case .clock: ["wall-clock-ordering", "clock-skew-bound", "ordering-not-guaranteed"]
+    case .detection: ["failover-too-aggressive"]
     }
   }
 
@@ -147,24 +146,9 @@ package enum ComparisonTopic: String, Sendable, CaseIterable {
   package var decisions: [String] { self == .replication ? [rawValue, "consensus"] : [rawValue] }
 }
 
-/// A comparison that has not run yet.
-struct PlannedComparison: Sendable {
-  var topic: ComparisonTopic
-  var subject: String
-  /// The title of the chosen option, or `nil` if the spec does not make the choice.
-  var chosen: String?
-  var estimatedEvents = 0
-  /// The ID of the pattern that a proposal's comparison is about.
-  var option = ""
-  /// Whether a default proposal shows the comparison.
-  var isKey = false
-  /// Runs the comparison. A brief run has only the key options and columns, and the option `inUse`.
-  var run: @Sendable (_ isBrief: Bool, _ inUse: String?) -> Comparison
-}
-
 /// All simulation results for an analysis.
 package struct EvidenceReport: Sendable {
-  /// The comparisons behind the design's choices, most important first.
+  /// At most two comparisons, with the more important one first.
   package var comparisons: [Comparison] = []
   /// Runs that demonstrate findings.
   package var counterexamples: [Counterexample] = []
@@ -172,6 +156,8 @@ package struct EvidenceReport: Sendable {
   package var leftOut: [String] = []
   package var depth = EvidenceDepth.quick
   package var seed: UInt64 = 1
+  /// The machine on which the CPU times were measured, if there are any.
+  package private(set) var machine: String?
 
   package init() {}
 
@@ -184,6 +170,17 @@ package struct EvidenceReport: Sendable {
     counterexamples.first { $0.rules.contains(.init(rule: rule, subject: subject)) }
   }
 
+  /// Returns the report with the CPU times of the compared algorithms.
+  package func adding(_ timings: OperationReport?) -> EvidenceReport {
+    guard let timings else { return self }
+    var report = self
+    report.comparisons = comparisons.map { $0.adding(timings) }
+    if report.comparisons.map(\.columns) != comparisons.map(\.columns) {
+      report.machine = timings.machine.description
+    }
+    return report
+  }
+
   /// The command that reproduces the comparisons.
   package func command(_ file: String) -> String {
     "dsdesign bench --system \(Trial.input(file))" + (depth == .full ? " --evidence full" : "")
@@ -193,14 +190,9 @@ package struct EvidenceReport: Sendable {
 
 /// How much simulation to run.
 package enum EvidenceDepth: String, Sendable, Hashable, CaseIterable {
-  /// Short runs with one seed, for the most important subjects.
   case quick
-  /// Longer runs with enough seeds for stable medians, for more subjects.
+  /// The same comparisons with more seeds, and more counterexamples.
   case full
 
-  var steadySeeds: Int { self == .quick ? 1 : 5 }
-  var faultSeeds: Int { self == .quick ? 1 : 25 }
-  var subjectsPerTopic: Int { self == .quick ? 3 : 20 }
-  /// Parameter overrides that shorten the runs.
-  var load: [ParameterChange] { self == .quick ? [ParameterChange(.calls, 60)] : [] }
+  var seeds: Int { self == .quick ? 2 : 25 }
 }

@@ -4,206 +4,245 @@ import Knowledge
 import SystemGraph
 import SystemModel
 
-extension ComparisonPlanner {
-  typealias Option = SimulatedComparison.Option
-  typealias Column = SimulatedComparison.Column
-  typealias Claim = SimulatedComparison.Claim
+/// The replicas that have a write when it is acknowledged.
+struct CommitShape: Equatable {
+  let kind: ProtocolKind
+  let nodes: Int
+  let acknowledgments: Int
+  /// Whether every acknowledged write is outside the first node's zone, and outside its region.
+  let leavesZone: Bool
+  let leavesRegion: Bool
 
-  /// The share by which a simulated median may differ from the estimate.
-  private static let latencyTolerance = 0.25
-
-  /// Whether a store's replication is the team's to choose. It is not if a vendor runs the product, or
-  /// if no setting changes its protocol or the acknowledgments that a write waits for. A cache holds
-  /// nothing that replication would have to protect.
-  func offersChoice(_ store: StoreInputs) -> Bool {
-    guard let node = graph.store(store.name), node.role != .cache else { return false }
-    guard let product = node.product else { return true }
-    func values(_ fact: ProvidedFact) -> [String] {
-      product.profiles.flatMap(\.set).filter { $0.fact == fact }.map(\.value.source)
-    }
-    return product.managed != .only
-      && (Set(values(.replication)).subtracting(["none"]).count > 1
-        || values(.writeQuorum).contains { $0.contains("store.settings") })
-  }
-
-  /// Compares a store's replication protocol with the others, for its busiest writer.
-  func replication(_ store: StoreInputs) -> PlannedComparison? {
-    let writer = builder.mainWriter(of: store)
-    let own = writer?.own(store) ?? store
-    let kind = RunBuilder.protocolKind(of: own)
-    var chosen = option(kind, own, writer, isChosen: true)
-    guard let built = try? builder.run(chosen.target) else { return nil }
-    let places = built.run.deployment.nodes.map { built.run.deployment.places[$0] }
-    let regions = Set(places.map(\.region)).count
-    let isSingle = places.count == 1
-    if isSingle { chosen.title = "Single node" }
-    chosen.isChosen = !own.nodes.isEmpty && (own.replication != nil || isSingle)
-
-    let ranked: [ProtocolKind] =
-      kind.isByzantine
-      ? [.tendermint, .pbft, .hotStuff, .raft]
-      : [.synchronous, .asynchronous, .raft] + (regions > 1 ? [.multiLeader] : [])
-    let minor: [ProtocolKind] =
-      kind.isByzantine ? [] : [.multiPaxos, .singleDecreePaxos, .leaderlessQuorum]
-    let waitsForStandby = [.synchronous, .semiSynchronous].contains(kind) && !isSingle
-    let others = (ranked + minor).filter { $0 != kind || isSingle }.enumerated().map { rank, kind in
-      var option = option(kind, own, writer)
-      option.isKey = rank < 3 && ranked.contains(kind)
-      option.isInProposal = waitsForStandby && kind == .asynchronous
-      return option
-    }
-
-    // With faults, the regions share one load, because their results are not shown separately.
-    let calls = max(20, 70 / max(1, built.clientRegions.count))
-    let options = ([chosen] + others).map { option in
-      var option = option
-      if depth == .quick { option.faultChanges = [ParameterChange(.calls, calls)] }
-      return option
-    }
-
-    var columns = Column.latencies(of: built, depth: depth)
-    var notes: [String] = []
-    if let writer, chosen.isChosen, !own.replicatesInternally {
-      if let omitted = writer.unmodeledWait(in: own) {
-        notes.append("The latencies omit \(omitted).")
-      } else {
-        for index in columns.indices {
-          columns[index].claims = latencyClaims(columns[index].metrics, of: writer, store)
-        }
+  init(_ built: BuiltRun) {
+    let (sites, settings) = (built.sites, built.run.settings)
+    let count = sites.count
+    let needed =
+      switch built.run.kind {
+      case .asynchronous, .multiLeader: 1
+      case .synchronous, .semiSynchronous: 1 + settings.standbysAwaited
+      case .leaderlessQuorum: settings.writeQuorum ?? 1
+      case .pbft, .hotStuff, .tendermint: count - (count - 1) / 3
+      default: count / 2 + 1
       }
-    }
-    columns += Column.costs(isKey: kind.isByzantine)
-    columns += faultColumns(built, own, writer)
-    if columns.contains(where: { $0.metrics.contains(.unavailable) }) {
-      notes.append("A pause is the longest time in which no client gets a response.")
-    }
-    if !kind.isByzantine, proposal == nil {
-      notes.append("Leaderless quorums and multiple leaders do not serialize concurrent writes.")
-    }
-    return SimulatedComparison(
-      topic: .replication, subject: store.name,
-      setup: isSingle ? "one write" : "one write on \(places.count) nodes",
-      options: options, columns: columns,
-      remark: remark(own, writer, isChosen: chosen.isChosen), notes: notes
-    ).planned(by: self)
+    (kind, nodes, acknowledgments) = (built.run.kind, count, min(needed, count))
+    leavesZone = min(needed, count) > sites.count { $0.zone == sites[0].zone }
+    leavesRegion = min(needed, count) > sites.count { $0.region == sites[0].region }
   }
 
-  private func option(
-    _ kind: ProtocolKind, _ store: StoreInputs, _ writer: OperationInputs?, isChosen: Bool = false
-  ) -> Option {
-    var target = builder.target(kind, for: store, isOwn: isChosen)
-    target.changes += depth.load
-    var option = Option(title: kind.title, target: target)
-    if kind == .raft, store.replication == "bft" { option.title += " (crash faults only)" }
-    if kind == .raft, isChosen, store.replication == "zab" { option.title = "Zab, modeled as Raft" }
-    if kind == .semiSynchronous, store.waitsForInSyncSet { option.title = "In-sync replicas" }
-    // A median needs several blocks.
-    if kind == .tendermint, depth == .quick { option.steadyChanges = [.init(.calls, 240)] }
-    return option
+  var hasPrimary: Bool { [.asynchronous, .semiSynchronous, .synchronous].contains(kind) }
+
+  /// Describes the commit, and says where its replicas are if that distinguishes it from `other`.
+  func title(beside other: CommitShape) -> String {
+    if nodes == 1 { return "A single node" }
+    if acknowledgments == 1 { return kind.isLeaderless ? "One replica" : "The leader alone" }
+    let members = kind.isByzantine ? "validators" : algorithm == nil ? "replicas" : "voters"
+    let title = "\(acknowledgments) of \(nodes) \(members)"
+    if leavesRegion != other.leavesRegion {
+      return title + (leavesRegion ? ", across regions" : ", within one region")
+    }
+    guard leavesZone != other.leavesZone, other.acknowledgments > 1 else { return title }
+    return title + (leavesZone ? ", across zones" : ", within one zone")
   }
 
-  private func remark(_ store: StoreInputs, _ writer: OperationInputs?, isChosen: Bool) -> String? {
-    guard isChosen else { return "The spec does not say how this store is replicated." }
-    if let block = store.blockInterval {
-      return "Only Tendermint waits between blocks, for \(BuiltRun.text(block.milliseconds))."
-        + " The other protocols need another product."
-    }
-    if store.replicatesInternally {
-      return "The service hides its replicas, so their placement and timeouts are assumed."
-    }
-    let limit = writer?.recoveryMilliseconds.map { "; the limit is \(BuiltRun.text($0))" }
-    let isPrimary = store.replication.map(["async", "semi-sync", "sync"].contains) == true
-    return "Pauses follow from failover timeouts\(limit ?? "")."
-      + (isPrimary && !store.isMultiWriter && proposal == nil
-        ? " Raft needs another kind of store." : "")
+  /// The name of the consensus algorithm, if the protocol is one.
+  var algorithm: String? {
+    [.raft: "Raft", .multiPaxos: "Multi-Paxos", .pbft: "PBFT", .tendermint: "Tendermint"][kind]
   }
+}
 
-  private func latencyClaims(_ metrics: [Metric], of writer: OperationInputs, _ store: StoreInputs)
-    -> [Claim]
+extension ComparisonPlanner {
+  /// The option that runs a store as a builder's spec has it.
+  func option(_ builder: RunBuilder, _ store: String, _ writer: String, isSpecified: Bool = false)
+    -> ProtocolOption?
   {
-    let regions = metrics.compactMap { metric -> String? in
-      if case .latency(let region, 50) = metric { region } else { nil }
+    ProtocolOption(builder, RunTarget(.store(store, operation: writer)), isSpecified: isSpecified)
+  }
+
+  /// The option that runs a store on other replicas or with another protocol.
+  func variant(
+    of today: ProtocolOption, on places: [Place]? = nil, _ kind: ProtocolKind? = nil,
+    _ changes: ParameterChange...
+  ) -> ProtocolOption? {
+    var builder = builder
+    builder.placement = places ?? today.built.places
+    return ProtocolOption(builder, RunTarget(today.target.subject, kind, changes: changes))
+  }
+
+  /// The store's writers whose commit the protocols model in full, by latency target and then by rate.
+  private func writers(of name: String) -> [OperationInputs] {
+    // The protocols have no witnesses, so they would count the votes wrongly.
+    guard let store = inputs.store(name), !store.replicatesInternally,
+      graph.store(name)?.nodes.nodes.contains(where: { $0.votes && !$0.holdsData }) == false
+        || !store.isElected
+    else { return [] }
+    let all = store.users.compactMap(inputs.operation).filter {
+      ($0.publication?.store == name || $0.writes && $0.stores.contains(name))
+        && $0.unmodeledWait(in: $0.own(store)) == nil
     }
-    let target = isMet(.latency, by: writer.name) ? writer.latencyTargetMilliseconds : nil
-    let estimates = writer.estimatedWriteMilliseconds(to: store, from: regions)
-    return zip(metrics, estimates).flatMap { metric, estimate -> [Claim] in
-      let margin = (estimate ?? 0) * Self.latencyTolerance
-      return [
-        estimate.map {
-          Claim(
-            metric: metric, allowed: $0 - margin...$0 + margin,
-            text: "the estimate of \(MetricValue.time($0))")
-        },
-        target.map {
-          Claim(
-            metric: metric, allowed: 0...$0, text: "the latency target of \(MetricValue.time($0))")
-        },
-      ].compactMap(\.self)
+    let timed = all.map {
+      (writer: $0, limit: latencyTarget(of: $0.name)?.milliseconds ?? .infinity)
+    }
+    return timed.sorted { $0.limit < $1.limit }.prefix(4).map(\.writer)
+  }
+
+  /// Compares the first writer for which `alternative` changes the commit.
+  private func commits(
+    of store: String, keepsSpec: Bool = false, assuming: String = "",
+    alternative: (ProtocolOption, OperationInputs) -> (option: ProtocolOption?, cause: String)?
+  ) -> PlannedComparison? {
+    for writer in writers(of: store) {
+      guard let today = option(builder, store, writer.name, isSpecified: true),
+        agreesWithFailureTable(
+          CommitShape(today.built), today.built.sites[0].region, store, writer),
+        case (let other?, let cause)? = alternative(today, writer)
+      else { continue }
+      let (rival, chosen) = keepsSpec ? (other, today) : (today, other)
+      let (before, after) = (CommitShape(rival.built), CommitShape(chosen.built))
+      let titles = (before.title(beside: after), after.title(beside: before))
+      guard titles.0 != titles.1, max(before.acknowledgments, after.acknowledgments) > 1 else {
+        continue
+      }
+      let change =
+        after.leavesRegion && !before.leavesRegion
+        ? "a commit in a second region"
+        : after.acknowledgments == 1 || before.acknowledgments > 1
+          ? "the new quorum" : after.hasPrimary ? "synchronous replication" : "a quorum commit"
+      let algorithm =
+        after.algorithm ?? (after.hasPrimary ? "Primary-backup replication" : "Quorum replication")
+      return latencies(
+        .replication, store, of: writer.name, rival: rival.titled(titles.0),
+        chosen: chosen.titled(titles.1),
+        LatencyWording(
+          title: "What \(change) costs",
+          setup: "\(algorithm), simulated for one write to \(marked(store))\(assuming)",
+          heading: "Commit waits for", cause: cause, unit: "write"))
+    }
+    return nil
+  }
+
+  /// The failure table knows more about a product than the protocols do. If it says that a region
+  /// outage loses writes, no row may say that the spec's commits leave that region.
+  private func agreesWithFailureTable(
+    _ shape: CommitShape, _ region: String, _ store: String, _ writer: OperationInputs
+  ) -> Bool {
+    guard shape.leavesRegion,
+      let index = analysis.operations.firstIndex(where: { $0.subject.name == writer.name })
+    else { return true }
+    return !analysis.numbers.operations[index].losses.contains { loss, outcome in
+      loss.kind == .region && loss.name == region && outcome.loses == .unreplicated
+        && (outcome.losesIn.isEmpty || outcome.losesIn.contains { $0.store == store })
     }
   }
 
-  /// The loss of the leader, and the outages and partition that the placement allows.
-  private func faultColumns(_ built: BuiltRun, _ store: StoreInputs, _ writer: OperationInputs?)
-    -> [Column]
-  {
-    let site = built.run.deployment
-    let nodes = site.nodes.map { site.places[$0] }
-    let clients = site.clients.map { site.places[$0] }
-    let first = nodes[0]
-    let isWide = nodes.contains { $0.region != first.region }
-    let level = writer?.survives
-    // If the first node stands for a whole region's replicas, it fails only with its region.
-    let isRegional = isWide && store.spansZones
-    let isRegionKey = isWide && (level == .region || isRegional)
-    func column(_ title: String, _ fault: FaultKind, isKey: Bool, isRequired: Bool) -> Column {
-      Column(
-        title: title, metrics: [.unavailable, .harm(.lostWrites)], fault: fault, isKey: isKey,
-        claims: writer.map { isRequired ? failureClaims(of: $0) : [] } ?? [])
+  // MARK: Changes
+
+  /// The recommended way to survive a region outage with two regions: five replicas in three.
+  func thirdRegion(_ finding: Finding) -> PlannedComparison? {
+    guard finding.subject.kind == .store, finding.choice?.way.favours == "availability",
+      finding.choice?.keys.contains("topology.regions") == true,
+      let nodes = inputs.store(finding.subject.name)?.nodes, let leader = nodes.first,
+      let remote = nodes.first(where: { $0.region != leader.region })
+    else { return nil }
+    let distance = BuiltRun.text(inputs.way(leader, remote).medianMilliseconds)
+    return commits(
+      of: finding.subject.name, assuming: ", with the third region assumed to be \(distance) away"
+    ) { today, _ in
+      let shape = CommitShape(today.built)
+      guard !shape.kind.isByzantine, shape.kind != .multiLeader else { return nil }
+      // The third region is as far from the leader as the second, so its replicas run there.
+      func places(near: Int, far: Int) -> [Place] {
+        builder.extended([leader], to: near) + builder.extended([remote], to: far)
+      }
+      let each = max(1, shape.nodes / 2)
+      let option =
+        shape.kind == .leaderlessQuorum
+        ? variant(
+          of: today, on: places(near: each, far: 2 * each), nil, .init(.copies, 3 * each),
+          .init(.writeQuorum, 3 * each / 2 + 1))
+        : shape.hasPrimary
+          ? variant(of: today, on: places(near: 2, far: 3), .synchronous, .init(.standbys, 2))
+          : variant(of: today, on: places(near: 2, far: 3))
+      return (option, "Surviving a region outage")
     }
-    // If an outage takes every client with it, measure from beside the nodes instead.
-    let withoutClients = RunSubject.store(store.name, operation: nil)
-    var columns: [Column] = []
-    if !isRegional {
-      let title = built.run.kind.isLeaderless || nodes.count == 1 ? "Node lost" : "Leader lost"
-      columns.append(column(title, .leaderLoss, isKey: !isRegionKey, isRequired: true))
-    }
-    if level == .zone, !isRegional, nodes.contains(where: { $0.zone != first.zone }) {
-      var zone = column("\(first.zone) down", .zoneLoss, isKey: false, isRequired: true)
-      if clients.allSatisfy({ $0.zone == first.zone }) { zone.subject = withoutClients }
-      columns.append(zone)
-    }
-    if isRegionKey {
-      var region = column(
-        "\(first.region) down", .regionLoss, isKey: true, isRequired: level == .region)
-      if clients.allSatisfy({ $0.region == first.region }) { region.subject = withoutClients }
-      columns.append(region)
-    }
-    if isWide, !built.run.kind.isByzantine {
-      columns.append(
-        Column(
-          title: "\(first.region) isolated",
-          metrics: [.answered(from: Metric.everywhere), .harm(.lostWrites)], fault: .partition))
-    }
-    return columns
   }
 
-  /// What the analysis says about a failure that the writer must tolerate.
-  private func failureClaims(of writer: OperationInputs) -> [Claim] {
-    var claims: [Claim] = []
-    let needs = design.operations.first { $0.subject.name == writer.name }?.needs
-    if needs?.durability == true, isMet(.dataLoss, by: writer.name) {
-      claims.append(.never(.lostWrites, "the requirement to lose no data"))
+  /// The advice to count only acknowledgments from another region, which has no patch.
+  func remoteStandby(_ finding: Finding) -> PlannedComparison? {
+    guard finding.rule.id == "acknowledged-inside-one-region", finding.choice == nil,
+      analysis.conflict(explaining: finding) == nil
+    else { return nil }
+    return commits(of: finding.subject.name) { today, _ in
+      let places = today.built.places
+      let local = places.count { $0.region == places[0].region }
+      guard today.built.run.kind == .synchronous, local < places.count else { return nil }
+      // The standbys in the primary's region answer first, so one more is the nearest remote one.
+      return (variant(of: today, nil, .init(.standbys, local)), "The fix")
     }
-    guard !writer.hasFallback, writer.survives != .powerLoss, isMet(.survive, by: writer.name)
-    else { return claims }
-    let limit = isMet(.recoveryTime, by: writer.name) ? writer.recoveryMilliseconds : nil
-    // The load is too light to time a pause of several minutes precisely.
-    let longest = limit.map { $0 > 180_000 ? 1.2 * $0 : $0 }
-    return claims + [
-      Claim(
-        metric: .unavailable, allowed: 0...(longest ?? .greatestFiniteMagnitude),
-        text: limit.map { "the required recovery time of \(BuiltRun.text($0))" }
-          ?? "the requirement to survive this failure")
-    ]
+  }
+
+  func changedReplication(of store: String, in fixed: RunBuilder) -> PlannedComparison? {
+    commits(of: store) { _, writer in (option(fixed, store, writer.name), "The fix") }
+  }
+
+  // MARK: Mechanisms that stay
+
+  /// Compares a commit that a stated requirement needs with the cheaper one that the product offers.
+  /// Within a region, the difference decides nothing unless the latency target is a second or less.
+  func keptReplication(_ store: StoreInputs) -> PlannedComparison? {
+    guard keeps(.replication, of: store.name) else { return nil }
+    if let planned = keptByzantineQuorum(store.name) { return planned }
+    let isService = graph.store(store.name)?.product?.managed == .only
+    return commits(of: store.name, keepsSpec: true) { today, writer in
+      let (shape, leader) = (CommitShape(today.built), today.built.places[0])
+      guard shape.acknowledgments > 1, !shape.kind.isByzantine else { return nil }
+      let survives = writer.survives.flatMap { isMet(.survive, by: writer.name) ? $0 : nil }
+      let isLossless =
+        isMet(.dataLoss, by: writer.name)
+        && analysis.operations.first { $0.subject.name == writer.name }?.needs.durability == true
+      if shape.leavesRegion {
+        guard survives == .region, isLossless || shape.algorithm != nil else { return nil }
+        let local = builder.extended([leader], to: shape.nodes)
+        return (variant(of: today, on: local), marked("survive: region"))
+      }
+      guard latencyTarget(of: writer.name)?.milliseconds ?? .infinity <= 1_000,
+        survives == writer.survives
+      else { return nil }
+      if shape.algorithm != nil {
+        guard let survives, [.node, .zone].contains(survives), !isService else { return nil }
+        return (variant(of: today, on: [leader]), marked("survive: \(survives.rawValue)"))
+      }
+      guard isLossless else { return nil }
+      let cheaper =
+        isService
+        ? variant(of: today, on: [leader], .asynchronous)
+        : shape.hasPrimary
+          ? variant(of: today, .asynchronous) : variant(of: today, nil, .init(.writeQuorum, 1))
+      return (cheaper, "Waiting for a replica, as \(marked("data_loss")) requires,")
+    }
+  }
+
+  /// Compares the BFT protocols with Raft on the same nodes, if the spec says that a node may lie.
+  private func keptByzantineQuorum(_ store: String) -> PlannedComparison? {
+    func named(_ option: ProtocolOption, _ note: String = "") -> ProtocolOption {
+      let shape = CommitShape(option.built)
+      return option.titled(
+        "\(shape.algorithm ?? ""), \(shape.acknowledgments) of \(shape.nodes)\(note)")
+    }
+    guard let writer = writers(of: store).first,
+      graph.operation(writer.name)?.plan.requirements.byzantine?.value == true,
+      let today = option(builder, store, writer.name, isSpecified: true),
+      today.built.run.kind.isByzantine, let raft = variant(of: today, .raft)
+    else { return nil }
+    let peer = today.built.run.kind == .pbft ? nil : variant(of: today, .pbft)
+    return latencies(
+      .replication, store, of: writer.name, rival: named(raft, " (no node may lie)"),
+      chosen: named(today), peers: peer.map { [named($0)] } ?? [],
+      LatencyWording(
+        title: "What Byzantine fault tolerance costs",
+        setup: "Consensus, simulated for one write to \(marked(store))",
+        heading: "Protocol and quorum",
+        cause: peer == nil
+          ? "Tolerating a faulty node" : "Tolerating a faulty node, with the wait for a block,",
+        unit: "write"))
   }
 }

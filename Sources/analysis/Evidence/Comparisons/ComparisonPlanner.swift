@@ -1,138 +1,193 @@
 import Analysis
 import Benchmarks
 import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
 
-/// Chooses and runs the comparisons behind the choices that a complete spec makes.
-package struct ComparisonPlanner: Sendable {
-  let design: Analysis
-  let builder: RunBuilder
-  let depth: EvidenceDepth
-  /// The CPU times to show, if any.
-  let timings: OperationReport?
-  /// The designer's choices, if `design` is a proposal.
-  let proposal: ProposedDesign?
-  package var seed: UInt64
-  private let verdicts: RequirementVerdicts
-  private let current: Analysis?
+/// What a report recommends. A comparison only measures these options, and chooses none itself.
+package struct Recommendations: Sendable {
+  /// A finding that the report lists as a step, with the patches that it prints.
+  package struct Step: Sendable {
+    let finding: Finding
+    let fixes: [SpecFix]
 
-  /// The most events that one comparison may need, whatever the budget. Short timers and a long
-  /// outage could otherwise take hours to simulate.
-  private var ceiling: Int { depth == .quick ? 10_000_000 : 360_000_000 }
-
-  var inputs: SimulationInputs { builder.inputs }
-
-  /// - Parameters:
-  ///   - design: The analysis of the design whose choices are compared.
-  ///   - current: The analysis of the system as it is today, if `design` changes it. Changed
-  ///     choices come first, and show today's option.
-  package init(
-    design: Analysis, current: Analysis? = nil, proposal: ProposedDesign? = nil,
-    depth: EvidenceDepth, timings: OperationReport? = nil
-  ) {
-    (self.design, self.current, self.depth, self.timings) = (design, current, depth, timings)
-    (self.proposal, seed) = (proposal, design.options.seed)
-    builder = RunBuilder(design)
-    verdicts = RequirementVerdicts(design)
+    package init(finding: Finding, fixes: [SpecFix]) {
+      (self.finding, self.fixes) = (finding, fixes)
+    }
   }
 
-  /// Runs the comparisons, most important first.
+  /// The analysis of the existing system, or of the proposed one.
+  package let analysis: Analysis
+  /// The steps, with the most important first.
+  let steps: [Step]
+  let isProposal: Bool
+  /// The operations whose protocol is only outlined, so that their steps do not describe it.
+  let outlined: Set<String>
+
+  package init(existing analysis: Analysis, steps: [Step] = []) {
+    (self.analysis, self.steps, isProposal, outlined) = (analysis, steps, false, [])
+  }
+
+  package init(proposed analysis: Analysis, outlined: Set<String>) {
+    (self.analysis, steps, isProposal, self.outlined) = (analysis, [], true, outlined)
+  }
+}
+
+/// A comparison that has not run yet.
+struct PlannedComparison {
+  var topic: ComparisonTopic
+  var subject: String
+  var estimatedEvents = 0
+  /// Returns `nil` if the results justify nothing.
+  var run: () -> Comparison?
+}
+
+/// Chooses and runs the benchmarks for the decisions that matter most.
+package struct ComparisonPlanner: Sendable {
+  /// The most comparisons in a report.
+  package static let limit = 2
+
+  let recommendations: Recommendations
+  let builder: RunBuilder
+  let depth: EvidenceDepth
+  package var seed: UInt64
+  private let verdicts: RequirementVerdicts
+
+  /// The most events that one comparison may need, whatever the budget. Short timers could otherwise
+  /// take hours to simulate.
+  private var ceiling: Int { 5_000_000 * depth.seeds }
+
+  var analysis: Analysis { recommendations.analysis }
+  var inputs: SimulationInputs { builder.inputs }
+  var graph: Graph { analysis.facts.graph }
+
+  package init(_ recommendations: Recommendations, depth: EvidenceDepth) {
+    (self.recommendations, self.depth) = (recommendations, depth)
+    seed = recommendations.analysis.options.seed
+    builder = RunBuilder(recommendations.analysis)
+    verdicts = RequirementVerdicts(recommendations.analysis)
+  }
+
+  /// Runs the most important comparisons, at most one for each decision.
   ///
-  /// - Parameters:
-  ///   - isBrief: Whether to run only what the default report shows: the key rows and columns of
-  ///     one or two comparisons.
-  ///   - budget: The limit on the estimated number of simulated events.
-  ///   - alwaysRunsFirst: Whether the first comparison runs even if it exceeds the budget.
-  ///   - progress: Receives the completed fraction, from 0 to 1.
-  package func run(
-    isBrief: Bool = false, budget: Int = .max, alwaysRunsFirst: Bool = false,
-    progress: (Double) -> Void = { _ in }
-  ) -> EvidenceReport {
+  /// - Parameter budget: The limit on the estimated number of simulated events.
+  package func run(budget: Int = .max) -> EvidenceReport {
     var report = EvidenceReport()
     (report.depth, report.seed) = (depth, seed)
-    let (planned, others) = plan()
-    let today =
-      proposal == nil
-      ? current.map { ComparisonPlanner(design: $0, depth: depth).plan().planned } : []
-    func inUse(_ plan: PlannedComparison) -> String? {
-      (today ?? [plan]).first { $0.topic == plan.topic && $0.subject == plan.subject }?.chosen
-    }
-    let isChanged = { (plan: PlannedComparison) in ![nil, plan.chosen].contains(inUse(plan)) }
-    var ordered = planned.filter(isChanged) + planned.filter { !isChanged($0) }
-    if let proposal {
-      ordered = plan(proposal, general: planned).filter { $0.isKey || !isBrief }
-    } else if isBrief, let first = ordered.first {
-      ordered = [first] + ordered.filter { $0.topic != first.topic && $0.chosen != nil }.prefix(1)
-    }
     var left = budget
-    for (index, plan) in ordered.enumerated() {
-      progress(Double(index) / Double(ordered.count))
-      let allowed = index == 0 && alwaysRunsFirst ? ceiling : min(ceiling, max(0, left))
-      guard plan.estimatedEvents <= allowed else {
-        report.leftOut.append("\(plan.topic.rawValue)/\(plan.subject)")
+    var settled: Set<ComparisonTopic> = []
+    for (topic, plan) in candidates where report.comparisons.count < Self.limit {
+      guard !settled.contains(topic), let planned = plan() else { continue }
+      if planned.estimatedEvents > min(left, ceiling) {
+        report.leftOut.append("\(topic.rawValue)/\(planned.subject)")
+        settled.insert(topic)
         continue
       }
-      left -= plan.estimatedEvents
-      var comparison = plan.run(isBrief, inUse(plan))
-      (comparison.isKey, comparison.option) = (plan.isKey, plan.option)
-      for row in comparison.rows.indices {
-        comparison.rows[row].isInUse = comparison.rows[row].title == inUse(plan)
-        if comparison.rows[row].isInUse, hasOpenFinding(plan) {
-          comparison.rows[row].isChosen = false
-        }
-      }
-      report.comparisons.append(isBrief ? comparison.keyColumnsOnly : comparison)
+      left -= planned.estimatedEvents
+      guard let comparison = planned.run() else { continue }
+      report.comparisons.append(comparison)
+      settled.insert(topic)
     }
-    report.leftOut += others
     return report
   }
 
-  /// The first comparison of each topic, then the second of each, and so on. `others` names the
-  /// subjects beyond the limit for their topic.
-  private func plan() -> (planned: [PlannedComparison], others: [String]) {
-    var planned: [(turn: Int, plan: PlannedComparison)] = []
-    var others: [String] = []
+  private typealias Candidate = (topic: ComparisonTopic, plan: () -> PlannedComparison?)
+
+  /// The most subjects of one kind that are considered.
+  private static let subjectLimit = 8
+
+  /// The ways out of conflicts, then the steps, then the mechanisms that stay.
+  private var candidates: [Candidate] {
+    var all: [Candidate] = []
     func add<Subject>(
-      _ topic: ComparisonTopic, _ subjects: [Subject], name: (Subject) -> String,
-      _ make: (Subject) -> PlannedComparison?
+      _ topic: ComparisonTopic, _ subjects: some Sequence<Subject>,
+      _ plan: @escaping (Subject) -> PlannedComparison?
     ) {
-      var turn = 0
-      for subject in subjects {
-        if turn == depth.subjectsPerTopic {
-          others.append("\(topic.rawValue)/\(name(subject))")
-        } else if let plan = make(subject) {
-          planned.append((turn, plan))
-          turn += 1
-        }
+      for subject in subjects.prefix(Self.subjectLimit) { all.append((topic, { plan(subject) })) }
+    }
+    if !recommendations.isProposal { add(.replication, analysis.choices.joined(), thirdRegion) }
+    var seen: Set<[String]> = []
+    for step in recommendations.steps.prefix(3 * Self.subjectLimit) {
+      if step.fixes.isEmpty { add(.replication, [step.finding], remoteStandby) }
+      for edit in step.fixes.flatMap(\.edits) {
+        guard let topic = Self.topic(of: edit, fixing: step.finding),
+          seen.insert([topic.rawValue] + edit.keys.prefix(2)).inserted
+        else { continue }
+        add(topic, [Array(edit.keys.prefix(2))]) { changed(topic, at: $0) }
       }
     }
     let operations = inputs.operations.sorted { $0.ratePerSecond ?? 0 > $1.ratePerSecond ?? 0 }
-    add(.replication, builder.comparedStores.filter(offersChoice), name: \.name, replication)
-    add(.transaction, operations.filter(Self.isTransaction), name: \.name, transaction)
-    add(.conflicts, mergedItems, name: \.name, conflicts)
-    add(.publishing, operations.filter(Self.publishesRow), name: \.name, publishing)
-    add(.lock, inputs.coordinationNames, name: \.self, lock)
-    if proposal == nil {
-      add(.clock, clockUses, name: \.name, clock)
-      add(.detection, inputs.detectionNames, name: \.self, detection)
-    }
-    return (planned.sorted { $0.turn < $1.turn }.map(\.plan), others)
+    add(.replication, builder.storesByImportance.filter(\.isMain), keptReplication)
+    add(.transaction, operations.filter { $0.participants.count > 1 }, keptTransaction)
+    add(.conflicts, inputs.data.filter { $0.conflict != nil || $0.isEscrowed }, keptMerge)
+    add(.clock, operations.filter { $0.orderingSource != nil }, keptClock)
+    return all
   }
 
-  /// Whether the design leaves a finding about this choice unresolved.
-  private func hasOpenFinding(_ plan: PlannedComparison) -> Bool {
-    design.findings.contains {
-      $0.subject.name == plan.subject && $0.accepted == nil && $0.presumption == nil
-        && $0.rule.severity >= .medium && plan.topic.categories.contains($0.rule.category)
-        // Eviction and retention lose data without a fault, under any replication protocol.
-        && ($0.rule.category != "ack-write-loss" || $0.rule.counterexample != nil)
+  /// The decision that an edit changes.
+  private static func topic(of edit: SpecEdit, fixing finding: Finding) -> ComparisonTopic? {
+    let keys = edit.keys
+    guard keys.count > 2 else { return nil }
+    switch (keys[0], keys[2]) {
+    case ("stores", "settings"), ("stores", "replicas"):
+      return ComparisonTopic.replication.categories.contains(finding.rule.category)
+        ? .replication : nil
+    case ("operations", "coordinated_by"), ("operations", "progress"): return .transaction
+    case ("data", "conflict"), ("data", "escrow"): return .conflicts
+    case ("data", "timestamps"), ("operations", "ordering_by"): return .clock
+    case ("failure_detection", _): return .detection
+    default: return nil
     }
   }
 
-  /// Whether the analysis reports no problem with a requirement of an operation.
+  /// Compares an entry of the spec before and after all the patches that edit it.
+  private func changed(_ topic: ComparisonTopic, at path: [String]) -> PlannedComparison? {
+    let fixes = recommendations.steps.flatMap(\.fixes).filter {
+      $0.edits.contains { $0.keys.starts(with: path) }
+    }
+    let editor = SpecEditor(analysis.facts.file).applying(fixes.edits)
+    guard let (spec, file) = editor?.read(editing: analysis.description) else { return nil }
+    var options = analysis.options
+    // With a screen, the analysis skips the searches for further fixes.
+    options.screen = { $0 }
+    let fixed = RunBuilder(
+      Analyzer(following: analysis, fixing: []).analyze(spec, in: file, options: options))
+    return switch topic {
+    case .replication: changedReplication(of: path[1], in: fixed)
+    case .transaction: changedTransaction(of: path[1], in: fixed)
+    case .conflicts: changedMerge(of: path[1], in: fixed)
+    case .clock: changedClock(of: path[1], isData: path[0] == "data", in: fixed)
+    case .detection: changedDetector(path[1], in: fixed)
+    }
+  }
+
+  // MARK: Requirements
+
+  /// Whether the report leaves a subject's option as it is: no finding opposes it and no patch edits it.
+  func keeps(_ topic: ComparisonTopic, of name: String) -> Bool {
+    let isOpposed = analysis.findings.contains {
+      $0.subject.name == name && !$0.isAccepted && $0.rule.severity >= .medium
+        && ($0.choice != nil || topic.categories.contains($0.rule.category))
+    }
+    let isEdited = recommendations.steps.flatMap(\.fixes).contains { fix in
+      fix.edits.contains {
+        $0.keys.dropFirst().first == name && Self.topic(of: $0, fixing: fix.finding) == topic
+      }
+    }
+    return !isOpposed && !isEdited
+  }
+
+  /// Whether an operation has a requirement, and the analysis reports no problem with it.
   func isMet(_ kind: RequirementKind, by operation: String) -> Bool {
-    guard let index = design.operations.firstIndex(where: { $0.subject.name == operation }) else {
+    guard let index = analysis.operations.firstIndex(where: { $0.subject.name == operation }) else {
       return false
     }
     return verdicts[index].contains { $0.kind == kind && [.met, .noFinding].contains($0.status) }
   }
+}
+
+/// A name or a key within a sentence.
+func marked(_ name: String) -> String {
+  "\(ValueText.nameMarks.start)\(ValueText.unmarked(name))\(ValueText.nameMarks.end)"
 }

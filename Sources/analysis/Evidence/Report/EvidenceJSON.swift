@@ -27,13 +27,13 @@ package struct EvidenceJSON {
         "title": .string(row.title), "option": option.map { .string($0) } ?? .null,
         "protocol": .string(row.algorithm), "chosen": .bool(row.isChosen),
         "in_use": .bool(row.isInUse), "added_nodes": .array(row.added.map { .string($0) }),
-        "figures": .array(row.figures.map { figure($0, of: row, in: evidence) }),
+        "figures": .array(row.figures.compactMap(\.self).map { figure($0, of: row, in: evidence) }),
       ]
     }
     return [
       "topic": .string(comparison.topic.rawValue), "subject": .string(comparison.subject),
       "scenario": .string(comparison.scenario(in: knowledge)),
-      "cut": .string(comparison.partitionText), "verdict": .string(comparison.verdict),
+      "decision": .string(comparison.decision), "cut": "", "verdict": .string(comparison.verdict),
       "parameters": .array(comparison.parameters.map(Self.parameter)), "rows": .array(rows),
     ]
   }
@@ -51,9 +51,8 @@ package struct EvidenceJSON {
   ) -> JSONValue {
     var object: JSONObject = [:]
     object["id"] = .string(figure.id)
-    object["value"] = figure.value.map { .double($0) } ?? .null
+    object["value"] = .double(figure.value)
     object["unit"] = .string(figure.unit)
-    if let of = figure.of { object["of"] = JSONValue(of) }
     let direct: JSONValue = [
       "protocol": .string(row.algorithm), "set": .array([]), "faults": .array([]),
       "first_seed": JSONValue(evidence.seed), "seeds": 1,

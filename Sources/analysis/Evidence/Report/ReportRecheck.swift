@@ -23,66 +23,56 @@ package struct ReportRecheck: Sendable {
 
   /// - Parameters:
   ///   - report: The JSON report.
-  ///   - analysis: The analysis of the design that the report's comparisons ran on.
-  ///   - proposal: The designer's choices, if that design is a proposal.
-  package init(_ report: JSONValue, analysis: Analysis, proposal: ProposedDesign? = nil) {
-    var figures: [(place: String, id: String, value: Double?, trial: Trial, measure: Metric)] = []
-    var direct: [Entry] = []
-    let file = (proposal?.source ?? analysis).facts.file.name
-    var reruns: [UInt64: EvidenceReport] = [:]
-    func rerun(seed: UInt64?) -> EvidenceReport {
-      var planner = ComparisonPlanner(design: analysis, proposal: proposal, depth: .full)
+  ///   - design: The analysis of the recommended design. A report without the key `decision` ran its
+  ///     trials on that design.
+  package init(
+    _ report: JSONValue, of recommendations: Recommendations, design: Analysis, file: String
+  ) {
+    func items(_ value: JSONValue?) -> [JSONValue] {
+      if case .array(let items)? = value { items } else { [] }
+    }
+    var reruns: [String: EvidenceReport] = [:]
+    func rerun(_ figure: JSONValue) -> EvidenceReport {
+      let isFull = figure["command"]?.text?.contains(" --evidence full") == true
+      var planner = ComparisonPlanner(recommendations, depth: isFull ? .full : .quick)
+      let seed = figure["run"]?["first_seed"]?.whole.flatMap { UInt64(exactly: $0) }
       planner.seed = seed ?? planner.seed
-      let evidence = reruns[planner.seed] ?? planner.run(budget: 0)
-      reruns[planner.seed] = evidence
+      let key = "\(isFull) \(planner.seed)"
+      let evidence = reruns[key] ?? planner.run()
+      reruns[key] = evidence
       return evidence
     }
-    guard case .array(let comparisons)? = report["evidence"] else { return }
-    for comparison in comparisons {
-      guard case .array(let rows)? = comparison["rows"] else { continue }
-      let subject = "\(comparison["topic"]?.text ?? "") for \(comparison["subject"]?.text ?? "")"
-      for row in rows {
-        guard case .array(let all)? = row["figures"] else { continue }
-        for figure in all {
-          if let entry = Self.direct(figure, of: row, in: comparison, subject, file, rerun) {
-            direct.append(entry)
-          }
-          guard let id = figure["id"]?.text, let measure = Metric(id: id),
+    var trials: [(entry: Int, metric: Metric, trial: Trial)] = []
+    for comparison in items(report["evidence"]) {
+      let (topic, subject) = (comparison["topic"]?.text ?? "", comparison["subject"]?.text ?? "")
+      for row in items(comparison["rows"]) {
+        let title = row["title"]?.text ?? ""
+        for figure in items(row["figures"]) {
+          guard let id = figure["id"]?.text, id != "cpu" else { continue }
+          var entry = Entry(
+            place: "\(topic) for \(subject), \(title)", id: id, reported: figure["value"]?.number,
+            command: "")
+          if comparison["decision"] == nil, let metric = Metric(id: id),
             let trial = figure["run"].flatMap(EvidenceJSON.trial)
-          else { continue }
-          figures.append(
-            (
-              "\(subject), \(row["protocol"]?.text ?? "")", id, figure["value"]?.number, trial,
-              measure
-            ))
+          {
+            trials.append((entries.count, metric, trial))
+            entry.command = trial.command(file)
+          } else {
+            let evidence = rerun(figure)
+            let now = evidence.comparison(topic: topic, subject: subject)?.rows.first {
+              $0.title == title
+            }
+            entry.now = now?.figures.compactMap(\.self).first { $0.id == id }?.value
+            entry.command = evidence.command(file)
+          }
+          entries.append(entry)
         }
       }
     }
-    let results = TrialRunner(RunBuilder(analysis)).run(figures.map(\.trial))
-    entries = figures.map { figure in
-      Entry(
-        place: figure.place, id: figure.id, reported: figure.value,
-        now: MetricValue(figure.measure, figure.trial, results).value,
-        command: figure.trial.command(analysis.facts.file.name))
+    let results = TrialRunner(RunBuilder(design)).run(trials.map(\.trial))
+    for (entry, metric, trial) in trials {
+      entries[entry].now = MetricValue(metric, trial, results).value
     }
-    entries += direct
-  }
-
-  /// Rechecks a figure that has no protocol trial. CPU times are skipped.
-  private static func direct(
-    _ figure: JSONValue, of row: JSONValue, in comparison: JSONValue, _ place: String,
-    _ file: String, _ rerun: (_ seed: UInt64?) -> EvidenceReport
-  ) -> Entry? {
-    guard let topic = comparison["topic"]?.text, let id = figure["id"]?.text, id != "cpu",
-      figure["run"].flatMap(EvidenceJSON.trial) == nil, let algorithm = row["protocol"]?.text
-    else { return nil }
-    let evidence = rerun(figure["run"]?["first_seed"]?.whole.flatMap { UInt64(exactly: $0) })
-    let now = evidence.comparison(topic: topic, subject: comparison["subject"]?.text ?? "")?
-      .rows.first { $0.algorithm == algorithm }?.figures.first { $0.id == id }
-    return Entry(
-      place: "\(place), \(algorithm)", id: id, reported: figure["value"]?.number, now: now?.value,
-      command: "dsdesign bench --system \(Trial.input(file))"
-        + (evidence.seed == 1 ? "" : " --seed \(evidence.seed)"))
   }
 
   /// The number of unchanged results, followed by a list of the changed ones.

@@ -36,24 +36,6 @@ extension BuiltRun {
     return settings
   }
 
-  /// Whether the nodes that a fault takes down are enough to acknowledge a write.
-  func canLoseWrites(in fault: FaultKind?) -> Bool {
-    let places = run.deployment.nodes.map { run.deployment.places[$0] }
-    let failed =
-      switch fault {
-      case .leaderLoss?: 1
-      case .zoneLoss?: places.count { $0.zone == first.zone }
-      case .regionLoss?: places.count { $0.region == first.region }
-      default: 0
-      }
-    return switch run.kind {
-    case .asynchronous, .multiLeader: failed > 0
-    case .synchronous, .semiSynchronous: failed > run.settings.standbysAwaited
-    case .leaderlessQuorum: failed >= run.settings.writeQuorum ?? .max
-    default: false
-    }
-  }
-
   private func scheduling(_ kinds: [FaultKind], seed: UInt64) -> ProtocolRun {
     var run = run
     run.seed = seed
@@ -191,16 +173,5 @@ extension BuiltRun {
       }
       return names.isEmpty ? "its clients" : names.joined(separator: ", ")
     }
-  }
-
-  /// A description of the partition for a table, including its duration. If the partition separates
-  /// the zones of one region, the description also says which side the clients are on.
-  var partitionText: String {
-    let text = "\(partitionSidesText) for \(partitionDuration / Self.second) s"
-    guard canBePartitioned, case .zone(let zone)? = sides[0].first else { return text }
-    let isNear = Set(run.deployment.clients.map { run.deployment.places[$0].zone == zone })
-    let partsNodes = run.deployment.nodes.contains { run.deployment.places[$0].zone != zone }
-    guard partsNodes, isNear.count == 1 else { return text }
-    return text + ", with the clients on the side of \(sideNames[isNear.contains(true) ? 0 : 1])"
   }
 }

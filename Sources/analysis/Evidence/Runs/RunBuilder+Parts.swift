@@ -40,10 +40,9 @@ extension RunBuilder {
           plan.disks[node] = commit(of: store)
         }
       } else {
+        let latency = omitsExternalTime ? nil : participant.latency
         plan.nodes.append(
-          plan.place(
-            .outside(
-              participant.name, participant.latency ?? .constant(milliseconds: 0))))
+          plan.place(.outside(participant.name, latency ?? .constant(milliseconds: 0))))
         plan.disks[node] = .instant
       }
       places[participant.name] = node

@@ -10,13 +10,6 @@ extension RunBuilder {
       .sorted { ($0.rank, $1.rate) < ($1.rank, $0.rate) }.map(\.store)
   }
 
-  /// The stores whose replication matters most. A copy or a store that hides its replicas is among
-  /// them only if there is no better subject.
-  var comparedStores: [StoreInputs] {
-    let stores = storesByImportance
-    return stores.prefix(1) + stores.dropFirst().filter { $0.isMain && !$0.replicatesInternally }
-  }
-
   /// The busiest operation that writes or publishes to a store.
   func mainWriter(of store: StoreInputs) -> OperationInputs? {
     store.users.lazy.compactMap(inputs.operation).first {

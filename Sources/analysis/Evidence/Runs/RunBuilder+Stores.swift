@@ -22,10 +22,10 @@ extension RunBuilder {
     let described = Self.protocolKind(of: store)
     let kind = wanted ?? described
     var plan = SiteBuilder(inputs)
-    let members = store.members(for: kind, copies: copies)
+    let members = placement ?? store.members(for: kind, copies: copies)
     let least = min(least ?? 0, ProtocolKind.maxNodes)
-    let places = nodes(
-      extended(members, to: least), of: store, for: kind, isAsked: wanted != nil)
+    let places =
+      placement ?? nodes(extended(members, to: least), of: store, for: kind, isAsked: wanted != nil)
     for place in places { plan.addNode(place) }
     if let operation {
       let isOwn = store.isOneOfMany || operation.isHomed(in: store)

@@ -9,6 +9,10 @@ import SystemModel
 /// Builds protocol simulations for the components of a spec.
 package struct RunBuilder: Sendable {
   let inputs: SimulationInputs
+  /// The replicas on which a store runs, in place of those in the spec.
+  var placement: [Place]?
+  /// Whether external services respond at once. Their variance would hide the cost of coordination.
+  var omitsExternalTime = false
 
   package init(_ analysis: Analysis) { inputs = analysis.simulationInputs }
 
@@ -184,16 +188,23 @@ package struct BuiltRun: Sendable {
     Array(run.deployment.clients.map(name).uniqued())
   }
 
-  /// Two representative client regions. These are the first region and, among the others, the
-  /// region that is farthest from the initial leader.
-  var representativeRegions: [String] {
+  /// The client regions, with the one nearest to the first node first.
+  var clientRegionsByDistance: [String] {
     let site = run.deployment
-    guard let first = clientRegions.first, clientRegions.count > 2, let leader = site.nodes.first
-    else { return clientRegions }
-    let far = site.clients.filter { name(of: $0) != first }
-      .max { site.paths[$0][leader].roundTrip < site.paths[$1][leader].roundTrip }
-    return [first] + (far.map { [name(of: $0)] } ?? [])
+    guard let leader = site.nodes.first else { return clientRegions }
+    let clients = site.clients.sorted {
+      site.paths[$0][leader].roundTrip < site.paths[$1][leader].roundTrip
+    }
+    return Array(clients.map(name).uniqued())
   }
+
+  /// The sites of the nodes.
+  var sites: [Simulation.Topology.SimulatedSite] {
+    run.deployment.nodes.map { run.deployment.places[$0] }
+  }
+
+  /// The locations of a store's nodes.
+  var places: [Place] { sites.map { Place($0.zone) } }
 
   private func name(of client: Int) -> String {
     run.deployment.places[client].origin ?? run.deployment.places[client].region

@@ -302,6 +302,7 @@ struct Assessment {
   /// Whether the spec's requirements ask for this property.
   var isRequired: Bool {
     switch property {
+    case .noLostMessage where actors[0].mayLoseNothing && witness.kind == .acknowledgedEarly: true
     case .atMostOnce, .oncePerEntity, .noLostMessage:
       // A key asks for a single effect, which the callee is declared to defeat.
       actors[0].requiresExactlyOnce

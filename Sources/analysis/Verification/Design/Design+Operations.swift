@@ -161,6 +161,7 @@ extension Design {
     /// Whether it declares an outbox or a redelivery that its product does not offer.
     var lacksDeliverySafeguard = false
     var requiresExactlyOnce = false
+    var mayLoseNothing = false
     var continuesInPartition = false
     var requiresReadYourWrites = false
     var requiresAvailability = false

@@ -122,6 +122,7 @@ extension DesignReader {
     operation.ignoresErrors = stated.onError?.value == .ignore
     let required = plan.requirements
     operation.requiresExactlyOnce = required.exactlyOnce?.value == true
+    operation.mayLoseNothing = required.dataLoss?.value.duration == .zero
     operation.continuesInPartition = required.onPartition?.value == .continue
     operation.atomicity = required.atomicity?.value
     operation.requiresAvailability = required.onPartition?.value == .continue

@@ -146,7 +146,10 @@ extension Candidates {
     if operation.steps[step].isIdempotent == false {
       edits.append(design.edit(operation: index, step: step, "idempotent", to: nil))
     }
-    let key = "an idempotency key that is derived from the ID of \(name(ofCell: cell))"
+    let key =
+      "an idempotency key that is derived from the ID of \(name(ofCell: cell))"
+      + (operation.isPeriodic && operation.selection == nil
+        ? " (and from the period, if the effect recurs)" : "")
     if let service = action.service {
       let callee = design.services[service]
       if callee.deduplicates == nil {

@@ -126,7 +126,13 @@ extension Candidates {
             + labeled.map { design.edit(operation: index, step: $0, "transaction", to: nil) },
           isPatch: !readsLater))
     }
-    if operation.progress != .durable { candidates.append(durableWorkflow(index)) }
+    // A derived copy can be rebuilt from its source, which costs less than a workflow for each request.
+    let isDerived = missing.allSatisfy { action in
+      !action.writes.isEmpty && action.writes.allSatisfy { !design.cells[$0.cell].sources.isEmpty }
+    }
+    if operation.progress != .durable, missing.isEmpty || !isDerived {
+      candidates.append(durableWorkflow(index))
+    }
     return candidates
   }
 

@@ -37,6 +37,10 @@ extension NeedsTable {
     guard design.fit != .outline || status == .missed || status == .notDesigned else {
       return .yours("See the outline for \(code(design.name)).")
     }
+    guard design.fit == .tested || status != .met else {
+      return .yours(
+        "\(parts[1]) Test that on \(code(design.store)), which the blueprint's tests do not cover.")
+    }
     return Answer(status: status, how: String(parts[1]))
   }
 }

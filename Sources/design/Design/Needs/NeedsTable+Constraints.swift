@@ -18,7 +18,7 @@ extension NeedsTable {
         }
         let isClose = CostEstimate.range(cost.total).high > constraints.budget?.value.dollars ?? 0
         return .met(
-          "Estimated at \(dollarText(cost.total)) a month for stores and servers\(isClose ? ", but the top of the range is above the budget" : "")."
+          "Estimated at \(dollarText(cost.total)) a month for stores and servers in the first year\(isClose ? ", but the top of the range is above the budget" : "")."
         )
       }
       var missed = answer(miss)
@@ -47,7 +47,10 @@ extension NeedsTable {
         return !(regions + backups).allSatisfy(allowed.contains)
       }
       return codes(outside.map(\.name)).map { .missed("\($0) keeps data elsewhere.") }
-        ?? .met("Every store and backup is in those regions.")
+        ?? codes(graph.services.filter { $0.isExternal && !$0.callers.isEmpty }.map(\.name)).map {
+          .yours(
+            "Every store and backup is in those regions. Check where \($0) processes the data.")
+        } ?? .met("Every store and backup is in those regions.")
     case "required":
       return codes(constraints.required.values.filter { analysis.stores(using: $0).isEmpty }).map {
         .missed("The design does not use \($0).")

@@ -2,6 +2,7 @@ import Analysis
 import Budgets
 import SystemGraph
 import SystemModel
+import TextFormatting
 
 /// The needs of data items.
 extension NeedsTable {
@@ -12,7 +13,12 @@ extension NeedsTable {
     case "keep_for": retention(of: item)
     case "data_loss": dataLoss(of: item)
     case "conflict", "escrow": conflicts(of: item)
-    case "home", "written_in": placement(of: item)
+    case "home", "written_in":
+      target.undeployedReason == nil
+        ? placement(of: item)
+        : target.source.facts.graph.item(item.name).map {
+          .yours(target.placement(of: $0, built: item).decision + ".")
+        }
     case "resident": residency(of: item)
     case "transient":
       lifecycle(
@@ -62,7 +68,9 @@ extension NeedsTable {
 
   private func retention(of item: DataNode) -> Answer? {
     if let answer = missed(by: ["retention-shorter-than-required"], for: [item.name])
-      ?? step(for: item.name, topic: "old-rows")
+      ?? choice(for: item.name, topic: "old-rows")?.page.flatMap({ _ in
+        step(for: item.name, topic: "old-rows")
+      })
     {
       return answer
     }
@@ -76,6 +84,11 @@ extension NeedsTable {
     {
       return .yours(
         "\(code(store.name)) is sized for \(given.size == nil ? "an assumed" : "its") `size`, so check that this covers the whole period."
+      )
+    }
+    if let bytes = analysis.facts.firstYearBytes(of: item) {
+      return .yours(
+        "The price covers the first year's \(sizeText(rounded(bytes))), so add storage to \(code(store.name)) as it grows."
       )
     }
     let isEndless = item.lifetime ?? .infinity >= Duration.endless.inSeconds
@@ -109,7 +122,7 @@ extension NeedsTable {
     }
   }
 
-  private func placement(of item: DataNode) -> Answer? {
+  func placement(of item: DataNode) -> Answer? {
     guard let store = item.home else { return nil }
     let regions = store.allRegions
     let missing = item.writingRegions.filter { region in

@@ -60,6 +60,19 @@ extension NeedsTable {
         "The outline takes the call to \(callees) out of the request. The rest is not estimated.")
     }
     if let miss, miss.size > 0 { return answer(miss) }
+    // An estimate of time has no term for the queue at a row that is over its budget.
+    if [.latency, .deadline].contains(key),
+      let row = budget(.hotKey, of: operation.reads + operation.writes), row.status == .missed
+    {
+      return .missed("Requests queue for one row. \(row.how)", figure: row.figure)
+    }
+    if [.latency, .deadline].contains(key),
+      let spread = target.choices.first(where: {
+        $0.subject == operation.name && $0.id == "lock-tested-row" && $0.problem != nil
+      })
+    {
+      return .yours("\(spread.problem ?? "") The estimate holds only with the copies of that row.")
+    }
     if key == .recoveryTime, operation.isRequest || !isInherited,
       let outage = target.score.misses.first(where: {
         $0.subject == operation.name && $0.requirement == "survive" && $0.size > 1
@@ -92,7 +105,8 @@ extension NeedsTable {
         || operation.plan.reads.contains { $0.cache.value != nil }
       return lags
         ? step(for: operation.name, topic: "read-source")
-        : .met("It reads where the data is written.")
+        : .met(
+          "It reads the current data in \(codes(operation.readStores.map(\.name)) ?? "its store").")
     default: break
     }
     guard let verdict else { return nil }
@@ -143,10 +157,14 @@ extension NeedsTable {
     let isStopped = !operation.writes.isEmpty || outcomes.contains { !$0.recovers }
     let manual =
       kinds.contains(.region) && isStopped ? used.compactMap(\.manualFailover).max() : nil
+    let stores = codes(operation.stores.map(\.name)) ?? "its service"
+    let isRedundant = used.allSatisfy { $0.layout != "single-node" }
     switch key {
     case .availability:
       return numbers.availability.map {
-        .met("Estimated at \(NumberText.percent($0.availability)).", figure: 1 - $0.availability)
+        .met(
+          "Estimated at \(NumberText.percent($0.availability)), \(isRedundant ? "with the replicas of" : "if a failed node is restored for") \(stores).",
+          figure: 1 - $0.availability)
       }
     case .latency:
       guard let estimate = numbers.latency, let last = required.latency?.value.entries.last else {
@@ -157,7 +175,7 @@ extension NeedsTable {
       let isQuery = operation.plan.reads.contains { ![nil, .key].contains($0.query.value) }
       return operation.value.pushes == nil
         ? .met(
-          "Estimated \(time)\(isQuery ? ", if an index finds its rows without a scan or count" : "").",
+          "Estimated \(time) with \(stores)\(isQuery ? ", if an index finds its rows without a scan or count" : "").",
           figure: seconds)
         : .notDesigned(
           "The response has an estimated \(time). The delivery to other clients is not estimated.")
@@ -169,21 +187,30 @@ extension NeedsTable {
         && manual ?? 0 > required.recoveryTime?.value.inSeconds ?? .infinity
         ? .missed("After \(failure), an operator needs about \(time) for the failover.")
         : .yours("After \(failure), an operator fails over, in about \(time).")
+    case .recoveryTime where !isRedundant && pause == 0:
+      return .yours("A failed node of \(stores) must be restored in that time, so rehearse it.")
     case .survive, .recoveryTime:
       return pause > 0
         ? .met(
-          "After \(failure), a failover takes up to about \(timeText(roundTime(pause))).",
+          "After \(failure), a failover of \(stores) takes an estimated \(timeText(roundTime(pause))) at most.",
           figure: pause)
-        : .met("Other replicas stay available after \(failure).")
+        : .met("Other replicas of \(stores) stay available after \(failure).")
     case .dataLoss
     where required.dataLoss?.value.duration == .zero && outcomes.contains { $0.loses != nil }
       && operation.writes.allSatisfy { $0.value.dataLoss == nil }:
       return .missed("\(English.capitalized(failure)) can lose the latest writes.")
+    case .dataLoss where choice(for: operation.name, topic: "disconnected-clients") != nil:
+      return .yours(
+        "It holds only once a change has been sent. Until then, the change is lost with its location."
+      )
     case .dataLoss where outcomes.contains { $0.loses != nil || $0.isLossUnknown }:
       return .yours(
         "After \(failure), the latest writes can be lost. Alert if the replication or the backups lag by half of the bound."
       )
-    case .dataLoss: return .met("\(English.capitalized(failure)) loses no acknowledged write.")
+    case .dataLoss:
+      return codes(operation.writtenStores.map(\.name)).map {
+        .met("The commit in \($0) waits for enough durable copies to survive \(failure).")
+      } ?? .met("\(English.capitalized(failure)) loses no acknowledged write.")
     case .staleness where operation.laggingRead != nil:
       return .yours("A copy is updated in the background, so alert on its lag.")
     case .staleness
@@ -201,10 +228,11 @@ extension NeedsTable {
     case .session where operation.value.sessionBy != nil:
       return step(for: operation.name, topic: "read-source") ?? .yours("It relies on `session_by`.")
     case .consistency, .session:
+      let source = operation.value.readsFrom.map { "`reads_from: \($0.value.rawValue)`" }
+      let guarded = operation.value.guardKind.map { "`guard: \($0.value.rawValue)`" }
+      let means = [source, guarded, "the settings of \(stores)"].compactMap(\.self)
       return outline(of: operation)
-        ?? codes(operation.stores.map(\.name)).map {
-          .met("By the settings of \($0), and where the operation reads.")
-        }
+        ?? (operation.stores.isEmpty ? nil : .met("By \(English.list(means))."))
     case .onPartition:
       return step(for: operation.name, topic: "disconnected-clients")
         ?? .met("It uses only replicas in its own region.")

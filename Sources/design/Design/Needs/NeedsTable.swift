@@ -57,7 +57,8 @@ struct NeedsTable {
       } ?? []
     let rows = stated.map { ProposalVerdict.Row(need: $0, answer: answer($0)) }
     let implied = target.score.misses.filter { miss in
-      miss.size > 0 && !rows.contains { $0.answer.status == .missed && covers($0.need, miss) }
+      target.undeployedReason == nil && miss.size > 0
+        && !rows.contains { $0.answer.status == .missed && covers($0.need, miss) }
         && (graph.operation(miss.subject) == nil || isUsers(miss.subject))
         && !(miss.requirement == "latency" && deferredCalls(of: miss.subject) != nil)
     }
@@ -95,6 +96,12 @@ struct NeedsTable {
       default:
         graph.service(name).flatMap { blueprintAnswer(need, of: $0) ?? self.answer(need, of: $0) }
       }
+    // Neither a success nor a failure of a defective deployment says anything about the system.
+    if target.undeployedReason != nil, need.path[0] != "uses" || need.path[2] == "requirements",
+      [.met, .missed].contains(answer?.status)
+    {
+      return .notDesigned("It depends on the deployment, which is not designed.")
+    }
     return answer ?? .notDesigned("The designer does not use this key.")
   }
 
@@ -203,7 +210,7 @@ struct NeedsTable {
     return worst.status == .over
       ? .missed("It needs \(sum)", figure: worst.utilization)
       : .met(
-        "It needs \(worst.demand.missing.isEmpty ? "about" : "at least") \(sum)",
+        "It needs \(worst.demand.missing.isEmpty ? "an estimated" : "at least") \(sum)",
         figure: worst.utilization)
   }
 }

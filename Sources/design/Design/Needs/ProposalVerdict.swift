@@ -36,12 +36,15 @@ package struct ProposalVerdict: Sendable {
   package let undecidedChecks: Int
   /// Whether the analysis of the target permits an all-clear.
   private let isClear: Bool
+  private let isDeployed: Bool
 
   init(_ target: TargetDesign) {
-    let open = target.unexplainedFindings
+    // The findings of a defective deployment say nothing about the system.
+    let open = target.undeployedReason == nil ? target.unexplainedFindings : []
     let isShown = { (finding: Finding) in
       finding.rule.severity >= .high || target.isUsers(finding.subject)
     }
+    isDeployed = target.undeployedReason == nil
     findings = open.filter(isShown)
     advice = open.filter { !isShown($0) }
     rows = NeedsTable(target: target, findings: findings).rows
@@ -58,7 +61,7 @@ package struct ProposalVerdict: Sendable {
   package func count(_ status: Answer.Status) -> Int { rows.count { $0.answer.status == status } }
 
   package var status: Status {
-    if count(.missed) > 0 || !flaws.isEmpty
+    if count(.missed) > 0 || !isDeployed || !flaws.isEmpty
       || findings.contains(where: { $0.rule.severity >= .high && !$0.isPresumed })
     {
       return .fallsShort

@@ -10,6 +10,9 @@ enum Assumptions {
     itemSize: 500.0, retention: 365 * 86400.0, telemetry: 90 * 86400.0, notable: 100e9
   )
 
+  /// The factor by which a guessed size can be too large.
+  private static let guessError = 4.0
+
   static let topology: Rewrite = { _, sketch, workload in
     guard workload.brief.topology.regions.isEmpty else { return nil }
     sketch.tree.rest["topology", "regions", Brief.defaultRegion] = ["zones": ["a", "b", "c"]]
@@ -45,7 +48,7 @@ enum Assumptions {
     for item in graph.data {
       if let bytes = item.value.statedBytes {
         rest -= bytes
-      } else if let (bytes, sum) = retained(item, at: workload.growthRate(of: item)),
+      } else if let (bytes, sum) = retained(item, at: workload.facts.growthRate(of: item)),
         workload.isOpen(item)
       {
         sketch.data[item.name]["size"] = .size(bytes)
@@ -66,19 +69,30 @@ enum Assumptions {
     }
     let total = scale?.dataSize.map { Double($0.value.bytes) }
     var guesses: [String] = []
+    let primary = workload.brief.catalog.archetype(.sql)?.envelope[.size] ?? .infinity
+    var room = 0.8 * primary / workload.growth + min(rest, 0)
     for item in unsized where total == nil && workload.isOpen(item) {
       let each = item.value.itemSize.map { Double($0.value.bytes) } ?? usual.itemSize
       let time = min(
         item.lifetime ?? (item.isOf(.telemetry) ? usual.telemetry : usual.retention),
         5 * usual.retention)
       let bytes =
-        item.value.items.map { Double($0.value) * each } ?? workload.growthRate(of: item) * each
+        item.value.items.map { Double($0.value) * each } ?? workload.facts.growthRate(of: item)
+        * each
         * time
       guard bytes >= usual.notable else { continue }
-      sketch.data[item.name]["size"] = .size(rounded(bytes))
+      let basis =
+        "\(item.isBlob ? "objects" : "rows") of \(sizeText(each)) that are kept for \(timeText(time))"
+      // A guessed row size must not rule out a relational primary, unless no plausible one fits.
+      let isCapped =
+        item.value.itemSize == nil && !item.isBlob && bytes > room && bytes <= guessError * primary
+      let planned = rounded(isCapped ? max(room, usual.notable) : bytes)
+      if !item.isBlob { room -= planned }
+      sketch.data[item.name]["size"] = .size(planned)
       guesses.append(
-        "\(code(item.name)) holds \(sizeText(rounded(bytes))), with \(item.isBlob ? "objects" : "rows") of \(sizeText(each)) that are kept for \(timeText(time))"
-      )
+        isCapped
+          ? "\(code(item.name)) stays within \(sizeText(planned)), although \(basis) would reach \(sizeText(rounded(bytes)))"
+          : "\(code(item.name)) holds \(sizeText(planned)), with \(basis)")
     }
     return [
       "unrated": rate > 0 ? codes(unrated.map(\.name)) : nil,
@@ -97,7 +111,8 @@ enum Assumptions {
     else { return nil }
     var computed = [
       retained(
-        item, at: workload.load(of: item).rowsInserted > 0 ? workload.growthRate(of: item) : 0)
+        item, at: workload.load(of: item).rowsInserted > 0 ? workload.facts.growthRate(of: item) : 0
+      )
     ].compactMap(
       \.self)
     if let count = item.value.items.map({ Double($0.value) }),

@@ -46,6 +46,8 @@ enum CallLimits {
       figures["each"] = quota.map(rateText)
     } else if let quota {
       figures["quota"] = rateText(quota)
+      figures["requests"] = codes(callers.filter(\.isRequest).map(\.name))
+      figures["background"] = codes(callers.filter { !$0.isRequest }.map(\.name))
       figures.merge(burst(among: callers, of: callee, quota: quota, workload)) { $1 }
     }
     figures["substitute"] = codes(

@@ -131,6 +131,12 @@ struct Events {
       "tabled": codes(plain), "tables": codes(unique(plain.compactMap { routes[$0] })),
       "outside": codes(plain.filter { receivers[$0] == nil }),
       "resent": rest.contains { table(for: $0, sketch) != nil } ? "" : nil,
+      "reordered": codes(
+        rest.filter { event in
+          receivers[event]?.contains { workload.needs(of: $0).ordering != "none" } == true
+            && table(for: event, sketch).flatMap { sketch.placement(of: $0.name) }?.hasSinglePrimary
+              == false
+        }),
       "brokered": codes(rest), "broker": broker.map(code),
     ]
   }

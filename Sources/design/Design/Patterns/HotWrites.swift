@@ -1,3 +1,4 @@
+import Budgets
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -78,8 +79,9 @@ enum HotWrites {
   /// Spreads the hottest counter over several rows.
   static let slots: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name),
-      let item = operation.writes.first(where: { $0.value.hottestKey != nil }),
-      let share = item.value.hottestKey?.value.fraction,
+      let item = operation.writes.max(by: { $0.hottestShare?.low ?? 0 < $1.hottestShare?.low ?? 0 }
+      ),
+      let share = item.hottestShare?.low,
       sketch.data[item.name]["hottest_key"] == workload.brief.tree["data"][item.name]["hottest_key"]
     else { return nil }
     let rate = share * workload.load(of: item).rowsWritten * workload.growth
@@ -99,9 +101,7 @@ enum HotWrites {
       return nil
     }
     let rate = workload.rate(of: operation)
-    let hot = operation.writes.compactMap { item in
-      item.value.hottestKey.map { $0.value.fraction * rate }
-    }.max()
+    let hot = operation.writes.compactMap { $0.hottestShare?.low }.max().map { $0 * rate }
     let wait = min(batchWait.longest, (operation.latencyTarget ?? 1) / 5)
     guard let hot, wait >= batchWait.shortest else { return nil }
     let size = whole(rate * wait)

@@ -9,6 +9,7 @@ enum Invariants {
     guard let item = workload.graph.item(name) else { return nil }
     var figures: Figures = [
       "states": item.value.states.map { _ in "" }, "bounded": item.isBounded ? "" : nil,
+      "booking": item.value.dataClass?.value == .booking ? "" : nil,
       item.home?.product?.family == .keyValue ? "keyed" : "indexed": "",
     ]
     for invariant in item.invariants { figures[invariant.rawValue] = "" }

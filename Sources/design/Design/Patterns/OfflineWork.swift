@@ -62,7 +62,11 @@ enum OfflineWork {
           "publishes": publishes, "batch": isBulk ? ["size": "1000", "wait": "1s"] : nil,
           "retries": retries,
         ])
+      let isOwner = operation.writes.allSatisfy {
+        $0.value.home != nil || Set($0.writingRegions) == Set(regions) && $0.value.conflict == nil
+      }
       figures["syncs"] = ""
+      figures[isOwner ? "owner" : "guest"] = ""
     }
     sketch.operations[name] = value
     return figures

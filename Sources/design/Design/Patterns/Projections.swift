@@ -1,3 +1,4 @@
+import Budgets
 import SystemGraph
 import SystemModel
 import YAMLDocument
@@ -10,6 +11,7 @@ enum Projections {
   private static let refreshInterval = (shortest: 60.0, longest: 3600.0)
   /// The writes per second above which analytics, telemetry and search data are written in batches.
   private static let bulkRate = 1000.0
+  private static let batchSize = 1000
 
   /// Moves the writes that cannot commit with the operation's main write to a consumer.
   static let rewrite: Rewrite = { name, sketch, workload in
@@ -117,14 +119,21 @@ enum Projections {
     }
     let safeguards: YAMLValue = adds ? [:] : ["guard": "version", "idempotent": "true"]
     let rate = writers.reduce(0) { $0 + workload.rate(of: $1) }
+    let items = writes.keys.compactMap(workload.graph.item)
     let isBulk =
-      rate > bulkRate
-      && writes.keys.allSatisfy {
-        workload.graph.item($0)?.isOf(.analytics, .telemetry, .search) == true
+      rate > bulkRate && items.allSatisfy { $0.isOf(.analytics, .telemetry, .search) }
+      || items.contains { rate * ($0.hottestShare?.low ?? 0) > HotWrites.rowLimit }
+    // The wait takes at most half of the tightest staleness bound.
+    let wait = min(1, (items.flatMap(\.readers).compactMap(\.stalenessBound).min() ?? 2) / 2)
+    var value: YAMLValue = ["consumes": events, "writes": writes]
+    if isBulk, wait > 0 {
+      value["batch"] = ["size": .number(batchSize), "wait": .time(wait)]
+      // A batch is summed by key, so it changes each row once.
+      for item in items where item.isCounter {
+        guard let rows = item.value.items?.value, rows < batchSize else { continue }
+        value.fill(["writes": [item.name: ["rows": .number(max(1, Int(rows)))]]])
       }
-    let value: YAMLValue = [
-      "consumes": events, "writes": writes, "batch": isBulk ? ["size": "1000", "wait": "1s"] : nil,
-    ]
+    }
     return sketch.addWorker(
       name, beside: writers.first { $0.service?.value.legacy?.value != true }?.name,
       value.filled(safeguards))

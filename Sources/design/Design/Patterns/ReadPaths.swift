@@ -124,6 +124,8 @@ enum ReadPaths {
       "regions": codes(unique(remote)), "distant": codes(unique(distant)),
       "primary": code(first.regions[0]),
       "trip": first.writesEverywhere ? nil : trip.map { timeText(rounded($0)) },
+      // A request that touches resident data must stay in its home region.
+      sketch.hasResidentData ? "resident" : "movable": "",
       "readers": remote.isEmpty ? (count == 1 ? "a read replica" : "\(count) read replicas") : nil,
       "session": operation.hasSession && lags
         ? first.term("session")
@@ -158,11 +160,12 @@ enum ReadPaths {
       sketch.stores[cache]["cache", "ttl"] = .time(ttl)
     }
     let near = stores.flatMap { $0.placement.regions.dropFirst() }.filter(clients.contains)
+    let sparse = items.filter { Double($0.value.items?.value ?? 0) > 10 * rate * ttl }
     return [
       "near": codes(unique(near)), isTight ? "invalidated" : "expiring": "",
       "bound": bound.map(timeText),
       "items": codes(items.map(\.name)), "cache": code(cache), "ttl": timeText(ttl),
-      "rate": rateText(rate),
+      "rate": rateText(rate), "sparse": codes(sparse.map(\.name)),
       "ratio": countText(100 * workload.graph.defaults.hitRatio) + "%",
       "misses": rateText(rate * (1 - workload.graph.defaults.hitRatio)),
     ]

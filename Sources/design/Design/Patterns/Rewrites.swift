@@ -48,6 +48,7 @@ enum Rewrites {
     "regional-failover": StoreSizing.regionalFailover,
     "servers": Servers.rewrite,
     "single-writer": SingleWriter.rewrite,
+    "beside-blueprint": BlueprintUsers.rewrite,
     "tenancy": Tenancy.rewrite,
   ]
 }

@@ -10,6 +10,9 @@ enum RowLocks {
     guard let operation = workload.graph.operation(name), operation.value.guardKind == nil,
       operation.effects.isEmpty,
       let item = operation.writes.first(where: { $0.invariants.contains(.sequentialID) }),
+      // A location that writes offline numbers its own rows.
+      item.writingRegions.isEmpty
+        || !item.writingRegions.allSatisfy(workload.brief.offline.contains),
       workload.isOpen(item),
       operation.plan.writes.contains(where: {
         // The only writer of an item must be the one that inserts its rows.
@@ -63,6 +66,12 @@ enum RowLocks {
         "item": code(read.item.name), "changers": codes(changers.map(\.name)),
         isHot ? "shared" : "exclusive": "", "hot": rateText(rate),
         "limit": rateText(HotWrites.rowLimit),
+        // Unless the spec says otherwise, all requests can test the same row.
+        "copies": countText(
+          Double(
+            whole(
+              (read.item.value.hottestKey == nil ? workload.rate(of: operation) : rate)
+                / HotWrites.rowLimit))),
       ]
     }
     return nil
@@ -86,6 +95,7 @@ enum RowLocks {
       sketch.operations[name]["ordering_by"] == nil
     else { return [:] }
     sketch.operations[name]["ordering_by"] = "sequence"
+    if operation.writesLedger { return ["ledger": ""] }
     // The busiest key takes all of its numbers from one row, which needs a budget.
     for item in operation.writes.prefix(1) where operation.value.steps.isEmpty {
       let entry = sketch.data[item.name]

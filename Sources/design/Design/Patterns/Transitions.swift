@@ -39,7 +39,7 @@ enum Transitions {
       return !writes.isEmpty && !onlyInserts && item.value.conflict?.value != .merge
         && writes.allSatisfy { $0.states.isEmpty && $0.guardKind.value == nil }
     }
-    return isOpen ? [:] : nil
+    return isOpen ? [operation.writesLedger ? "ledger" : "database": ""] : nil
   }
 
   /// Like `unguarded`, unless a store takes no locks.
@@ -51,14 +51,21 @@ enum Transitions {
       ? nil : unguarded(name, &sketch, workload)
   }
 
-  /// Like `unguarded`, unless the operation changes rows that another one inserts. A constraint does not
-  /// prevent a lost update of those.
+  /// Like `unguarded`, unless the operation changes rows that another one inserts, or replaces the
+  /// only matching row. A constraint does not prevent a lost update of those.
   static let unguardedClaim: Rewrite = { name, sketch, workload in
     let stated = workload.brief.analysis.facts.graph.operation(name)
     let isUpdate = stated?.writes.contains { item in
       stated?.reads.contains(identical: item) == true && stated?.appends(to: item) == false
-        && item.writers.contains { $0.appends(to: item) }
+        && (item.invariants.contains(.exactlyOne) || item.writers.contains { $0.appends(to: item) })
     }
     return isUpdate == true ? nil : unguarded(name, &sketch, workload)
+  }
+}
+
+extension OperationNode {
+  /// Whether all of its writes go to replicated state machines that tolerate Byzantine faults.
+  var writesLedger: Bool {
+    !writtenStores.isEmpty && writtenStores.allSatisfy { $0.scheme.tolerance == .byzantine }
   }
 }

@@ -54,13 +54,16 @@ package struct Outline: Sendable {
     let graph = facts.graph
     guard graph.description.isNew else { return [] }
     var tables = Set(graph.data.map(\.name))
+    let own = knowledge.topics.filter { $0.isCustom && $0.use != nil }
     return knowledge.topics.filter { $0.use?.stage == .outlines }.flatMap { topic in
       facts.all(topic.subject).compactMap { subject -> TargetDesign.Choice? in
         let operation = subject.kind == .operation ? graph.operation(subject.name) : nil
         guard operation?.service?.value.legacy?.value != true,
           graph.description.blueprints.owner(ofPath: subject.path) == nil,
-          let option = facts.options(of: topic, for: subject).first?.option
+          case let options = facts.options(of: topic, for: subject).map(\.option), !options.isEmpty
         else { return nil }
+        let wanted = RetiredRewrites.outlines(for: subject, in: facts, topics: own)
+        let option = options.first { wanted.contains($0.id) } ?? options[0]
         guard let operation else {
           let item = subject.kind == .data ? graph.item(subject.name) : nil
           return .init(option, of: topic, for: subject, figures: item.map(figures(of:)) ?? [:])
@@ -98,6 +101,8 @@ package struct Outline: Sendable {
       "lifetime": lifetime.map(timeText), "states": codes(item.value.transient.values),
       "ambiguous": item.value.transient.isEmpty ? "" : nil,
       "interval": lifetime.map { timeText(roundTime(min(60, $0 / 10))) },
+      item.value.conflict?.value == .merge
+        ? "merged-\(item.value.type?.value.rawValue ?? "register")" : "unmerged": "",
       item.isBounded ? "bounded" : item.isContended ? "contended" : "free": "",
     ]
   }

@@ -22,6 +22,8 @@ extension TargetDesign {
     package let purpose: String
     /// The load that the store is planned for, as a sentence.
     package let reason: String
+    /// Why the default store, a managed relational database, was ruled out; `nil` if it was not.
+    package internal(set) var departure: String?
     /// The other parts that the product needs, and instructions for building it.
     package let notes: [String]
     /// The product that the store had before.
@@ -75,7 +77,10 @@ extension TargetDesign.NewStore {
       ? " \(layout.phrase)" : ""
     title = (placement.isSharded ? "sharded " : "") + product + spread
     summary = kind == .cdn ? product : "\(product) \(Self.location(of: profile, placement))"
-    manualFailover = placement.manualFailover
+    let mustMove = (store.readers + store.writers).contains {
+      $0.plan.requirements.survive?.value == .region
+    }
+    manualFailover = mustMove ? placement.manualFailover : nil
     lag = placement.lag
     detection =
       placement.term("detection")
@@ -147,6 +152,32 @@ extension TargetDesign.NewStore {
         notes.append(
           "Each region keeps a full copy of \(items), so apply every change in each of them.")
       }
+    }
+    if placement.manualFailover != nil,
+      let items = codes(
+        store.data.filter { $0.home === store && ($0.isContended || $0.isOf(.uniqueness)) }.map(
+          \.name))
+    {
+      notes.append(
+        "A remote replica can lack the latest writes, so a promotion can break the invariants of \(items). Keep their writers stopped until the old primary returns or its writes are reconciled."
+      )
+    }
+    if let limit = placement.archetype.shard[.writes], placement.archetype.isGeneral,
+      profile.load[.writes] ?? 0 > limit,
+      let items = codes(
+        store.data.filter { item in
+          !item.writers.isEmpty
+            && TableLayout(item).indexes.contains { $0.fields.first != item.value.key?.value }
+        }.map(\.name))
+    {
+      notes.append(
+        "An index of \(items) does not start with the key, so new rows can all reach one of its ranges. Prefix it with a hash bucket, and split it before a peak."
+      )
+    }
+    if let usual = profile.usualShards {
+      notes.append(
+        "Between peaks, it needs only \(English.count(usual, placement.term("shard") ?? "shard")). Add the others on a schedule, early enough for the data to spread."
+      )
     }
     if profile.coldBytes > 0, profile.isManaged, placement.archetype.kind == .objects {
       let isArchive = profile.coldBytes >= profile.bytes

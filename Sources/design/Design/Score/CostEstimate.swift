@@ -62,6 +62,11 @@ package struct CostEstimate: Sendable {
   package var total: Double { lines.reduce(0) { $0 + $1.dollars } }
   /// The assumption on which much of the total rests, as a phrase with a leading space; otherwise empty.
   package func proviso(in spec: SystemDescription) -> String {
+    let hasSites = spec.topology?.value.regions.entries.contains { $0.value.kind?.value == .site }
+    return assumption(in: spec) + (hasSites == true ? ", without the machines at the sites" : "")
+  }
+
+  private func assumption(in spec: SystemDescription) -> String {
     let proxies = lines.filter(\.isProxy).reduce(0) { $0 + $1.dollars }
     if proxies > total / 2 { return " at the price of comparable cloud machines" }
     let isAssumed =

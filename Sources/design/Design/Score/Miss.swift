@@ -23,6 +23,8 @@ package struct Miss: Sendable {
   package var size: Int
   /// The size that the miss would have if an assumption held. It ranks designs, but is not reported as a miss.
   var risk = 0
+  /// Whether the miss is within the error of an estimate.
+  var isRough = false
 
   /// The size of a requirement that is plainly not met, and of one that is only at risk. One
   /// certain miss outweighs up to three risks.
@@ -30,6 +32,8 @@ package struct Miss: Sendable {
   /// The availability from which a manual recovery misses the SLO. An operator takes more than the
   /// 13 minutes that four nines allow in a quarter.
   private static let availabilityWithoutOperator = 0.9999
+  /// The factor by which an estimate of downtime can be wrong, because failure rates are assumed.
+  private static let downtimeError = 4.0
   /// The quantile that stands in for higher ones, because an estimated latency has no maximum.
   private static let highestQuantile = 0.9999
 
@@ -61,15 +65,15 @@ package struct Miss: Sendable {
           size: atRisk * doublings(factor * spec.growth)))
     }
     if let budget = spec.constraints?.value.budget?.value.dollars, cost.total > budget {
+      let isClose = CostEstimate.range(cost.total).low <= budget
       misses.append(
         Miss(
           subject: "", requirement: "budget", stated: dollarText(budget),
           attained: dollarText(cost.total),
           reason:
             "it costs about \(dollarText(cost.total)) a month\(cost.proviso(in: spec)), against \(dollarText(budget))",
-          goal: .cost,  // Prices are rough, so a budget within their range is only just missed.
-          size: CostEstimate.range(cost.total).low > budget
-            ? notMet * doublings(cost.total / budget) : atRisk))
+          goal: .cost, size: isClose ? atRisk : notMet * doublings(cost.total / budget),
+          isRough: isClose))
     }
     if spec.team?.value.operators?.value == 0, let line = cost.lines.first(where: \.needsOperator) {
       misses.append(
@@ -175,6 +179,8 @@ extension Miss {
       attained = "\(worst.key) \(latencyText(worst.time))"
       reason = "the estimate is \(attained), against \(Unit.seconds.text(worst.target))"
       size = Self.notMet * doublings(worst.time / worst.target)
+      // The median follows from the round trips, and the tail from assumed distributions.
+      isRough = estimate.milliseconds(atQuantile: 0.5) / 1000 <= worst.target
       if isAssumed {
         risk = worst.time > worst.target ? size : 0
         size = 0
@@ -197,6 +203,7 @@ extension Miss {
       if attained == stated { attained = NumberText.percent(1 - rounded(1 - estimate, .up)) }
       reason = "the estimate is \(attained), against \(stated)"
       size = Self.atRisk * doublings((1 - estimate) / (1 - target))
+      isRough = 1 - estimate <= Self.downtimeError * (1 - target)
     default: break
     }
   }

@@ -15,8 +15,8 @@ final class PriceList {
   private let entries: [String: [ListPrice]]
   private(set) var oldest: String?
 
-  /// The cloud whose machines stand in for those of a site without a cloud.
-  private static let proxyCloud = "aws"
+  /// The cloud that is assumed without a `provider`. Its machines also stand in for a team's own.
+  static let defaultCloud = "aws"
 
   init(_ knowledge: KnowledgeBase) {
     entries = Dictionary(grouping: knowledge.prices, by: \.subject)
@@ -40,7 +40,7 @@ final class PriceList {
 
   /// The price of a cloud's machines, disks or network.
   func plain(_ unit: ListPrice.Unit, in cloud: String?) -> ListPrice.Tiers {
-    (entry(unit, of: cloud) ?? entry(unit, of: Self.proxyCloud))?.tiers[unit] ?? []
+    (entry(unit, of: cloud) ?? entry(unit, of: Self.defaultCloud))?.tiers[unit] ?? []
   }
 }
 

@@ -31,7 +31,10 @@ struct Pricing {
       !service.isExternal && !service.operations.isEmpty && service.value.existing?.value != true
         && !service.places.contains { spec.topology?.value.regions[$0.region]?.value.kind != nil }
     }
-    var instances: [ListPrice.Unit: Int] = [:]
+    let cloud = services.lazy.flatMap(\.places).compactMap { [spec] in spec.provider(of: $0.region)
+    }.first
+    var (steady, idle, micro) = (0, 0, 0)
+    var peak = (instances: 0, months: 0.0)
     for service in services {
       let rate = service.operations.reduce(0) { $0 + Servers.requests(of: $1, analysis.budgets) }
       let range = service.value.instanceRange
@@ -43,21 +46,37 @@ struct Pricing {
       let isIdle =
         rate / Double(count) <= Self.burstableLoad * Servers.instanceRate
         && !service.operations.contains { $0.value.pushes != nil }
-      instances[isIdle ? .burstableVCPU : .vcpu, default: 0] += count
-    }
-    guard !services.isEmpty else { return nil }
-    let cloud = services.lazy.flatMap(\.places).compactMap { [spec] in spec.provider(of: $0.region)
-    }.first
-    var charges = [ListPrice.Unit.vcpu, .burstableVCPU].compactMap { unit in
-      instances[unit].map {
-        prices.plain(unit, in: cloud).charge(
-          Double($0) * StoreBill.smallestCores,
-          "\(English.count($0, "instance")) × 2 \(unit == .vcpu ? "" : "burstable ")vCPUs")
+      let duty = Servers.peakShare(of: service.operations, analysis.facts)
+      let usual = min(count, Servers.instances(for: rate * duty))
+      if !isIdle {
+        steady += usual
+        peak = (peak.instances + count - usual, peak.months + duty * Double(count - usual))
+      } else if rate > 0, rate <= StoreBill.micro.rate {
+        micro += count
+      } else {
+        idle += count
       }
     }
+    guard !services.isEmpty else { return nil }
+    func charge(_ count: Int, _ unit: ListPrice.Unit, _ size: String, share: Double = 1) -> Charge?
+    {
+      count == 0
+        ? nil
+        : prices.plain(unit, in: cloud).charge(
+          Double(count) * StoreBill.smallestCores,
+          "\(English.count(count, "instance")) × 2 \(size)",
+          factor: share)
+    }
+    var charges = [
+      charge(steady, .vcpu, "vCPUs"), charge(idle, .burstableVCPU, "burstable vCPUs"),
+      charge(micro, .burstableVCPU, "burstable vCPUs with 1 GB", share: StoreBill.micro.price),
+      charge(
+        peak.instances, .vcpu, "vCPUs only for the peaks",
+        share: peak.months / Double(max(peak.instances, 1))),
+    ].compactMap(\.self)
     let requests = services.flatMap(\.operations).filter(\.isRequest)
     let regions = Set(requests.flatMap { $0.service?.places.map(\.region) ?? [] }).count
-    if cloud != nil, regions > 0 {
+    if cloud != nil, regions > 0, steady + idle + micro > 1 {
       let millions =
         requests.reduce(0) { $0 + analysis.facts.averageRate(of: $1) } * StoreBill.month / 1e6
       charges += [

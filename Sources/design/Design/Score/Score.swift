@@ -30,6 +30,7 @@ package struct Score: Sendable {
   package let outlines: [TargetDesign.Choice]
   /// The uses of blueprints whose database does not run PostgreSQL.
   private let ports: [(use: String, fit: BlueprintDesign.Fit)]
+  let departures: [Departure]
   private let priorities: PriorityOrder
 
   /// - Parameter broken: Sentences about the constraints that the design is known to break.
@@ -38,7 +39,13 @@ package struct Score: Sendable {
     let findings = analysis.findings.filter { !outlines.cover($0) }
     let open = findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }
     var flaws = broken.map { Flaw(kind: .forbidden, key: $0, subject: "", text: $0) }
-    flaws += Self.overloads(analysis, outlines)
+    let profiles = analysis.facts.graph.stores.map {
+      StoreProfile($0, in: analysis.facts, knowledge: analysis.knowledge, outlines: outlines)
+    }
+    flaws += profiles.compactMap(Self.overload)
+    departures = profiles.compactMap {
+      Departure($0, in: analysis.description, analysis.knowledge.archetypes)
+    }
     var concerns: [Finding] = []
     for finding in open {
       let kind = analysis.knowledge.category(of: finding.rule)?.flaw
@@ -77,21 +84,17 @@ package struct Score: Sendable {
     priorities = PriorityOrder(analysis.description)
   }
 
-  /// The stores whose load exceeds their planning figure or tested load.
-  private static func overloads(_ analysis: Analysis, _ outlines: [TargetDesign.Choice]) -> [Flaw] {
-    analysis.facts.graph.stores.compactMap { store in
-      let profile = StoreProfile(
-        store, in: analysis.facts, knowledge: analysis.knowledge, outlines: outlines)
-      let measures = [store.loadFactor, profile.readLoad, profile.partitionLoad].compactMap(\.self)
-      // The spec does not say how many sites share the load.
-      guard !profile.isAtSites, let (factor, load) = measures.max(by: { $0.factor < $1.factor }),
-        isOverCapacity(factor)
-      else { return nil }
-      return Flaw(
-        kind: .overloaded, key: "capacity", subject: store.name,
-        text: "\(code(store.name)) has \(load).",
-        size: doublings(factor))
-    }
+  /// A flaw if the store's load exceeds its planning figure or tested load.
+  private static func overload(_ profile: StoreProfile) -> Flaw? {
+    let store = profile.store
+    let measures = [store.loadFactor, profile.readLoad, profile.partitionLoad].compactMap(\.self)
+    // The spec does not say how many sites share the load.
+    guard !profile.isAtSites, let (factor, load) = measures.max(by: { $0.factor < $1.factor }),
+      isOverCapacity(factor)
+    else { return nil }
+    return Flaw(
+      kind: .overloaded, key: "capacity", subject: store.name,
+      text: "\(code(store.name)) has \(load).", size: doublings(factor))
   }
 
   /// Returns the score with the problems that model checking added to another design. A design that was
@@ -138,13 +141,20 @@ package struct Score: Sendable {
       Dictionary(flaws.filter { $0.kind == kind }.map { ($0.key, $0.size) }, uniquingKeysWith: max)
         .values.reduce(0, +)
     }
-    let missSizes = priorities.goals.map { goal in
-      misses.filter { $0.goal == goal }.reduce(0) { $0 + $1.size + $1.risk }
+    func sizes(_ size: (Miss) -> Int) -> [Int] {
+      priorities.goals.map { goal in misses.filter { $0.goal == goal }.map(size).reduce(0, +) }
     }
-    return flawSizes + missSizes + [
-      Set(concerns.map(\.rule.id)).count + outlines.outlinedOperations.count
-        + ports.reduce(0) { $0 + $1.fit.rawValue }
-    ]
+    let open = Set(concerns.map(\.rule.id)).count + outlines.outlinedOperations.count
+    // A rough estimate comes after the distance, so that it never rules out the default store.
+    return flawSizes + sizes { $0.isRough ? 0 : $0.size } + [open, distance]
+      + sizes { ($0.isRough ? $0.size : 0) + $0.risk }
+  }
+
+  /// How far the stores are from the default, and from those on which the blueprints are tested. Once
+  /// a design has left the default, a further store counts only if its load does not call for it.
+  var distance: Int {
+    min(departures.count, 1) + departures.count { $0.excess == nil }
+      + ports.reduce(0) { $0 + $1.fit.rawValue }
   }
 
   /// Whether the design has fewer defects or missed requirements than another, whatever they cost.
@@ -182,17 +192,22 @@ package struct Score: Sendable {
       }
       return (new ?? own.first)?.text ?? ""
     }
-    guard level - kinds.count < priorities.goals.count else {
+    let (rank, goals) = (level - kinds.count, priorities.goals)
+    if rank == goals.count {
       let new = concerns.first { own in !other.concerns.contains { $0.rule.id == own.rule.id } }
+      let outlined = outlines.outlinedOperations.filter {
+        !other.outlines.outlinedOperations.contains($0)
+      }
       return new.map { "\(MarkdownText.fragment($0.rule.title)) (\(code($0.subject.name)))." }
-        ?? codes(
-          outlines.outlinedOperations.filter { !other.outlines.outlinedOperations.contains($0) }
-        )
-        .map { "It has no protocol for \($0)." }
-        ?? codes(ports.map(\.use)).map { "The protocol of \($0) is not tested on it." } ?? ""
+        ?? codes(outlined).map { "It has no protocol for \($0)." } ?? ""
+    }
+    if rank == goals.count + 1 {
+      let new = departures.first { own in !other.departures.contains { $0.product == own.product } }
+      return codes(ports.map(\.use)).map { "The protocol of \($0) is not tested on it." }
+        ?? new.map { "No limit or requirement calls for \($0.product)." } ?? ""
     }
     let worse = misses.filter { miss in
-      miss.goal == priorities.goals[level - kinds.count] && miss.size > 0
+      miss.goal == goals[rank % (goals.count + 2)] && miss.size > 0
         && !other.misses.contains { $0.isSame(as: miss) && $0.size >= miss.size }
     }
     return worse.max { $0.size < $1.size }.map { English.capitalized($0.clause) + "." } ?? ""

@@ -5,8 +5,8 @@ import TextFormatting
 
 /// Sizes and prices one store, by the same method for every product.
 ///
-/// Nodes and storage fit the peak after a year of growth. Requests and transfer are priced at today's
-/// average load.
+/// Nodes fit the peak after a year of growth, and storage the data of that year. Requests and transfer
+/// are priced at today's average load.
 struct StoreBill {
   private let profile: StoreProfile
   private let cloud: String?
@@ -35,6 +35,9 @@ struct StoreBill {
   /// The share of its planning figure, and the bytes, up to which a database runs on a burstable machine.
   private static let burstable = (load: 0.03, bytes: 100e9)
 
+  /// The smallest burstable machine: its share of the usual one's price, and the most that it carries.
+  static let micro = (price: 0.25, rate: 25.0, bytes: 5e9)
+
   private var store: StoreNode { profile.store }
 
   init(_ profile: StoreProfile, in cloud: String?, _ prices: PriceList) {
@@ -61,6 +64,13 @@ struct StoreBill {
       Double(profile.deployments), English.count(profile.deployments, "base fee"))
     let usage = (requests + transfer).compactMap(\.self).map {
       Charge(text: $0.text, dollars: $0.dollars, isUsage: true)
+    }
+    let nodes = nodes.map {
+      profile.usualShards == nil
+        ? $0
+        : Charge(
+          text: "\($0.text), billed in full only for the peaks",
+          dollars: $0.dollars * profile.billedTime)
     }
     return ([base, nodes, beside] + storage).compactMap(\.self) + usage
   }
@@ -120,6 +130,13 @@ struct StoreBill {
     let tiers: ListPrice.Tiers = (burstable ?? listed(.vcpu) ?? plain(.vcpu)).map {
       ($0.from, $0.dollars + license)
     }
+    let rate = (profile.load[.writes] ?? 0) + (profile.load[.reads] ?? 0)
+    if burstable != nil, license == 0, rate <= Self.micro.rate, profile.bytes > 0,
+      profile.bytes <= Self.micro.bytes
+    {
+      return tiers.charge(
+        Double(count), "\(machines) with 1 GB of memory", factor: cores * Self.micro.price)
+    }
     return tiers.charge(
       Double(count) * cores,
       "\(machines) × \(countText(cores)) \(burstable == nil ? "" : "burstable ")vCPUs")
@@ -139,7 +156,7 @@ struct StoreBill {
     let index =
       store.role == .searchIndex
       ? 0 : (profile.load[.searchedSize] ?? 0) / 2 / Self.bytesPerCore.searchIndex
-    let forData = max(profile.bytes / perCore, index) * profile.shareOfNode
+    let forData = max(profile.billedShare * profile.bytes / perCore, index) * profile.shareOfNode
     return powerOfTwo(min(max(Self.smallestCores, full * profile.utilization, forData), 2 * full))
   }
 
@@ -152,8 +169,11 @@ struct StoreBill {
     let isBroker = store.role == .broker
     let retained = profile.averageBytes(assuming: Self.assumed.item) * Self.brokerRetention
     let gigabytes =
-      max(isBroker ? retained : profile.bytes, profile.bytes > 0 ? 1e9 : Self.assumed.store) / 1e9
-    let note = profile.bytes > 0 || isBroker ? "" : " (assumed)"
+      max(
+        isBroker ? retained : profile.billedShare * profile.bytes,
+        profile.bytes > 0 ? 1e9 : Self.assumed.store) / 1e9
+    let note =
+      profile.billedShare < 1 ? " after a year" : profile.bytes > 0 || isBroker ? "" : " (assumed)"
     // Objects are backed up as a second copy, which nothing reads.
     let backupTiers =
       store.role == .blob
@@ -166,7 +186,9 @@ struct StoreBill {
       )
     if let stored = listed(.storedGB) {
       let copies = Double(profile.copiesOfRow)
-      let cold = listed(.coldGB) == nil ? 0 : min(profile.coldBytes / 1e9, gigabytes) * copies
+      let cold =
+        listed(.coldGB) == nil
+        ? 0 : min(profile.billedShare * profile.coldBytes / 1e9, gigabytes) * copies
       let warm = gigabytes * copies - cold
       return [
         warm > 0 ? stored.charge(warm, "\(amount(warm)) stored\(note)") : nil,

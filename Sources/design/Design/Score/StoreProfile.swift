@@ -30,6 +30,10 @@ struct StoreProfile {
   private var peak = Traffic()
   /// The bytes of the objects that are old, or that no request reads.
   private(set) var coldBytes = 0.0
+  /// The bytes that a new system gains only after its first year.
+  private(set) var laterBytes = 0.0
+  /// The share of the time for which the store needs the nodes of its peak.
+  private let peakShare: Double
   let isOnClients: Bool
   let isAtSites: Bool
   /// The reads per second at today's peak, including the misses of caches.
@@ -82,6 +86,7 @@ struct StoreProfile {
     isPartitioned = store.data.allSatisfy {
       $0.source(in: facts.graph, where: { $0.value.home != nil }) != nil
     }
+    peakShare = Servers.peakShare(of: unique(store.writers + store.readers), facts)
     measureWrites(facts)
     measureReads(facts)
     if !store.isCache { addBursts(facts.budgets) }
@@ -100,6 +105,10 @@ struct StoreProfile {
     }
     load = load.mapValues { $0 * spec.growth }
     coldBytes *= spec.growth
+    for item in store.data where item.home === store && !store.isCache {
+      guard let first = facts.firstYearBytes(of: item) else { continue }
+      laterBytes += ((facts.budgets.items[item.name]?.bytes ?? first) - first) * spec.growth
+    }
   }
 
   /// Adds an outline's table. Each row is inserted and then closed, in two transactions.
@@ -241,6 +250,8 @@ struct StoreProfile {
   }
 
   var bytes: Double { load[.size] ?? 0 }
+  /// The share of the data that the first year's bill covers.
+  var billedShare: Double { laterBytes > 0 && laterBytes < bytes ? 1 - laterBytes / bytes : 1 }
   var shards: Int { store.partitions?.count.value ?? 1 }
   var isManaged: Bool {
     store.product?.managed == .only || store.product?.platform != nil
@@ -305,6 +316,21 @@ struct StoreProfile {
 
   /// The number of shards, or of nodes in each zone, that the load needs at the planning figures.
   var demand: Double { demands.values.max() ?? 0 }
+
+  /// The shards that are needed between short peaks; `nil` if all of them are. Only a service that moves
+  /// its own data can add the others on a schedule.
+  var usualShards: Int? {
+    guard peakShare < 1, isManaged, !hasSinglePrimary, archetype?.isGeneral == true else {
+      return nil
+    }
+    let usual = whole(demands.map { $1 * ($0.isSize ? 1 : peakShare) }.max() ?? 0)
+    return usual < shards ? usual : nil
+  }
+
+  /// The share of the month for which the average node is billed.
+  var billedTime: Double {
+    usualShards.map { peakShare + (1 - peakShare) * Double($0) / Double(shards) } ?? 1
+  }
 
   /// The requests of one node as a share of its planning figure.
   var utilization: Double {

@@ -95,7 +95,7 @@ final class Builder: Sendable {
     for option in options where !brief.withheld.contains([option.id, subject.name]) {
       var next = sketch
       var figures: Figures = [:]
-      if let name = option.recipe.rewrite {
+      if let name = option.recipe.rewrite, !RetiredRewrites.hasOutline(name) {
         guard let result = Rewrites.all[name]?(subject.name, &next, workload) else { continue }
         figures = result
       }

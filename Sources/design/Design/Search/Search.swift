@@ -110,6 +110,25 @@ struct Search {
     evaluate(Array(neighbors(of: best, by: best.sketch.merges).prefix(budget)))
   }
 
+  /// Tries to remedy the best candidate with plainer stores than the winner, before it is ruled out.
+  mutating func repairPlainest() {
+    budget = Self.budget(for: brief, within: Self.combinationLimit)
+    var expanded: Set<Int> = []
+    while budget > 0, let index = plainest, expanded.insert(index).inserted {
+      let moves = candidates[index].sketch.moves.filter {
+        !$0.changes.keys.contains { $0.hasPrefix("store ") }
+      }
+      evaluate(Array(neighbors(of: candidates[index], by: moves).prefix(budget)))
+    }
+  }
+
+  /// The best of the candidates that are closest to the default stores; `nil` if that is the winner.
+  var plainest: Int? {
+    let ranking = ranking
+    let index = ranking.min { candidates[$0].score.distance < candidates[$1].score.distance }
+    return index == ranking.first ? nil : index
+  }
+
   /// The indices of the candidates, best first.
   var ranking: [Int] { Score.ranking(candidates.map(\.score)) }
 

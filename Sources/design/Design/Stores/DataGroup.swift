@@ -275,8 +275,12 @@ extension OperationNode {
   fileprivate func transactions(_ workload: Workload) -> [[DataNode]] {
     let isAtomic = plan.requirements.atomicity?.value == .allOrNothing
     let sets = isAtomic ? [plan.writes] : (plan.steps + plan.errorSteps).map(\.writes)
-    return sets.flatMap { writes -> [[DataNode]] in
-      [unique(writes.map(\.item)).filter { !$0.isBlob && (isAtomic || !$0.canFollow && !isLoader) }]
+    // A state that a write depends on must be tested in the same transaction.
+    let tested = value.steps.isEmpty ? plan.reads.filter { !$0.states.isEmpty } : []
+    return sets.filter { !$0.isEmpty }.map { writes in
+      unique((writes + tested).map(\.item)).filter {
+        !$0.isBlob && (isAtomic || !$0.canFollow && !isLoader)
+      }
     }
   }
 

@@ -78,11 +78,7 @@ extension Brief {
     guard cloud != nil, let product = knowledge.product(id: placement.offering.id) else {
       return false
     }
-    // A team with operators runs a product itself if no service for it has a known price.
-    let isWanted =
-      constraints.managedOnly?.value == true || !team.canSelfHost
-      || knowledge.prices.contains { $0.subject == product.id }
-    return isWanted && product.managed == .offered && product.platform == nil
+    return product.managed == .offered && product.platform == nil
       && !placement.offering.has(.selfHosted)
       && ![.sql, .device].contains(placement.archetype.kind)
   }
@@ -92,7 +88,7 @@ extension Brief {
     guard let platform = knowledge.product(id: placement.offering.id)?.platform else {
       return regions
     }
-    return regions.filter { provider(of: $0) ?? cloud == platform }
+    return regions.filter { provider(of: $0) ?? cloud == platform && !spec.isOwnHardware($0) }
   }
 
   /// The witness that a product offers for two regions. A declared region comes before a new one.
@@ -170,7 +166,13 @@ extension Brief {
           && (layout.id != "quorum" || hasRegions(for: placement))
       // A name such as `postgresql` does not ask for every service that runs that engine.
       let isCalled = (constraints.required.values + [product ?? ""]).contains(where: entry.isCalled)
+      let needsForbidden = offering.parts(in: placement.model, isSharded: false).contains { part in
+        constraints.forbidden.values.contains {
+          knowledge.product(named: $0)?.id == part.product ?? ""
+        }
+      }
       guard isAvailable, isManaged || !offering.has(.rented),
+        isManaged || isCalled || !needsForbidden,
         isManaged || constraints.managedOnly?.value != true || archetype.kind == .device,
         !offering.has(.onRequest) || isCalled || isKnown
           || isAsked

@@ -1,3 +1,4 @@
+import Analysis
 import Budgets
 import SystemGraph
 import SystemModel
@@ -12,6 +13,8 @@ enum Servers {
   /// Enough instances remain at peak if one zone of three is lost.
   private static let spare = 1.5
   private static let mostInstances = 900.0
+  /// The time for which instances run before and after a peak, in seconds.
+  private static let warmUp = 3600.0
 
   static let rewrite: Rewrite = { _, sketch, workload in
     let brief = workload.brief
@@ -39,6 +42,10 @@ enum Servers {
     }
     let everywhere = unique(order.flatMap { placed[$0]?.regions ?? [] })
     let callees = workload.graph.services.filter { !$0.callers.isEmpty && !everywhere.isEmpty }
+    // If a store may be restored, so may a server. The search tries that if the budget is missed.
+    let isSingle =
+      !sketch.placements.isEmpty && sketch.placements.allSatisfy(\.placement.layout.isSingleNode)
+      && sketch.choose("servers system", among: ["two", "one"], remedies: [""]) == 1
     for name in unique(order + callees.map(\.name)) {
       let service = workload.graph.service(name)?.value
       guard service?.external?.value != true, service?.legacy?.value != true else { continue }
@@ -57,8 +64,10 @@ enum Servers {
       let check: YAMLValue = ["seen_from": "clients", "interval": "10s", "missed": "3"]
       sketch.services[name].fill(["health_check": isRerouted ? check : nil])
       let each = whole(min(spare * rate / instanceRate, mostInstances) / Double(zones.count))
+      let isAlone = isSingle && stated.isEmpty && count == 1 && spare * rate <= instanceRate
       sketch.services[name].fill([
-        "runs_in": .texts(zones), "instances": .number(max(2, each * zones.count)),
+        "runs_in": .texts(isAlone ? [zones[0]] : zones),
+        "instances": .number(isAlone ? 1 : max(2, each * zones.count)),
       ])
     }
     let long = workload.graph.operations.filter {
@@ -66,7 +75,23 @@ enum Servers {
         && busyCores(of: $0, workload.facts.budgets) > instanceCores
     }
     let cores = long.reduce(0) { $0 + busyCores(of: $1, workload.facts.budgets) }
-    return ["long": codes(long.map(\.name)), "cores": countText(rounded(cores, .up).rounded(.up))]
+    let scaled = placed.values.contains { $0.rate > 2 * instanceRate }
+    return [
+      "long": codes(long.map(\.name)), "cores": countText(rounded(cores, .up).rounded(.up)),
+      "peaks": scaled && peakShare(of: workload.graph.operations, workload.facts) < 1 ? "" : nil,
+    ]
+  }
+
+  /// The share of the time for which operations need the instances of their peak. It is 1 unless the
+  /// spec says how long a peak lasts, and their average load leaves room for few of them.
+  static func peakShare(of operations: [OperationNode], _ facts: FactBase) -> Double {
+    let peak = operations.reduce(0) { $0 + facts.budgets.rate(of: $1) }
+    guard peak > 0,
+      let length = facts.graph.description.system.value.scale?.value.peakDuration?.value.inSeconds
+    else { return 1 }
+    let average = operations.reduce(0) { $0 + facts.averageRate(of: $1) }
+    let share = average / peak * (length + warmUp) / length
+    return share < 0.5 ? share : 1
   }
 
   /// The requests or messages per second at peak. Those that are buffered still arrive one by one, and

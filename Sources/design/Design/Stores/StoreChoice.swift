@@ -16,13 +16,18 @@ struct StoreChoice {
   private var eligible: [[Placement]] = []
 
   /// The topic that says which kinds of store suit an item. Its options are named after archetypes.
-  private static let topic = "store-kind"
+  static let topic = "store-kind"
   /// The number of products of one kind and layout that the search tries.
   private static let productsTried = 2
 
   static let rewrite: Rewrite = { _, sketch, workload in
     StoreChoice(workload).place(in: &sketch)
-    return [:]
+    let brief = workload.brief
+    let isAssumed = brief.regions.allSatisfy { brief.provider(of: $0) == nil }
+    let isManaged = sketch.placements.contains {
+      brief.isRented($1) || brief.knowledge.product(id: $1.offering.id)?.platform != nil
+    }
+    return ["cloud": isAssumed && isManaged ? brief.cloud.map(code) : nil]
   }
 
   private var brief: Brief { workload.brief }

@@ -147,18 +147,15 @@ struct Brief: Sendable {
     offline.removeAll(where: regions.contains)
   }
 
-  /// Without a `provider`, a product that the user names implies its cloud. A team that cannot run
-  /// servers needs one anyway.
+  /// Without a `provider`, the system runs in the cloud that its products or its team's skills imply.
   private func chooseCloud() -> String? {
     if let stated = regions.lazy.compactMap(provider).first { return stated }
     if regions.allSatisfy(spec.isOwnHardware) { return nil }
-    func platform(_ names: [String]) -> String? {
-      names.lazy.compactMap { knowledge.product(named: $0)?.platform }.first
-    }
-    let needsCloud = constraints.managedOnly?.value == true || team.operators?.value == 0
-    return platform(
-      constraints.required.values + spec.stores.compactMap { $0.value.product?.value })
-      ?? (needsCloud ? platform(team.skills.names) ?? "aws" : nil)
+    let names =
+      constraints.required.values + spec.stores.compactMap { $0.value.product?.value }
+      + team.skills.names
+    return names.lazy.compactMap { knowledge.product(named: $0)?.platform }.first
+      ?? PriceList.defaultCloud
   }
 
   func provider(of region: String) -> String? { spec.provider(of: region) }

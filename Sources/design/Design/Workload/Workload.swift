@@ -40,16 +40,28 @@ final class Workload: Sendable {
 
   func rate(of operation: OperationNode) -> Double { facts.budgets.rate(of: operation) }
 
+  /// Whether the design chooses the item's store.
+  func isOpen(_ item: DataNode) -> Bool {
+    brief.openItems.contains(item.name)
+      || brief.spec.data[item.name] == nil && item.home?.value.per == nil
+  }
+}
+
+extension FactBase {
   /// The rows per second that an item gains on average. Besides its inserts, this counts each write of an
   /// object as a new one, and the `burst` of a scheduled job as the rows of each run.
   func growthRate(of item: DataNode) -> Double {
     unique(item.writers).reduce(0) { sum, writer in
       let write = writer.plan.writes.first { $0.item === item }
-      guard let rates = facts.budgets.rates[writer.name] else { return sum }
+      guard let rates = budgets.rates[writer.name] else { return sum }
       let rows =
         (write?.rows.value.map { Double($0) * rates.runs } ?? rates.items)
-        * facts.averageShare(of: writer)
-      guard writer.appends(to: item) else {
+        * averageShare(of: writer)
+      // Rows that have a retention period but no count accumulate, also if they are upserted.
+      let isRetained =
+        item.value.keepFor != nil && item.value.items == nil && write?.newState == nil
+        && [nil, .upsert].contains(write?.update.value) && !writer.reads.contains(identical: item)
+      guard writer.appends(to: item) || isRetained else {
         let isNewObject =
           item.isBlob && item.value.itemSize != nil && !writer.reads.contains(identical: item)
           && write?.update.value == nil
@@ -63,14 +75,20 @@ final class Workload: Sendable {
     }
   }
 
-  /// Whether the design chooses the item's store.
-  func isOpen(_ item: DataNode) -> Bool {
-    brief.openItems.contains(item.name)
-      || brief.spec.data[item.name] == nil && item.home?.value.per == nil
+  /// The size of a new system's item after a year; `nil` unless its full size takes longer to accumulate.
+  func firstYearBytes(of item: DataNode) -> Double? {
+    let (spec, year) = (graph.description, 365 * 86400.0)
+    guard spec.isNew, let each = item.value.itemSize?.value.bytes,
+      let bytes = budgets.items[item.name]?.bytes
+    else { return nil }
+    let inflow = growthRate(of: item) * Double(each)
+    // A stated size that the inserts cannot explain is that of data which exists already.
+    let accumulates =
+      spec.blueprints.owner(of: item.name, in: "data") != nil
+      || item.lifetime.map { $0 < Duration.endless.inSeconds && 2 * inflow * $0 >= bytes } == true
+    return accumulates && inflow > 0 && 1.5 * inflow * year < bytes ? inflow * year : nil
   }
-}
 
-extension FactBase {
   /// The outage that the claims and sweeps of these operations must outlast, in seconds.
   func outage(of operations: [OperationNode]) -> Double {
     max(graph.defaults.outage, roundTime(longestPause(of: operations) ?? 1))

@@ -84,9 +84,11 @@ struct DesignCommand: ParsableCommand {
       try write(design.files)
     }
     Terminal.printError(Terminal.formattedForTerminal(design.notes))
-    let isSerious = design.target.unexplainedFindings.contains {
-      $0.rule.severity >= .high && !$0.isPresumed
-    }
+    let isSerious =
+      design.target.undeployedReason != nil
+      || design.target.unexplainedFindings.contains {
+        $0.rule.severity >= .high && !$0.isPresumed
+      }
     if isSerious || !design.obstacles.isEmpty || !design.unmetRequests.isEmpty { throw ExitCode(1) }
   }
 

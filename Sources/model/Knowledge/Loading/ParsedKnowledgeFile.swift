@@ -108,7 +108,7 @@ struct ParsedKnowledgeFile: @unchecked Sendable {
     case (_, "measured.yaml"): return .measured(reader.parseLazily { $0.measuredSetups(root) })
     case (_, "archetypes.yaml"):
       return .archetypes(reader.parseLazily { $0.archetypeCatalog(root) })
-    case (_, "fixes.yaml"), (_, "remedies.yaml"):
+    case (_, "fixes.yaml"), (_, "remedies.yaml"), (_, "directions.yaml"):
       return .fixes(reader.parseLazily { $0.fixCatalog(root) })
     case (_, "prices.yaml"): return .prices(reader.parseLazily { $0.prices(root) })
     case (_, "learning.yaml"): return .learning(reader.learning(root))

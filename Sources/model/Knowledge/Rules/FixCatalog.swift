@@ -14,6 +14,7 @@ package struct FixCatalog: Sendable {
   /// The precondition of an edit, keyed by the edited element's kind and then by `key: value`.
   fileprivate var needs: [SubjectKind: [String: Once<Program>]] = [:]
   fileprivate var causes: [CauseRemedies] = []
+  fileprivate var directions: [Direction] = []
 }
 
 extension KnowledgeBase {
@@ -36,6 +37,9 @@ extension KnowledgeBase {
   /// The remedies of all causes, with the user's own first.
   package var causes: [CauseRemedies] { lazyFixes.reversed().flatMap(\.value.causes) }
 
+  /// The directions, with the user's own first.
+  package var allDirections: [Direction] { lazyFixes.reversed().flatMap(\.value.directions) }
+
   /// Returns the cost for the first of the given keys that has one.
   package func costOfFix(_ keys: [String]) -> String? {
     let catalogs = lazyFixes.reversed().map(\.value)
@@ -46,7 +50,8 @@ extension KnowledgeBase {
 extension EntryReader {
   func fixCatalog(_ node: YAMLNode) -> FixCatalog {
     let fields = fields(
-      node, of: "the fixes file", known: ["edits", "needs", "texts", "costs", "causes"])
+      node, of: "the fixes file",
+      known: ["edits", "needs", "texts", "costs", "causes", "directions"])
     var catalog = FixCatalog()
     for (_, key, rules) in entries(fields["edits"], "edits") {
       guard let kind = word(key, "subject", as: SubjectKind.self) else { continue }
@@ -77,6 +82,7 @@ extension EntryReader {
       }
     }
     catalog.causes = list(fields["causes"], "causes").compactMap(causeRemedies)
+    catalog.directions = list(fields["directions"], "directions").compactMap(direction)
     catalog.costs = Dictionary(pairs(fields["costs"], "costs")) { _, later in later }
     return catalog
   }

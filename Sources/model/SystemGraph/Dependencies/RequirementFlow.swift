@@ -12,6 +12,7 @@ struct RequirementFlow {
 
   static func resolve(_ graph: Graph) {
     passOrderingUpstream(in: graph)
+    passDataLossDownstream(in: graph)
     var flow = RequirementFlow()
     var queue = graph.operations.filter { !$0.calls.isEmpty && $0.value.requirements != nil }[...]
     while let caller = queue.popFirst() {
@@ -44,6 +45,28 @@ struct RequirementFlow {
     while let consumer = queue.popFirst() {
       for relay in consumer.consumes.flatMap({ relays.removeValue(forKey: $0.event) ?? [] }) {
         relay.plan.requirements.ordering = consumer.plan.requirements.ordering
+        queue.append(relay)
+      }
+    }
+  }
+
+  /// A message is the only record of an operation that writes nothing, so an RPO of 0 also applies to
+  /// each operation that relays it.
+  private static func passDataLossDownstream(in graph: Graph) {
+    var queue = graph.operations.filter {
+      $0.writes.isEmpty && $0.value.requirements?.value.dataLoss?.value.duration == .zero
+    }[...]
+    guard !queue.isEmpty else { return }
+    var relays: [String: [OperationNode]] = [:]
+    for operation in graph.operations
+    where operation.writes.isEmpty && !operation.publishes.isEmpty
+      && operation.plan.requirements.dataLoss == nil
+    {
+      for received in operation.consumes { relays[received.event, default: []].append(operation) }
+    }
+    while let sender = queue.popFirst() {
+      for relay in sender.publishes.flatMap({ relays.removeValue(forKey: $0.event) ?? [] }) {
+        relay.plan.requirements.dataLoss = sender.plan.requirements.dataLoss
         queue.append(relay)
       }
     }

@@ -249,10 +249,16 @@ package enum PathGuarantee {
   /// or other derived store is only as fresh as its input, regardless of how it orders its own
   /// writes. A cache is current only if every write invalidates all of its copies after the commit.
   package static func isDerivedCopy(_ store: StoreNode, _ operation: OperationNode) -> Bool {
-    guard [.cache, .searchIndex, .derived].contains(store.role) else { return false }
+    guard store.isCache || store.isProjection else { return false }
     let isInvalidated = store.value.cache?.value.invalidation?.value == .beforeAck
     return operation.reads.contains { item in
       guard item.stores.contains(where: { $0 === store }) else { return false }
+      // A cache with another role as well is the home of the items that no other store has.
+      if store.role != .cache, !store.isProjection,
+        !item.stores.contains(where: { $0 !== store && $0.isSourceOfTruth })
+      {
+        return false
+      }
       return isInvalidated
         ? item.missesInvalidations(in: store)
         : item.stores.contains(where: \.isSourceOfTruth) || item.writers.allSatisfy(copies)

@@ -355,7 +355,13 @@ package struct PlanResolver: Sendable {
     for job in graph.operations where !job.value.repairs.isEmpty {
       let waits = [job.period, job.value.polls?.value.olderThan].compactMap { $0?.value.inSeconds }
       for repaired in job.value.repairs.values.compactMap(graph.operation) {
-        if waits.reduce(0, +) > repaired.plan.requirements.deadline?.value.inSeconds ?? .infinity {
+        // The deadline of a consumer starts with the event that the repair replaces.
+        let events = repaired.publishes.map(\.event)
+        let waiting = unique(repaired.publishes.compactMap(\.store).flatMap(\.messaging)).filter {
+          $0.consumes.contains { events.contains($0.event) }
+        }
+        let deadline = ([repaired] + waiting).compactMap(\.plan.requirements.deadline?.value).min()
+        if waits.reduce(0, +) > deadline?.inSeconds ?? .infinity {
           repaired.plan.repairers.late.append(job)
         } else {
           repaired.plan.repairers.timely.append(job)

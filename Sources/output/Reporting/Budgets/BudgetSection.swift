@@ -9,24 +9,20 @@ struct BudgetSection {
   let prose: Prose
 
   /// The template's values; `nil` if the spec has no input for any budget.
-  ///
-  /// - Parameter isFull: Whether to list more budgets, each with its sum.
-  func view(isFull: Bool) -> TemplateParts? {
+  var view: TemplateParts? {
     let sheet = analysis.budgets
     // If a budget's demand is based only on assumptions, show the budget only when its status is
     // not `ok`. Otherwise, it says nothing about this system.
     let shown = sheet.budgets.filter { $0.status != .ok || !$0.demand.inputs.isEmpty }
-    guard !shown.isEmpty || isFull && !sheet.unchecked.isEmpty else { return nil }
-    let limit = isFull ? MarkdownReport.rowLimit : 5
+    guard !shown.isEmpty || !sheet.unchecked.isEmpty else { return nil }
+    let limit = MarkdownReport.rowLimit
     var view: TemplateParts = [:]
     view["bottleneck"] = sheet.firstBottleneck.map(bottleneck)
     if !shown.isEmpty { view["table"] = ["rows": shown.prefix(limit).map(row)] as TemplateParts }
     if shown.count > limit {
-      let format = isFull ? "--format json" : "--detail full"
-      view["hidden"] =
-        "Use `\(format)` to see \(Phrasing.count(shown.count - limit, "more budget"))."
+      view["hidden"] = "`--format json` has \(Phrasing.count(shown.count - limit, "more budget"))."
     }
-    view["unchecked"] = unchecked(limit: isFull ? 12 : 3)
+    view["unchecked"] = unchecked(limit: 12)
     return view
   }
 
@@ -34,7 +30,7 @@ struct BudgetSection {
     "\(MarkdownText.code(budget.subject.name)) \(budget.label)"
   }
 
-  private func bottleneck(_ budget: Budget) -> String {
+  func bottleneck(_ budget: Budget) -> String {
     let start = "First bottleneck: the \(name(budget)) budget"
     guard budget.utilization <= 1, let factor = budget.breaksAt else {
       return "\(start), which is already exceeded at peak."

@@ -13,9 +13,37 @@ package struct ChoiceSection: Sendable {
   /// The most ways that are listed.
   private static let wayLimit = 3
 
-  package static func all(in analysis: Analysis, prose: Prose) -> [ChoiceSection] {
-    zip("ABCDEFGHIJKLMNOPQRSTUVWXYZ", analysis.choices).compactMap { letter, findings in
-      findings[0].choice.map { ChoiceSection(String(letter), $0, findings, prose: prose) }
+  private static let letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".map(String.init)
+
+  package static func all(in report: Report, prose: Prose) -> [ChoiceSection] {
+    let analysis = report.analysis
+    let choices =
+      (report.isProposal ? report.target?.choicesOfRequirements : nil) ?? analysis.choices
+    let stated = zip(letters, choices).compactMap { letter, findings in
+      findings[0].choice.map { ChoiceSection(letter, $0, findings, prose: prose) }
+    }
+    // A proposal can resolve a conflict without having a finding about it.
+    let subjects = Set(analysis.choices.joined().map(\.subject.name))
+    let clashes = analysis.clashes.filter { report.isProposal && !subjects.contains($0.subject) }
+    return stated
+      + zip(letters.dropFirst(stated.count), clashes).map { ChoiceSection($0, $1, prose: prose) }
+  }
+
+  /// The letter of the choice that a finding states.
+  static func letter(of finding: Finding, in analysis: Analysis) -> String? {
+    guard finding.choice != nil else { return nil }
+    return zip(letters, analysis.choices).first { $1.contains { $0 === finding } }?.0
+  }
+
+  private init(_ letter: String, _ clash: FeasibilityConflict, prose: Prose) {
+    self.letter = letter
+    let keys = Phrasing.joined(clash.requirements.map(MarkdownText.code))
+    title = "\(keys) of \(MarkdownText.code(clash.subject)) cannot be met"
+    reason = Phrasing.capitalized(prose.plain(clash.because)) + "."
+    var texts = clash.relaxations.map { prose.plain($0.text) + "." }
+    if let first = clash.settled { texts.insert(texts.remove(at: first), at: 0) }
+    ways = texts.prefix(Self.wayLimit).enumerated().map {
+      $0 == 0 ? "*Recommended:* \($1)" : "Or \($1)"
     }
   }
 

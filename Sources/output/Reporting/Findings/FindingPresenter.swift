@@ -45,14 +45,18 @@ package struct FindingPresenter: Sendable {
         var finding = present(
           entry.groups, severity: entry.severity, consequences: entry.consequences,
           parts: plan.steps[index], after: plan.fixes(before: index))
-        finding.order = order(of: index, in: plan)
+        let earlier = prerequisites(of: index, in: plan)
+        finding.earlierSteps = Array(earlier.map(\.step).uniqued())
+        finding.order =
+          earlier.isEmpty ? nil : "First fix \(earlier.map(\.finding.label).phrase())."
         return finding
       }
     }.flatMap(\.self)
   }
 
-  /// The sentence that names the steps that must come before a step, or with it.
-  private func order(of index: Int, in plan: RepairPlan) -> String? {
+  /// The findings whose steps must come before a step, or with it.
+  private func prerequisites(of index: Int, in plan: RepairPlan) -> [(step: Int, finding: Finding)]
+  {
     let parts = plan.steps[index]
     let edits = Set(parts.flatMap(\.fixes).flatMap(\.fix.prerequisites))
     let patched = parts.patchedStores
@@ -61,22 +65,29 @@ package struct FindingPresenter: Sendable {
         .map { (finding, $0) }
     }
     let receivers = receivers(of: parts.flatMap(\.fixes).flatMap(\.fix.edits))
-    guard !edits.isEmpty || !waiting.isEmpty || !receivers.isEmpty else { return nil }
+    // Running an operation in more places needs a rule for conflicting writes first.
+    let spread = parts.flatMap(\.findings).filter {
+      $0.rule.category == "availability-infeasible"
+    }.flatMap { [$0.subject.name] + $0.subject.names(of: "writes") }
+    guard !edits.isEmpty || !waiting.isEmpty || !receivers.isEmpty || !spread.isEmpty else {
+      return []
+    }
     func mustPrecede(_ other: Finding) -> Bool {
       let owners = [other.subject.name, other.subject.record.record("service")?.string("name")]
       return receivers.contains(other.subject.name)
         && ["non-idempotent-retry", "check-then-act-race"].contains(other.rule.category)
+        || other.rule.milestone == "conflicts-and-merges" && spread.contains(other.subject.name)
         || waiting.contains { finding, advice in
           advice.after.contains(other.rule.category)
             && owners.contains(advice.component ?? finding.subject.name)
         }
     }
-    let earlier = plan.steps.indices.filter { $0 != index }.flatMap { plan.steps[$0] }.filter {
-      part in
-      part.fixes.contains { !edits.isDisjoint(with: $0.fix.edits) }
-        || part.findings.contains(where: mustPrecede)
+    return plan.steps.indices.filter { $0 != index }.flatMap { step in
+      plan.steps[step].filter { part in
+        part.fixes.contains { !edits.isDisjoint(with: $0.fix.edits) }
+          || part.findings.contains(where: mustPrecede)
+      }.map { (step, $0.findings[0]) }
     }
-    return earlier.isEmpty ? nil : "First fix \(earlier.map(\.findings[0].label).phrase())."
   }
 
   /// The consumers that get more deliveries after the edits, and so must be safe first.
@@ -144,7 +155,7 @@ package struct FindingPresenter: Sendable {
       toVerify: toVerify(first, hasEdits: !changes[0].edits.isEmpty),
       patch: patch, checkNote: notes.isEmpty ? nil : notes.joined(separator: " "),
       questions: parts.filter(\.fixes.isEmpty).flatMap(\.findings).flatMap(\.advice)
-        .compactMap { $0.question.map(prose.full) }.uniqued().map(\.self))
+        .compactMap { $0.question.map(prose.full) }.uniqued().map(\.self), blamed: blamed)
   }
 
   /// The lines that fixes change in the spec with the earlier fixes; `nil` if there are none.
@@ -173,7 +184,7 @@ package struct FindingPresenter: Sendable {
           || $0.rule.severity == root.rule.severity
             && root.violation?.checks[0].property == .legalTransition
       } == true,
-      others: rest.isEmpty ? nil : rest.phrase())
+      others: rest.isEmpty ? nil : rest.phrase(), all: others.map(\.label).phrase())
   }
 
   private func mechanism(_ finding: Finding) -> String {
@@ -213,13 +224,14 @@ package struct FindingPresenter: Sendable {
   }
 
   private func evidence(_ finding: Finding) -> PresentedFinding.Demonstration? {
-    guard let violation = finding.violation else {
-      return EvidenceSections(report: report).demonstration(of: finding)
+    finding.violation.map { violation in
+      let sentences = [violation.trace.summary] + violation.assumptions
+      return .init(
+        summary: ViolationSections.markdown(sentences.joined(separator: " ")),
+        assumptions: violation.assumptions.isEmpty
+          ? nil : ViolationSections.markdown(violation.assumptions.joined(separator: " ")),
+        trace: violation.trace)
     }
-    let sentences = [violation.trace.summary] + violation.assumptions
-    return .init(
-      summary: ViolationSections.markdown(sentences.joined(separator: " ")),
-      trace: violation.trace, command: nil)
   }
 
   private func checkNote(_ findings: [Finding], _ fixes: [CheckedFix]) -> String? {
@@ -251,17 +263,9 @@ package struct FindingPresenter: Sendable {
 
 extension Report {
   /// Findings as numbered Markdown sections. The first few also draw their traces.
-  ///
-  /// - Parameter isBrief: Whether to show evidence only for the first few findings, and to omit a
-  /// simulation if the report has a comparison for the same subject.
-  package func markdown(of findings: [PresentedFinding], isBrief: Bool = false) -> String {
+  package func markdown(of findings: [PresentedFinding]) -> String {
     findings.enumerated().map { index, finding in
-      var finding = finding
       let isFirst = index < FindingSummary.limit
-      let isCompared = evidence.comparisons.contains { $0.subject == finding.places[0].subject }
-      if isBrief, !isFirst || isCompared && finding.evidence?.trace == nil {
-        finding.evidence = nil
-      }
       let trace = isFirst ? finding.evidence?.trace : nil
       let diagram = trace.map { SequenceDiagram($0).markdown(diagramStyle) }
       return "### \(index + 1). \(finding.title)\n\n" + finding.markdown(diagram: diagram)

@@ -3,7 +3,7 @@ import Analysis
 import Knowledge
 import Markup
 
-/// The summary at the top of a report: the verdict and the most important findings.
+/// The steps of a report, and the verdict at its top.
 package struct FindingSummary: Sendable {
   /// One step of a report. It has one cause, or several that read alike.
   package struct Entry: Sendable {
@@ -96,6 +96,14 @@ package struct FindingSummary: Sendable {
     return Dictionary(pairs, uniquingKeysWith: { first, _ in first })
   }
 
+  /// The number of the step of each open finding, by its fingerprint.
+  var stepNumbers: [String: Int] {
+    let pairs = allEntries.enumerated().flatMap { index, entry in
+      entry.groups.flatMap(\.findings).map { ($0.fingerprint, index + 1) }
+    }
+    return Dictionary(pairs) { first, _ in first }
+  }
+
   package static func verdict(of report: Report) -> String {
     FindingSummary(report: report, prose: Prose(report.analysis)).verdict
   }
@@ -104,29 +112,61 @@ package struct FindingSummary: Sendable {
   package var verdict: String {
     let name = MarkdownText.inline(report.analysis.description.system.value.name.value)
     let verdict = report.verdict
-    let scope = verdict.needsScope ? " \(AnalysisScope(report).text)" : ""
-    let counts = verdict.status == .nothingFound ? "" : " \(report.headlineCounts)"
-    var gaps = entries.filter(\.group.rule.isAnalysisGap).map {
-      " Not analyzed because the product is unknown: \($0.group.subjectNames)."
+    let unknown = entries.filter(\.group.rule.isAnalysisGap).map {
+      "Not analyzed because the product is unknown: \($0.group.subjectNames)."
     }
-    if gaps.isEmpty, case let unknown = verdict.unknownGuarantees, !unknown.isEmpty,
-      verdict.status == .incomplete
-    {
-      gaps.append(
-        " The spec does not say which guarantees the stores give \(Phrasing.subjects(unknown, limit: 3, style: MarkdownText.code)), so they could not be checked."
-      )
-    }
-    gaps += verdict.reasons.map { " \($0)" }
-    return "**\(name): \(verdict.headline).**\(counts)\(gaps.joined())\(scope)"
+    let undeclared = Phrasing.subjects(
+      verdict.unknownGuarantees, limit: 3, style: MarkdownText.code)
+    let gaps =
+      !unknown.isEmpty || verdict.unknownGuarantees.isEmpty || verdict.status != .incomplete
+      ? unknown
+      : [
+        "The spec does not say which guarantees the stores give \(undeclared), so they could not be checked."
+      ]
+    let limits = verdict.needsScope ? ["This covers the spec, and not its implementation."] : []
+    let sentences =
+      [broken] + problems + gaps + verdict.reasons + report.blueprintMisses + limits + [outline]
+    return (["**\(name): \(verdict.headline).**"] + sentences.compactMap(\.self)).joined(
+      separator: " ")
   }
 
-  /// Returns one summary line for each of the most important findings. Gaps in the analysis are not
-  /// listed here, because the verdict reports them.
-  static func top(of findings: [PresentedFinding]) -> TemplateParts? {
-    let shown = findings.prefix(limit).prefix {
-      !$0.first.rule.isAnalysisGap && $0.severity >= .medium
-    }
-    return TemplateParts(numbering: shown.map(\.summaryLine))
+  /// The stated requirements that serious findings show to be broken.
+  private var broken: String? {
+    guard report.verdict.status == .notReady else { return nil }
+    let kinds = report.analysis.findings.filter { !$0.isAccepted }.compactMap(\.broken).uniqued()
+    let names = kinds.map { MarkdownText.code($0.rawValue) }
+    return names.isEmpty
+      ? nil
+      : "It does not meet your \(Phrasing.joined(names)) \(names.count == 1 ? "requirement" : "requirements")."
+  }
+
+  /// What goes wrong, for the first steps.
+  private var problems: [String?] {
+    let shown = entries.prefix { !$0.group.rule.isAnalysisGap }.prefix(2)
+    let serious = shown.prefix { $0.severity >= .high }
+    return (serious.isEmpty ? shown.prefix(1) : serious).map { entry in
+      let first = entry.first
+      let text =
+        first.harm.map(prose.full) ?? Sentences.first(prose.full(first.message.withoutPreface))
+      return first.isPresumed ? "To verify: \(MarkdownText.lowercasingFirst(text))" : text
+    }.uniqued().map(\.self)
+  }
+
+  /// The number of choices, steps and accepted risks.
+  private var outline: String? {
+    let (choices, counts) = (report.analysis.choices.count, report.counts)
+    let parts = [(choices, "choice"), (entries.count, "step")].filter { $0.0 > 0 }
+    let others = [
+      (entries.isEmpty ? minor.count : 0, "minor finding"), (counts.accepted, "accepted risk"),
+      (counts.suppressed, "suppressed finding"),
+    ].filter { $0.0 > 0 }
+    func list(_ parts: [(Int, String)]) -> String { Phrasing.joined(parts.map(Phrasing.count)) }
+    let sentences = [
+      parts.isEmpty
+        ? nil : "\(list(parts)) \(choices + entries.count == 1 ? "follows" : "follow").",
+      others.isEmpty ? nil : "It has \(list(others)).",
+    ].compactMap(\.self)
+    return sentences.isEmpty ? nil : sentences.joined(separator: " ")
   }
 }
 

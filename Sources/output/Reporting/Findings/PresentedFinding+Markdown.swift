@@ -26,6 +26,11 @@ extension PresentedFinding {
       + [consequences.worst, others].compactMap(\.self).joined(separator: " ")
   }
 
+  /// Like `consequencesParagraph`, but only the names unless one is worse than its cause.
+  var briefConsequences: String? {
+    consequences.flatMap { $0.outweighsCause ? consequencesParagraph : "Related: \($0.all)." }
+  }
+
   /// The severity, the subjects with their positions, and the rules.
   package var placeLine: String {
     let shown = places.prefix(places.count > 4 ? 3 : 4).map {
@@ -50,30 +55,25 @@ extension PresentedFinding {
 
   /// The whole finding in one line, without its evidence.
   var compactLine: String {
-    let advice =
-      changes.map { Sentences.first($0.advice) }.joined(separator: " ")
-      + (order.map { " \($0)" } ?? "")
     let edits = changes.flatMap(\.edits).map(MarkdownText.code).joined(separator: ", ")
     return
-      "**\(title)** · \(placeLine). \(impact ?? mechanism)\(worstConsequence) **Fix.** \(advice)"
+      "**\(title)** · \(placeLine). \(impact ?? mechanism)\(worstConsequence) **Fix.** \(mainChange)"
       + (edits.isEmpty ? "" : " In the spec: \(edits).") + (checkNote.map { " \($0)" } ?? "")
   }
 
   /// The impact and the mechanism.
   package var problem: String {
-    [impact ?? "", mechanism].filter { !$0.isEmpty }.joined(separator: " ")
+    impact.flatMap { Sentences.isRepeated($0, in: mechanism) ? nil : "\($0) \(mechanism)" }
+      ?? mechanism
   }
 
-  /// The evidence as a paragraph.
-  package var evidenceParagraph: String? {
-    evidence.map { evidence in
-      "**\(evidence.trace == nil ? "Simulation" : "Trace").** \(evidence.summary)"
-        + (evidence.command.map { " (\(MarkdownText.code($0)))" } ?? "")
-    }
-  }
+  package var evidenceParagraph: String? { evidence.map { "**Trace.** \($0.summary)" } }
 
   /// The fix, the change to the spec, the product's own commands and the cost, as blocks.
-  package var fixBlocks: [String] {
+  ///
+  /// - Parameter isSelfContained: If `false`, the report has other places for the cost and the
+  ///   questions, and its steps have numbers.
+  package func fixBlocks(isSelfContained: Bool = true) -> [String] {
     let verified = changes.count { $0.verifiedStates != nil }
     let label =
       verified == changes.count
@@ -82,6 +82,11 @@ extension PresentedFinding {
       patch == nil && checkNote == nil ? changes.flatMap(\.edits).map(MarkdownText.code) : []
     let edits = unpatched.isEmpty ? "" : " In the spec: \(unpatched.joined(separator: ", "))."
     let code = (patch.map { [Snippet(language: "diff", text: $0)] } ?? []) + snippets
+    guard isSelfContained else {
+      let order = earlierSteps.isEmpty ? "" : " **Do \(Phrasing.steps(earlierSteps)) first.**"
+      return ["**\(label).** \(advice)\(edits)\(order)"] + code.map(\.markdown)
+        + [checkNote, toVerify].compactMap(\.self)
+    }
     let notes =
       [cost.map { "**Cost.** \($0)" }, checkNote, toVerify].compactMap(\.self) + questions
     return ["**\(label).** \(fix)\(edits)"] + code.map(\.markdown) + notes
@@ -92,7 +97,7 @@ extension PresentedFinding {
   /// - Parameter diagram: The trace as a block, if it is to be drawn.
   package func markdown(diagram: String? = nil) -> String {
     ([placeLine, problem, evidenceParagraph, diagram, consequencesParagraph].compactMap(\.self)
-      + fixBlocks)
+      + fixBlocks())
       .joined(separator: "\n\n")
   }
 }

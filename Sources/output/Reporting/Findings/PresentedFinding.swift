@@ -1,6 +1,7 @@
 import Analysis
 import Diagnostics
 import Knowledge
+import SystemGraph
 import Verification
 
 /// A finding as every output format shows it: name, severity, place, impact, evidence, fix and
@@ -18,15 +19,13 @@ package struct PresentedFinding: Sendable {
     }
   }
 
-  /// The evidence that demonstrates the problem. The calculation of a capacity budget is in
-  /// `mechanism` instead.
+  /// The model checker's trace.
   package struct Demonstration: Sendable {
-    /// A description of the evidence that can be understood without the diagram.
+    /// A description that can be understood without the diagram.
     package let summary: String
-    /// The model checker's trace; `nil` for a simulation.
-    package let trace: Trace?
-    /// The command that reproduces the evidence, as plain text.
-    package let command: String?
+    /// The part of the summary that the diagram does not show.
+    let assumptions: String?
+    package let trace: Trace
   }
 
   /// The other findings that the fix removes.
@@ -37,6 +36,8 @@ package struct PresentedFinding: Sendable {
     let outweighsCause: Bool
     /// The names of the rest.
     let others: String?
+    /// The names of all.
+    let all: String
   }
 
   /// Text for a code block. It is not Markdown.
@@ -86,12 +87,18 @@ package struct PresentedFinding: Sendable {
   package let checkNote: String?
   /// The questions whose answers could allow a better remedy.
   package let questions: [String]
-  /// The sentence that names the fixes that must come first.
+  /// The findings that need a change of their own.
+  let blamed: [Finding]
+  /// The indices of the steps that must come first, and the sentence that names their findings.
+  package var earlierSteps: [Int] = []
   package var order: String?
 
   package var first: Finding { groups[0].findings[0] }
   package var findings: [Finding] { groups.flatMap(\.findings) }
   package var isPresumed: Bool { groups[0].isPresumed }
+
+  /// The subjects at fault.
+  var culprits: [String] { unique(groups[0].findings.prefix(200).flatMap(\.culprits)) }
 
   /// The IDs of the rules, each once.
   package var rules: [String] {
@@ -105,15 +112,26 @@ package struct PresentedFinding: Sendable {
   /// `high`, or `high (to verify)`.
   package var severityLabel: String { severity.rawValue + (isPresumed ? " (to verify)" : "") }
 
-  /// The combined advice of all changes, without repeating a closing sentence that several changes
-  /// share.
-  package var fix: String {
-    var seen: Set<String> = []
-    let sentences = changes.filter { !$0.advice.isEmpty }.flatMap { change in
-      Sentences.split(change.advice).enumerated()
-        .filter { seen.insert($0.element).inserted || $0.offset == 0 }.map(\.element)
+  /// The combined advice of all changes. A change omits what an earlier one has said.
+  var advice: String {
+    changes.filter { !$0.advice.isEmpty }.reduce("") { said, change in
+      let sentences = Sentences.split(change.advice).enumerated().filter {
+        $0 == 0 && !change.fixes.isEmpty || !Sentences.isRepeated($1, in: said)
+      }
+      return ((said.isEmpty ? [] : [said]) + sentences.map(\.element)).joined(separator: " ")
     }
-    return (sentences + [order].compactMap(\.self)).joined(separator: " ")
+  }
+
+  /// The advice, and the findings that must be fixed first.
+  package var fix: String { [advice, order].compactMap(\.self).joined(separator: " ") }
+
+  /// Like `fix`, but only the instruction of each change.
+  package var mainChange: String {
+    let sentences = changes.flatMap { change in
+      Sentences.split(change.advice).enumerated().filter { $0 == 0 || $1.hasPrefix("Then") }.map(
+        \.element)
+    }.filter { !$0.isEmpty }
+    return (unique(sentences) + [order].compactMap(\.self)).joined(separator: " ")
   }
 
   /// The costs of all changes; `nil` if none is known.

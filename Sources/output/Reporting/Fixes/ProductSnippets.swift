@@ -107,11 +107,16 @@ struct ProductSnippets {
       names = subject.record.records("consumes").compactMap { $0["from"] }.map(
         ValueText.plain)
     } else {
+      // A fix can also edit an operation that the finding's subject calls.
+      let edited = analysis.facts.all(.operation).first {
+        change.keys.starts(with: ["operations", $0.name])
+      }
+      let owner = subject.kind == .operation ? edited ?? subject : subject
       names =
         writtenStores(for: change, of: subject)
-        + ["written_stores", "protected_stores", "stores"].flatMap(subject.names(of:))
+        + ["written_stores", "protected_stores", "stores"].flatMap(owner.names(of:))
       // An idempotency key that is passed to another service is not stored in a table.
-      if change.key == "idempotency_key", !subject.names(of: "external_calls").isEmpty {
+      if change.key == "idempotency_key", !owner.names(of: "external_calls").isEmpty {
         names = []
       }
     }

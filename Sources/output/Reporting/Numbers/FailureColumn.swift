@@ -4,7 +4,7 @@ import Markup
 /// A column of the failure table. Columns sort in display order.
 struct FailureColumn: Comparable {
   enum Kind: Comparable {
-    case zone, region
+    case node, zone, region
     /// A link with a specified outage. It sorts early because a wide table drops its last columns.
     case faultyLink
     case cutOff, link, sharedFate, power
@@ -17,17 +17,18 @@ struct FailureColumn: Comparable {
 
   let key: Key
 
-  /// - Parameter loss: Any failure other than that of a single node.
+  /// The failure of a node is named after its component.
   init(_ loss: FailureCase) {
     let kind: Kind =
       switch loss.kind {
-      case .node, .zone: .zone
+      case .node: .node
+      case .zone: .zone
       case .region: .region
       case .link: loss.isExpected ? .faultyLink : .link
       case .sharedFate: .sharedFate
       case .power: .power
       }
-    key = Key(kind: kind, name: loss.name)
+    key = Key(kind: kind, name: kind == .node ? loss.component ?? loss.name : loss.name)
   }
 
   init(cutOff region: String) { key = Key(kind: .cutOff, name: region) }
@@ -44,7 +45,7 @@ struct FailureColumn: Comparable {
     let others = codes.dropLast().joined(separator: ", ")
     let listed = codes.count > 1 ? "\(others) or \(codes[codes.count - 1])" : codes[0]
     return switch columns[0].key.kind {
-    case .zone: listed
+    case .node, .zone: listed
     case .faultyLink: "network partition \(listed)"
     case .link:
       names.count > 3

@@ -73,7 +73,7 @@ extension NumbersSections {
 
 extension FailureColumn.Key {
   /// Whether this failure is a network partition between at least two of the regions.
-  fileprivate func separates(_ regions: [String]) -> Bool {
+  func separates(_ regions: [String]) -> Bool {
     switch kind {
     case .cutOff: regions.contains(name)
     case .link, .faultyLink: name.split(separator: "–").allSatisfy { regions.contains(String($0)) }

@@ -123,51 +123,10 @@ extension NumbersSections {
 
   /// The operations that are estimated to miss a latency or availability SLO.
   package var operationsMissingSLOs: [String] {
-    analysis.operations.indices.filter { index in
-      !missedSLOs(index).isEmpty
-    }.map { analysis.operations[$0].subject.name }
-  }
-
-  /// One line per missed SLO, followed by a note on operations that have no estimate.
-  package var missedSLOLines: [String] {
-    var missed: [(key: String, members: [String])] = []
-    for (first, alike) in operationGroups {
-      for text in missedSLOs(first) {
-        let names = alike.map { analysis.operations[$0].subject.name }
-        missed.add(names, to: text)
-      }
-    }
-    return missed.map {
-      "\(Phrasing.subjects($0.members, limit: 3, style: MarkdownText.code)): \($0.key)"
-    }
-      + notEstimated
-  }
-
-  func missedSLOs(_ operation: Int) -> [String] {
-    let (estimate, stated) = (numbers.operations[operation], analysis.operations[operation])
-    var texts: [String] = []
-    if let budget = stated.budget, let latency = estimate.latency {
-      let share = latency.share(withinMilliseconds: budget / .milliseconds(1))
-      if latency.misses(budget) {
-        let guess =
-          estimate.assumed.contains(.crossRegion)
-          ? " This assumes a round trip of \(Self.time(numbers.assumed[.crossRegion] * 1000)) between regions. Set the actual value in `topology.links`."
-          : ""
-        let origin =
-          estimate.latencies.count > 1 ? " from \(MarkdownText.code(latency.region))" : ""
-        texts.append(
-          "an estimated \(Self.percent(share)) of requests\(origin) finish within \(ValueText.time(budget)) (SLO: 99%).\(guess)"
-        )
-      }
-    }
-    if let target = stated.availabilityTarget, let availability = estimate.availability,
-      availability.misses(target)
-    {
-      texts.append(
-        "estimated availability is \(Self.percent(availability.availability)) (SLO: \(Self.percent(target)))."
-      )
-    }
-    return texts
+    zip(analysis.operations, numbers.operations).filter { stated, estimate in
+      stated.budget.flatMap { estimate.latency?.misses($0) } == true
+        || stated.availabilityTarget.flatMap { estimate.availability?.misses($0) } == true
+    }.map(\.0.subject.name)
   }
 
   /// A note on operations whose availability is too complex to estimate.

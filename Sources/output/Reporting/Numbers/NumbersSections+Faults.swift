@@ -51,19 +51,19 @@ extension NumbersSections {
     return view
   }
 
-  /// The default report's notes on faults that block an operation indefinitely, or that spread to
-  /// operations that could have continued.
-  var amplifiedFaults: [String] {
+  /// The faults that block an operation indefinitely, or that spread to operations that could have
+  /// continued.
+  var amplifiedFaults: [FailureRow] {
     let amplified = rows(of: analysis.faultMatrix.amplifiedFaults.prefix(8))
-    return amplified.compactMap { row -> String? in
+    return amplified.compactMap { row -> FailureRow? in
       let effects = row.effects.filter { $0.effect.isAmplified }
       guard let first = effects.first else { return nil }
       let names = effects.filter { $0.effect.text == first.effect.text }.map(\.operation.name)
-      let faults = row.faults.map(\.kind.text).joined(separator: " or ")
-      return "If \(MarkdownText.code(row.component)) \(faults), "
-        + "\(Phrasing.subjects(names, limit: 3, style: MarkdownText.code)) "
-        + "\(names.count == 1 ? "is" : "are") \(first.effect.text): "
-        + first.effect.pathText(MarkdownText.code) + "."
+      return FailureRow(
+        failure: row.heading,
+        effect:
+          "\(Phrasing.subjects(names, limit: 3, style: MarkdownText.code)): \(first.effect.text), "
+          + "through \(first.effect.pathText(MarkdownText.code))", loss: "–")
     }.prefix(3).map(\.self)
   }
 

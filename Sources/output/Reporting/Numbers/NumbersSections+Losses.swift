@@ -3,20 +3,6 @@ import Analysis
 import Markup
 
 extension NumbersSections {
-  package var losses: TemplateParts? {
-    guard let matrix = failureTable else { return nil }
-    var view: TemplateParts = [:]
-    view["header"] = "| operation | " + matrix.columns.joined(separator: " | ") + " |"
-    view["rule"] = "|" + String(repeating: "---|", count: matrix.columns.count + 1)
-    view["rows"] = matrix.rows.map { row in
-      "| \(row.operations) | \(row.cells.joined(separator: " | ")) |"
-    }
-    view["more"] = matrix.more
-    view["items"] = matrix.notes
-    view["power"] = matrix.power
-    return view
-  }
-
   /// The effect of each failure on each operation.
   package var failureTable: FailureTable? { outcomes.map { failureTable($0.columns, $0.rows) } }
 
@@ -46,6 +32,8 @@ extension NumbersSections {
       var cells: [FailureColumn.Key: FailureOutcome] = [:]
       for (column, outcome) in losses + islands {
         cells[column.key] = outcome
+        // Operations share a row even if they lose the same kind of writes in different stores.
+        cells[column.key]?.storeLosses = []
         if seen.insert(column.key).inserted { columns.append(column) }
       }
       var last: (overloads: Set<FailureColumn.Key>, row: Int)?
@@ -117,7 +105,7 @@ extension NumbersSections {
   }
 
   /// Notes on the locks and elections that the table cannot attribute to an operation.
-  private var unusedLocks: [String] {
+  var unusedLocks: [String] {
     details.unusedLocks.prefix(4).map { lock in
       "The table omits failures of \(MarkdownText.code(lock.store)), because the spec does not say which operations need \(MarkdownText.code(lock.name)). Add `holds` to those operations."
     }

@@ -11,7 +11,7 @@ struct BlueprintSections {
 
   init(_ sections: TargetSections) {
     target = sections.target
-    file = sections.source.hasPrefix("<") ? "SPEC" : sections.source
+    file = sections.fileName
   }
 
   private var designs: [BlueprintDesign] { target.blueprints }
@@ -27,14 +27,29 @@ struct BlueprintSections {
       guard design.fit != .outline else { return "\(heading)\n\n\(reasonForOutline(design))" }
       let steps =
         target.isProposal ? [] : design.text.steps.map { "#### \($0.title)\n\n\($0.body)" }
-      let promises = design.tested.promises.map { "- \($0)" }.joined(separator: "\n")
+      let earlier = designs.prefix { $0.name != design.name }.first {
+        $0.fit != .outline && $0.instance.blueprint.name == design.instance.blueprint.name
+      }
+      // A further use of a blueprint says only how it differs from the first.
+      func differences(_ texts: (BlueprintDesign) -> [String]) -> [String] {
+        let said = earlier.map { first in
+          texts(first).map { $0.replacing(first.name, with: design.name) }
+        }
+        return texts(design).filter { said?.contains($0) != true }
+      }
+      let promises = differences(\.tested.promises).map { "- \($0)" }.joined(separator: "\n")
+      let paragraphs = differences { $0.text.approach.split(separator: "\n\n").map(String.init) }
+      let same = earlier.map {
+        "It works like \(MarkdownText.code($0.name)), with the same promises unless they are listed here."
+      }
       let assumptions = design.text.assumptions.joined(separator: " ")
       let blocks =
-        [heading, design.text.approach] + (promises.isEmpty ? [] : ["**It promises:**", promises])
+        [heading] + [same].compactMap(\.self) + paragraphs
+        + (promises.isEmpty ? [] : ["**It promises:**", promises])
         + (assumptions.isEmpty ? [] : ["**It assumes:** \(assumptions)"]) + steps
       return blocks.joined(separator: "\n\n")
     }
-    return uses.isEmpty ? [] : uses + ["### The whole system"] + [evidence].compactMap(\.self)
+    return uses.isEmpty ? [] : uses + [evidence].compactMap(\.self)
   }
 
   private func reasonForOutline(_ design: BlueprintDesign) -> String {
@@ -73,7 +88,7 @@ struct BlueprintSections {
         design.text.steps
         + [additions(to: design).map { ("Add your own writes", $0) }].compactMap(\.self)
       return steps.map { ("\(name): \(MarkdownText.lowercasingFirst($0.0))", $0.1) }
-    }
+    } + (preparations.isEmpty ? [] : [("Prepare to operate the blueprints", preparations)])
   }
 
   /// The user's own data that a blueprint's operations write.
@@ -94,18 +109,28 @@ struct BlueprintSections {
         + " Make these writes in its transaction, after the statement that changes the state, and only if that statement matched a row."
   }
 
-  var tradeOffs: [String] { built.map(\.text.tradeOffs).filter { !$0.isEmpty } }
+  /// The trade-offs of the first use of each blueprint.
+  var tradeOffs: [String] {
+    built.groups(by: \.instance.blueprint.name).map { $0[0].text.tradeOffs }.filter { !$0.isEmpty }
+  }
 
-  var nextSteps: [String] {
+  private var followUps: [String] { unique(built.flatMap(\.text.nextSteps)) }
+
+  private var preparations: String {
+    followUps.filter { !$0.hasPrefix("Confirm") }.map { "- \($0)" }.joined(separator: "\n")
+  }
+
+  /// The values that the blueprints assume.
+  var questions: [String] {
     let defaults = designs.filter { !$0.instance.defaults.isEmpty }.map { design in
       let values = design.instance.defaults.map { MarkdownText.code("\($0.name): \($0.value)") }
       return
         "Confirm the defaults of \(MarkdownText.code(design.name)): \(Phrasing.joined(values))."
     }
-    return [examples].compactMap(\.self) + unique(built.flatMap(\.text.nextSteps)) + defaults
+    return defaults + followUps.filter { $0.hasPrefix("Confirm") }
   }
 
-  private var examples: String? {
+  var examples: String? {
     let source = target.source
     guard !source.description.unconfirmed.isEmpty, let tree = SpecTree(source.facts.file) else {
       return nil

@@ -5,7 +5,6 @@ import StoreSchemas
 import SystemGraph
 import SystemModel
 import TextFormatting
-import Verification
 
 /// The steps that build a proposed design: the stores, each pattern, and the routine safeguards.
 package struct BuildSteps {
@@ -23,6 +22,7 @@ package struct BuildSteps {
   private typealias Choice = TargetDesign.Choice
 
   private let target: TargetDesign
+  private let choices: [Choice]
   private let isForPage: Bool
   private var graph: Graph { target.analysis.facts.graph }
   /// The choices that use one pattern. Those that solve a hard part come first.
@@ -37,11 +37,12 @@ package struct BuildSteps {
 
   package init(_ sections: TargetSections, isForPage: Bool = false) {
     self.isForPage = isForPage
-    target = sections.target
+    (target, choices) = (sections.target, sections.choices)
     schemas = StoreSchema.all(of: target)
     blueprints = BlueprintSections(sections)
-    let groups = target.choices.filter { $0.page != nil && !$0.steps.isEmpty }.groups {
-      [$0.title, $0.outline == nil ? "" : $0.subject]
+    let groups = sections.choices.filter { $0.page != nil && !$0.steps.isEmpty }.groups {
+      [$0.title] + ($0.outline == nil ? [] : [$0.instruction] + ($0.outline?.decisions ?? []))
+        + ($0.outline?.isWhole == true ? [$0.subject] : [])
     }
     func isHard(_ group: [Choice]) -> Bool { group.contains { $0.problem != nil } }
     patterns = groups.filter(isHard) + groups.filter { !isHard($0) }
@@ -50,7 +51,7 @@ package struct BuildSteps {
   package var all: [Step] {
     let steps =
       [stores] + blueprints.steps.map { Step($0.title, [$0.body]) }
-      + patterns.map { $0[0].outline == nil ? step(for: $0) : outline($0[0]) }
+      + patterns.map { $0[0].outline == nil ? step(for: $0) : outline($0) }
       + [transactions, safeguards]
     let migration = target.migration.enumerated().map { "\($0 + 1). \($1)" }.joined(separator: "\n")
     return (steps + [Step("Migrate in stages", [migration])]).compactMap(\.self)
@@ -67,6 +68,7 @@ package struct BuildSteps {
   // MARK: Stores
 
   private var stores: Step? {
+    guard target.undeployedReason == nil else { return nil }
     let tree = SpecTree(target.analysis.facts.file)
     let paragraphs = target.stores.map { store -> String in
       let settings =
@@ -144,13 +146,14 @@ package struct BuildSteps {
     }
   }
 
-  private func outline(_ choice: Choice) -> Step? {
+  private func outline(_ alike: [Choice]) -> Step? {
+    let choice = alike[0]
     guard let outline = choice.outline else { return nil }
     let steps = choice.steps.enumerated().map { "\($0 + 1). \($1)" }.joined(separator: "\n")
     let record =
       "Write the answers as `steps` of \(MarkdownText.code(choice.subject)), and dsdesign will check them. Until then, nothing about it is checked."
     return Step(
-      "\(MarkdownText.code(choice.subject)): \(MarkdownText.lowercasingFirst(MarkdownText.fragment(choice.title))) (outline)",
+      "\(names(alike.map(\.subject))): \(MarkdownText.lowercasingFirst(MarkdownText.fragment(choice.title))) (outline)",
       [
         outline.premise.isEmpty ? nil : outline.premise.joined(separator: " "),
         choice.steps.count == 1 ? choice.steps[0] : steps,
@@ -194,8 +197,9 @@ package struct BuildSteps {
 
   // MARK: Transactions
 
-  /// The operations whose steps are known and do more than one thing, and what was shown about them.
+  /// The operations whose steps are known and do more than one thing.
   private var transactions: Step? {
+    guard target.undeployedReason == nil else { return nil }
     let outlined = Set(target.choices.outlinedOperations)
     let known = graph.operations.filter {
       !outlined.contains($0.name) && target.blueprints.owning($0.name) == nil
@@ -212,56 +216,15 @@ package struct BuildSteps {
         + operations.map { ProtocolText(operation: $0, blueprints: target.blueprints).markdown })
   }
 
-  /// What the model checker has shown about the operations that have their steps.
-  private var claims: String? {
-    let verification = target.analysis.verification
-    let outlined = target.choices.outlinedOperations
-    let graph = target.analysis.facts.graph
-    // The model has one primary, so it says nothing about a store that takes writes in several places.
-    let merging = target.stores.filter { $0.layout == "every-region" }.map(\.name)
-    let unsound =
-      graph.operations.filter { $0.stores.contains { merging.contains($0.name) } }.map(\.name)
-      + target.score.misses.filter { $0.size > 0 && $0.requirement == "consistency" }.map(\.subject)
-    // Without a read-modify-write, there is no update to lose. Convergence depends on an order of
-    // delivery that the steps do not promise.
-    let checks = verification.checks.filter { $0.property != .convergence }.filter { check in
-      check.property != .noLostUpdate
-        || graph.item(check.subject).map { item in
-          item.writers.contains { $0.reads.contains(identical: item) }
-        } == true
-    }
-    // A read from the primary still misses what background work has yet to write.
-    let lagging = graph.operations.filter { $0.reads.flatMap(\.writers).contains { !$0.isRequest } }
-      .map(\.name)
-    let claims = Claims(
-      checks.filter { $0.property != .readYourWrites || !lagging.contains($0.subject) },
-      of: verification, without: Set(outlined + unsound))
-    let undecided = target.verdict?.undecidedChecks ?? 0
-    let sentences = [
-      claims.sentences.isEmpty
-        ? nil
-        : "**Model checked** for \(names(claims.subjects)), with these safeguards. \(claims.sentences.joined(separator: " ")) \(Claims.limits)"
-          + (outlined.isEmpty ? "" : " Races with \(names(outlined)) were not checked."),
-      undecided == 0
-        ? nil
-        : "**\(Phrasing.count(undecided, "check")) \(undecided == 1 ? "is" : "are") undecided,** which means neither held nor violated.",
-    ].compactMap(\.self)
-    return sentences.isEmpty ? nil : sentences.joined(separator: " ")
-  }
-
   // MARK: Safeguards
 
   private var safeguards: Step? {
     let isStore = { (choice: Choice) in
       target.stores.contains { choice.path == ["stores", $0.name] }
     }
-    let routine = target.choices.filter { $0.page == nil && !$0.steps.isEmpty && !isStore($0) }
+    let routine = choices.filter { $0.page == nil && !$0.steps.isEmpty && !isStore($0) }
     let lines = routine.groups(by: instruction).groups { names($0.map(\.subject)) }.map { alike in
       "\(names(alike[0].map(\.subject))): \(alike.map { instruction($0[0]) }.joined(separator: " "))"
-    }
-    let levels = graph.operations.compactMap { $0.plan.requirements.survive?.value.rawValue }
-    let drill = ["region", "zone", "node"].first(where: levels.contains).map {
-      "Shut down a \($0) under load before launch."
     }
     let advice = (target.verdict?.advice ?? []).groups(by: \.rule.id).map { alike in
       "\(names(alike.map(\.subject.name))): \(Sentences.first(Prose(target.analysis).full(alike[0].instead)))"
@@ -272,14 +235,7 @@ package struct BuildSteps {
         "Run the blueprints' transactions at READ COMMITTED, and make no call inside one. Set `statement_timeout` and `idle_in_transaction_session_timeout` to 5 s, so that a frozen process cannot keep its locks.",
         "Run each job on at least two instances. Check that the caller owns the rows that a request names.",
       ] : []
-    return Step(
-      "Add the routine safeguards",
-      [bullets(sessions + lines + advice + [drill].compactMap(\.self)), claims])
-  }
-
-  /// The values of the `steps` partial.
-  var view: [TemplateParts] {
-    all.enumerated().map { ["number": "\($0 + 1)", "title": $1.title, "body": $1.body] }
+    return Step("Add the routine safeguards", [bullets(sessions + lines + advice)])
   }
 
   private func instruction(_ choice: Choice) -> String {

@@ -18,15 +18,13 @@ package struct DesignTradeOffs {
     (self.report, self.sections) = (report, sections)
   }
 
-  /// The missed requirements, the conflicts behind them and the serious problems that remain.
+  /// The missed requirements and the serious problems that remain, apart from the choices.
   package var shortfalls: [String] {
-    let clashes = NumbersSections(analysis: report.analysis).clashes.map {
-      "**\($0.title).** \($0.text)"
-    }
-    return sections.relaxations + clashes + (target.verdict?.flaws ?? []) + findings
+    guard target.undeployedReason == nil else { return sections.relaxations }
+    return sections.relaxations + (target.verdict?.flaws ?? []) + findings
   }
 
-  /// What the design cannot guarantee, and when to design again.
+  /// What the design cannot guarantee.
   package var risks: [String] {
     let limits = [
       target.searched.isExhausted
@@ -34,7 +32,26 @@ package struct DesignTradeOffs {
         : nil
     ]
     let caveats = unique(target.choices.flatMap(\.caveats))
-    return caveats + sections.revisit + limits.compactMap(\.self)
+    return caveats + ([failoverRisk, vectorRisk] + limits).compactMap(\.self)
+  }
+
+  private var vectorRisk: String? {
+    let reads = target.analysis.facts.graph.operations.flatMap(\.plan.reads)
+    let items = unique(reads.filter { $0.query.value == .vector }.map(\.item.name))
+    return items.isEmpty
+      ? nil
+      : "The sizes and the price omit the memory for the vector index of \(Phrasing.subjects(items, limit: 3, style: MarkdownText.code)). Plan for 4 B for each dimension of each vector, or quantize them."
+  }
+
+  private var failoverRisk: String? {
+    let lagging = target.stores.filter { $0.layout == "remote-replicas" }.map(\.name)
+    let callers = target.analysis.facts.graph.operations.filter {
+      !$0.effects.isEmpty && $0.stores.contains { lagging.contains($0.name) }
+    }
+    let names = Phrasing.subjects(callers.map(\.name), limit: 6, style: MarkdownText.code)
+    return callers.isEmpty
+      ? nil
+      : "A regional failover can lose a write after \(names) has acted on it. Before the work resumes, fence the old region and reconcile with the callees."
   }
 
   /// The findings of the verdict. A fix that changes the flow is offered here, because it is not applied.
@@ -56,12 +73,13 @@ package struct DesignTradeOffs {
         ?? Sentences.first(prose.full(first.instead))
       return
         "**\(MarkdownText.fragment(Phrasing.capitalized(String(first.rule.title.prefix { $0 != ":" }))))\(first.isPresumed ? " (to verify)" : "").** "
-        + "\(prose.full(first.message.withoutPreface))\(also) \(advice) (`\(first.rule.id)`)"
+        + "\(Sentences.first(prose.full(first.message.withoutPreface)))\(also) \(advice) (`\(first.rule.id)`)"
     }
   }
 
   /// Whether a finding only says that an operation's requirements conflict.
   private func restatesConflict(_ finding: Finding) -> Bool {
+    if finding.choice != nil || report.analysis.conflict(explaining: finding) != nil { return true }
     let threatened =
       report.analysis.knowledge.category(of: finding.rule)?.threatens.map(\.rawValue) ?? []
     return report.analysis.clashes.contains { clash in

@@ -70,7 +70,11 @@ struct ProtocolText {
     let before = elsewhere.isEmpty ? [] : ["read \(list(elsewhere)) from another store"]
     let reads = all.map(\.item.name).filter { !elsewhere.contains($0) }
     let isLocked = (step.guardKind.value ?? plan.guardKind.value) == .rowLock
-    let reading = reads.isEmpty ? [] : ["\(isLocked ? "lock and read" : "read") \(list(reads))"]
+    let tests = all.filter { !$0.states.isEmpty }.map {
+      "stop unless the row of \(code($0.item.name)) is \(either($0.states))"
+    }
+    let reading =
+      (reads.isEmpty ? [] : ["\(isLocked ? "lock and read" : "read") \(list(reads))"]) + tests
     let calls = step.calls.map { call($0, in: step) }
     var writes = step.writes.map(write)
     let sent = step.publishes + events
@@ -95,6 +99,9 @@ struct ProtocolText {
     if step.writes.contains(where: { isClaim($0) }) {
       commit +=
         ". Stop if \(step.writes.contains { $0.update.value == .append && isClaim($0) } ? "the row exists" : "no row matches")"
+    }
+    if calls.isEmpty, let undo = step.listed?.undo {
+      commit += ". If a later step is rejected, undo this with \(code(undo.value))"
     }
     if step.listed?.onError?.value == .ignore { commit += ", and go on if that fails" }
     return before + (calls.isEmpty ? [] : reading + calls) + [commit]

@@ -9,7 +9,7 @@ package struct VerdictText {
 
   package init(_ verdict: ProposalVerdict) { self.verdict = verdict }
 
-  /// What is open, with the most serious first, and then the counts of the needs.
+  /// What is open, with the most serious first.
   package var sentences: [String] {
     let causes = Set(verdict.findings.map(\.rule.id)).count + verdict.flaws.count
     let outlined = Phrasing.subjects(verdict.outlined, limit: 4, style: MarkdownText.code)
@@ -25,20 +25,19 @@ package struct VerdictText {
         : verdict.outlined.count == 1
           ? "**\(outlined) is only outlined,** and needs decisions from you."
           : "**\(outlined) are only outlined,** and need decisions from you.",
-      counts,
+      undesigned,
     ]
     return verdict.declined.map { "**\($0.sentence)** The rest is designed without it." }
       + parts.compactMap(\.self)
   }
 
-  private var counts: String? {
-    let parts = Answer.Status.allCases.filter { verdict.count($0) > 0 }.map { status in
-      "\(verdict.count(status)) \(verdict.count(status) == 1 ? "is" : "are") \(Self.label(status).lowercased())"
-    }
-    guard !parts.isEmpty else { return "The spec states no requirement." }
-    return verdict.rows.count == 1
-      ? "Its one need\(parts[0].dropFirst())."
-      : "Of \(verdict.rows.count) needs, \(Phrasing.joined(parts))."
+  private var undesigned: String? {
+    let rows = verdict.rows.filter { $0.answer.status == .notDesigned }
+    guard !verdict.rows.isEmpty else { return "The spec states no requirement." }
+    return rows.isEmpty
+      ? nil
+      : rows.count > 3
+        ? "**\(rows.count) needs are not designed.**" : "**Not designed:** \(Self.needs(rows))."
   }
 
   private static func label(_ status: Answer.Status) -> String {
@@ -74,10 +73,18 @@ package struct VerdictText {
   }
 
   /// The table of needs; `nil` if the spec states none.
-  package var table: String? {
-    MarkdownText.table(
+  ///
+  /// - Parameter isFull: If `false`, a need that the steps answer has a row only if it is a requirement.
+  package func table(isFull: Bool = true) -> String? {
+    let shown = groups.map { alike in
+      alike.filter { row in
+        isFull || [.missed, .notDesigned].contains(row.answer.status)
+          || row.need.path.contains { ["requirements", "constraints"].contains($0) }
+      }
+    }
+    return MarkdownText.table(
       ["you asked for", "status", "how"],
-      groups.map { alike in
+      shown.filter { !$0.isEmpty }.map { alike in
         let (status, label) = (alike[0].answer.status, Self.label(alike[0].answer.status))
         return [Self.needs(alike), status == .missed ? "**\(label)**" : label, alike[0].answer.how]
           .map(MarkdownText.cell)
@@ -85,14 +92,9 @@ package struct VerdictText {
   }
 
   /// A line for each answer that is a miss.
-  package var misses: [String] { lines(.missed, after: "**It misses**") }
-
-  /// A line for each reason why needs are not designed.
-  var undesigned: [String] { lines(.notDesigned, after: "**Not designed:**") }
-
-  private func lines(_ status: Answer.Status, after lead: String) -> [String] {
-    groups.filter { $0[0].answer.status == status }.map {
-      "\(lead) \(Self.needs($0)). \($0[0].answer.how)"
+  package var misses: [String] {
+    groups.filter { $0[0].answer.status == .missed }.map {
+      "**It misses** \(Self.needs($0)). \($0[0].answer.how)"
     }
   }
 

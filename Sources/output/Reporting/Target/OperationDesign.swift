@@ -17,10 +17,14 @@ struct OperationDesign {
   private let operation: OperationAnalysis
   private let numbers: OperationNumbers
 
-  init(_ analysis: Analysis, at index: Int) {
+  /// What the spec's owners and merge rules decide, if the deployment is not designed.
+  private let plan: TargetDesign.PartitionPlan?
+
+  init(_ analysis: Analysis, at index: Int, in proposal: TargetDesign? = nil) {
     node = analysis.facts.graph.operations[index]
     operation = analysis.operations[index]
     numbers = analysis.numbers.operations[index]
+    plan = proposal?.partitionPlan(of: node.name)
   }
 
   var name: String { node.name }
@@ -29,14 +33,7 @@ struct OperationDesign {
     let (plan, value) = (node.plan, node.value)
     var words: [String] = []
     if !plan.consumes.isEmpty { words.append("consumer") }
-    switch value.coordinatedBy?.value {
-    case .sagaOrchestration: words.append("orchestrated saga")
-    case .sagaChoreography: words.append("choreographed saga")
-    case .tryConfirmCancel: words.append("try-confirm-cancel")
-    case .twoPhaseCommit: words.append("two-phase commit")
-    case .localTransaction, .databaseTransaction: words.append("one transaction")
-    case .uncoordinated, nil: break
-    }
+    words += [node.coordinationStyle].compactMap(\.self)
     let guards: [WriteGuard: String] = [
       .constraint: "constraint", .uniqueIndex: "unique index", .compareAndSet: "conditional write",
       .rowLock: "row lock", .serializable: "serializable", .singleWriter: "single writer",
@@ -74,11 +71,14 @@ struct OperationDesign {
     return unique(words)
   }
 
-  /// Whether the operation changes only a local copy, which is merged with its source later.
+  /// Whether the operation uses only a local copy, which is reconciled with its source later.
   private var isOffline: Bool {
-    !node.writes.isEmpty && node.plan.requirements.onPartition?.value == .continue
-      && node.writes.allSatisfy { !$0.value.derivedFrom.isEmpty }
-      && node.writtenStores.allSatisfy { $0.value.per != nil }
+    let items = node.writes.isEmpty ? node.reads : node.writes
+    return !items.isEmpty && node.plan.requirements.onPartition?.value == .continue
+      && items.allSatisfy { !$0.value.derivedFrom.isEmpty }
+      && (node.writes.isEmpty ? node.readStores : node.writtenStores).allSatisfy {
+        $0.value.per != nil
+      }
   }
 
   /// Whether the operation only updates derived data, in the background.
@@ -126,6 +126,7 @@ struct OperationDesign {
   /// unknown, or if no replicated store is involved. The stance is `nil` if the operation is neither
   /// strongly consistent nor available.
   var partition: (stance: Stance?, behavior: String)? {
+    if let plan { return (plan.isAvailable ? .available : .consistent, plan.behavior) }
     if isOffline { return (.available, "works offline") }
     if node.isInProcess { return (.available, "uses only process memory") }
     let stores = node.stores.filter { !$0.isLocal }
@@ -135,9 +136,10 @@ struct OperationDesign {
     else { return nil }
     let isStrong = model.availability == .unavailable
     let hasLeader = stores.contains(where: \.scheme.hasLeader)
+    let isAlone = stores.contains { $0.nodes.nodes.count == 1 && $0.provided.has(.oneZone) }
     let waiting =
       numbers.needsRestart
-      ? "down until restarted" : hasLeader ? "waits for failover" : "rejects requests"
+      ? "down until restarted" : hasLeader && !isAlone ? "waits for failover" : "rejects requests"
     let worst = numbers.cutOff.count > 1 ? numbers.cutOff.map(\.outcome.state).max() : nil
     switch worst {
     case .unknown: return nil
@@ -156,37 +158,15 @@ struct OperationDesign {
     }
   }
 
-  /// The estimated p99, as a range over the client regions.
-  var latency: String? {
-    let times = numbers.latencies.map { $0.milliseconds(atQuantile: 0.99) }
-    guard node.isRequest, let low = times.min(), let high = times.max() else { return nil }
-    let worst = NumbersSections.latencyText(1000 * rounded(high / 1000, .up), of: numbers)
-    let isScan = node.reads.contains {
-      [.analytics, .telemetry, .search].contains($0.value.dataClass?.value)
-    }
-    if isScan, node.calls.isEmpty { return "\(worst) plus the query" }
-    if let timeout = node.value.callTimeout?.value.duration, high >= timeout.inMilliseconds,
-      node.calls.contains(where: { $0.value.latency == nil })
-    {
-      return "up to \(latencyText(high / 1000)), by its call timeout"
-    }
-    let range =
-      high > 1.5 * low && !numbers.isLatencyBound
-      ? "\(latencyText(low / 1000)) to \(worst)" : worst
-    guard let target = operation.budget, numbers.latency?.misses(target) == true,
-      numbers.latency?.assumesDistance != true
-    else {
-      return range
-    }
-    // The estimate includes a fallback only if a timeout triggers it.
-    return range
-      + (node.value.fallback?.value.isPresent == true && node.value.timeout == nil
-        ? " (without the fallback)" : " (misses its SLO)")
-  }
-
-  /// The table of operations. Operations that work alike share a row.
-  static func table(_ target: TargetDesign, limit: Int) -> TemplateParts? {
+  /// The table of the user's operations. Operations that work alike share a row.
+  ///
+  /// - Parameter hasStances: Whether to say what each does in a partition.
+  static func table(_ sections: TargetSections, limit: Int, hasStances: Bool = true)
+    -> TemplateParts?
+  {
+    let target = sections.target
     let analysis = target.analysis
+    let own = analysis.operations.indices.filter { target.isUsers(analysis.operations[$0].subject) }
     var patterns: [String: [String]] = [:]
     // Their calls share no transaction with their writes.
     var outlined = target.choices.outlinedOperations
@@ -202,16 +182,19 @@ struct OperationDesign {
         MarkdownText.lowercasingFirst(choice.title) + (choice.outline == nil ? "" : " (outline)")
       for name in choice.operations { patterns[name, default: []].append(title) }
     }
-    let rows = analysis.operations.indices.prefix(10 * limit).map { index -> (String, [String]) in
-      let design = OperationDesign(analysis, at: index)
+    let rows = own.prefix(10 * limit).map { index -> (String, [String]) in
+      let design = OperationDesign(analysis, at: index, in: target)
       // A copy follows its source, whatever its own store guarantees.
       let isCopying = target.isProposal && design.isCopying
-      let model =
-        isCopying
-        ? OperationRows.words(forModel: "eventual")
-        : outlined.contains(design.name)
-          ? design.node.writes.isEmpty ? nil : "eventual; each transaction is atomic"
-          : design.model.map { OperationRows.words(forModel: $0) + design.scope }
+      let model: String? =
+        if isCopying {
+          OperationRows.words(forModel: "eventual")
+        } else if outlined.contains(design.name) {
+          design.node.writes.isEmpty ? nil : "each step is atomic"
+        } else {
+          design.plan?.consistency
+            ?? design.model.map { OperationRows.words(forModel: $0) + design.scope }
+        }
       let partition = design.partition.map { stance, behavior in
         (stance.flatMap { isCopying && $0 == .consistent ? nil : "\($0.rawValue): " } ?? "")
           + behavior
@@ -222,8 +205,7 @@ struct OperationDesign {
           unique(patterns[design.name] ?? design.mechanisms).map {
             MarkdownText.cell(MarkdownText.fragment($0))
           }.joined(separator: ", "),
-          model ?? "–", partition ?? "–",
-          design.latency ?? "–",
+          model ?? "–", hasStances ? partition ?? "–" : "",
         ]
       )
     }
@@ -235,11 +217,12 @@ struct OperationDesign {
         return [
           "operation": Phrasing.subjects(
             alike.map(\.0), limit: max(4, limit / 3), style: MarkdownText.tableCode),
-          "mechanism": cells[0], "model": cells[1], "stance": cells[2], "latency": cells[3],
+          "mechanism": cells[0], "model": cells[1], "stance": cells[2],
         ]
       }
     ]
-    let more = analysis.operations.count - groups.reduce(0) { $0 + $1.count }
+    if hasStances { table["hasStances"] = "yes" }
+    let more = own.count - groups.reduce(0) { $0 + $1.count }
     if more > 0 {
       table["more"] = "The JSON report has \(Phrasing.count(more, "more operation"))."
     }
@@ -248,6 +231,18 @@ struct OperationDesign {
 }
 
 extension OperationNode {
+  /// What makes its steps atomic, if the spec says so.
+  var coordinationStyle: String? {
+    switch value.coordinatedBy?.value {
+    case .sagaOrchestration: "orchestrated saga"
+    case .sagaChoreography: "choreographed saga"
+    case .tryConfirmCancel: "try-confirm-cancel"
+    case .twoPhaseCommit: "two-phase commit"
+    case .localTransaction, .databaseTransaction: "one transaction"
+    case .uncoordinated, nil: nil
+    }
+  }
+
   /// An item that the operation reads and that background work copies from its source.
   var laggingCopy: DataNode? {
     reads.first { item in

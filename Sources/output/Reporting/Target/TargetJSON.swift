@@ -26,7 +26,7 @@ extension TargetSections {
       })
     object["operations"] = .array(
       analysis.operations.indices.map { index in
-        let design = OperationDesign(analysis, at: index)
+        let design = OperationDesign(analysis, at: index, in: target)
         return ["name": .string(design.name), "mechanisms": names(design.mechanisms)]
       })
     object["choices"] = .array(

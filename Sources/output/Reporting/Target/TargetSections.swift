@@ -25,19 +25,62 @@ package struct TargetSections: Sendable {
 
   private var analysis: Analysis { target.analysis }
 
+  /// The spec's name in a command.
+  var fileName: String { source.hasPrefix("<") ? "SPEC" : source }
+
+  /// Whether the user's spec has the operation, as opposed to the design having added it.
+  func isUsers(operation name: String) -> Bool { target.source.description.operations[name] != nil }
+
+  /// The choices to build. Without a deployment, those about what the design has added do not apply.
+  var choices: [TargetDesign.Choice] {
+    let spec = target.source.description
+    return target.choices.filter { choice in
+      target.undeployedReason == nil || choice.path.count < 2
+        || spec.operations[choice.subject] != nil || spec.data[choice.subject] != nil
+        || spec.services[choice.subject] != nil
+    }
+  }
+
+  /// Whether the spec names a provider or a budget, which the default report needs to give a price.
+  package var isPriceWanted: Bool {
+    let spec = target.source.description
+    return spec.constraints?.value.budget != nil
+      || (spec.topology?.value.regions.entries ?? []).contains {
+        ![nil, "own"].contains($0.value.provider?.value)
+      }
+  }
+
   /// The first sentences of a report on a system that has no architecture yet.
-  package var verdict: String {
+  package func verdict(withPrice: Bool) -> String {
     let name = MarkdownText.inline(analysis.description.system.value.name.value)
     guard target.obstacles.isEmpty else {
       return "**\(name): dsdesign has no design for this spec.** "
         + target.obstacles.joined(separator: " ")
+    }
+    if let reason = target.undeployedReason {
+      return "**\(name): the decisions are below, but the deployment is not designed.** \(reason)"
     }
     let cost = CostEstimate.rangeText(target.score.cost.total)
     let price =
       (cost.hasPrefix("$") ? "about " : "") + "\(cost) a month"
       + target.score.cost.proviso(in: analysis.description)
     let open = target.verdict.map { VerdictText($0).sentences } ?? []
-    return (["**\(name): \(title),** for \(price)."] + open).joined(separator: " ")
+    return (["**\(name): \(title)\(withPrice ? ",** for \(price)." : ".**")"] + open).joined(
+      separator: " ")
+  }
+
+  /// The summary, if the design adds stores or cannot be built. Other changes are steps.
+  package var newArchitecture: String? {
+    target.isProposal ? summary : storeChanges.isEmpty ? nil : storeChanges.joined(separator: " ")
+  }
+
+  private var storeChanges: [String] {
+    let uses = target.stores.map { store in
+      "\(store.product) \(store.purpose)"
+        + (store.replaces.map { " in place of \(MarkdownText.inline($0))" } ?? "")
+    }
+    let list = uses.joined(separator: uses.count > 2 ? "; " : ", and ")
+    return target.obstacles + (uses.isEmpty ? [] : ["**Use \(list).**"])
   }
 
   /// The products and the patterns that solve the hard parts, as a noun phrase.
@@ -66,16 +109,7 @@ package struct TargetSections: Sendable {
       return
         "Change the requirement or constraint that is named above, or declare the stores yourself."
     }
-    var sentences = target.obstacles
-    if !target.stores.isEmpty {
-      let uses = target.stores.map { store in
-        "\(store.product) \(store.purpose)"
-          + (store.replaces.map { " in place of \(MarkdownText.inline($0))" } ?? "")
-      }
-      sentences.append(
-        "**Use \(uses.count > 2 ? uses.joined(separator: "; ") : uses.joined(separator: ", and ")).**"
-      )
-    }
+    var sentences = storeChanges
     if target.isProposal {
       let stores = analysis.facts.graph.stores
       func isInMemory(_ store: StoreNode) -> Bool {
@@ -140,7 +174,7 @@ package struct TargetSections: Sendable {
     }
     let prose = Prose(analysis)
     let lines = further.prefix(5).map {
-      "**Also in the target,** for \(MarkdownText.code($0.finding.subject.name)): \(Sentences.first(prose.full($0.text)))"
+      "For \(MarkdownText.code($0.finding.subject.name)): \(Sentences.first(prose.full($0.text)))"
     }
     let more = further.count - lines.count
     return lines + (more > 0 ? ["The target spec has \(Phrasing.count(more, "more change"))."] : [])
@@ -196,7 +230,11 @@ package struct TargetSections: Sendable {
   }
 
   /// The facts that the design takes for granted.
-  package var assumptions: [String] { unique(target.choices.flatMap(\.assumptions)) }
+  package var assumptions: [String] {
+    unique(
+      choices.filter { target.undeployedReason == nil || $0.topic != "placement" }.flatMap(
+        \.assumptions))
+  }
 
   /// One instruction for each new store.
   package var storeSteps: [String] {
@@ -246,22 +284,18 @@ package struct TargetSections: Sendable {
   /// The sentence that says how to get the target spec, or `nil` if it is the spec itself.
   package var command: String? {
     guard target.isChanged else { return nil }
-    let file = source.hasPrefix("<") ? "SPEC" : source
     return
-      "\(MarkdownText.code("dsdesign design \(file)")) prints the target spec. Add `--format sql` for the schema and \(target.blueprints.isEmpty ? "the condition of each write" : "every procedure")."
+      "\(MarkdownText.code("dsdesign design \(fileName)")) prints the target spec. Add `--format sql` for the schema and \(target.blueprints.isEmpty ? "the condition of each write" : "every procedure")."
       + (target.keepsLayout ? "" : " It cannot keep the aliases, comments and layout of your file.")
   }
 
-  /// The values that the templates of all reports use.
-  package func view(operationLimit: Int, withDiagram: Bool) -> TemplateParts {
+  /// The values of the `target` scope of a review template.
+  package var view: TemplateParts {
     var view: TemplateParts = ["summary": summary]
     guard target.obstacles.isEmpty || !target.isProposal else { return view }
     view["blueprints"] = BlueprintSections(self).approach
-    if withDiagram { view["diagram"] = FlowDiagram.dataFlow(of: analysis).markdown }
-    view["designs"] = OperationDesign.table(target, limit: operationLimit)
-    if target.isChanged, !target.isProposal, withDiagram {
-      view["caption"] = "After these changes, the system works as follows."
-    }
+    view["diagram"] = FlowDiagram.dataFlow(of: analysis).markdown
+    view["designs"] = OperationDesign.table(self, limit: MarkdownReport.rowLimit)
     view["relaxed"] = Self.list(relaxations)
     view["newStores"] = Self.list(storeSteps)
     view["migration"] = TemplateParts(numbering: target.migration)

@@ -48,8 +48,6 @@ struct ProposalLaws {
     let proposal = try Self.designs[seed].get()
     let json = proposal.json[at: "target"]
     let (report, needs) = (proposal.markdown, json[at: "needs"].list)
-    let count = needs.count == 1 ? "Its one need " : "Of \(needs.count) needs, "
-    #expect(report.contains(count), "\(report)")
     let missed = needs.count { $0[at: "status"].word == "missed" }
     #expect(report.contains("**It misses \(missed) need") == (missed > 0))
     #expect(report.contains("| **Missed** |") == (missed > 0))

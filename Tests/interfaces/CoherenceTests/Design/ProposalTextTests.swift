@@ -68,7 +68,7 @@ struct ProposalTextTests {
     options.detail = .full
     let result = try Session().analyze([SourceFile(name: "a.yaml", text: text)])
     let report = try result.report(options: options)
-    #expect(report.contains("### 1. Set up the stores") && report.contains("| would get |"))
+    #expect(report.contains("### 1. Set up the stores") && report.contains("| gets |"))
     #expect(!report.contains("No changes are needed") && !report.contains("Set the TTL"))
   }
 
@@ -78,11 +78,93 @@ struct ProposalTextTests {
         """
         data: {trail: {class: audit-log, type: log, key: day, size: 400TB, keep_for: 7y}}
         operations: {record: {writes: [trail], rate: 100/s}}
-        """, provider: ""))
+        """, provider: ", provider: own"))
     let archive = try #require(target.stores.first { $0.items == ["trail-archive"] })
     #expect(target.choices.contains { $0.id == "planned-shards" && $0.subject == archive.name })
     #expect(!target.choices.contains { $0.id == "purge" })
     #expect(!target.choices.flatMap(\.assumptions).joined().contains("partition key"))
+  }
+
+  @Test(arguments: [true, false])
+  func `residency is met only if no data leaves for another party`(isCalled: Bool) throws {
+    let report = try proposal(
+      on: spec(
+        """
+        constraints: {residency: [eu]}
+        services: {model: {external: true, read_only: true}}
+        data: {notes: {class: content}}
+        operations: {ask: {reads: [notes], rate: 1/s\(isCalled ? ", calls: [model]" : "")}}
+        """))
+    #expect(report.contains("| `residency: [eu]` | Met |") == !isCalled)
+  }
+
+  @Test(arguments: [("1k", false), ("1B", true)])
+  func `a hit ratio is in doubt if few rows are read within a TTL`(items: String, isSparse: Bool)
+    throws
+  {
+    let report = try proposal(
+      on: spec(
+        """
+        data: {users: {class: content, items: \(items), size: 50GB}}
+        operations:
+          show: {reads: [users], rate: 200k/s, requirements: {staleness: 1m}}
+          edit: {writes: [users], rate: 1/s}
+        """))
+    #expect(report.contains("Unless a few keys get most reads") == isSparse, "\(report)")
+  }
+
+  @Test func `a ledger takes no lock, and its benchmark compares BFT protocols`() throws {
+    let result = try Session().analyze([
+      SourceFile(
+        name: "a.yaml",
+        text: """
+          dsdesign: 1
+          system: {name: Test, stage: greenfield}
+          requirements: {byzantine: true, tolerate_faults: 1, latency: {p99: 2s}}
+          topology:
+            fault_model: byzantine
+            regions: {london: {zones: [a]}, paris: {zones: [a]}, zurich: {zones: [a]}, milan: {zones: [a]}}
+          data: {balances: {class: money, invariants: [non-negative]}}
+          operations: {pay: {from: [london], rate: 20/s, reads: [balances], writes: [balances]}}
+          """)
+    ])
+    let report = try result.report()
+    #expect(report.contains("3f + 1") && report.contains("| PBFT, 3 of 4 |"), "\(report)")
+    #expect(!report.contains(/row lock|lock and read|Lock the rows/))
+  }
+
+  @Test(arguments: [("keyed-call", false), ("at-most-once-send", true)])
+  func `a retired rewrite gives its outline if that applies, and a warning`(
+    rewrite: String, applies: Bool
+  ) throws {
+    let topic = """
+      topic: house-protocol
+      title: House protocol
+      for: operation
+      stage: protocols
+      asks: How does {operation.name} call?
+      when: size(operation.effect_calls) > 0
+      options:
+        house:
+          title: House rule
+          summary: It is our rule.
+          rewrite: \(rewrite)
+          supported: [{if: "true", strength: strong, why: It is our rule.}]
+      """
+    let session = Session(knowledge: [
+      .init(path: "decisions/house.yaml", file: SourceFile(name: "house.yaml", text: topic))
+    ])
+    let text = spec(
+      """
+      services: {pay: {external: true, idempotency_keys: true}}
+      data: {orders: {class: order}}
+      operations: {buy: {writes: [orders], calls: [pay], rate: 1/s}}
+      """)
+    let result = try session.analyze([SourceFile(name: "a.yaml", text: text)])
+    #expect(result.warnings.contains { $0.message == "there is no rewrite '\(rewrite)'" })
+    let report = try result.report()
+    #expect(report.contains("`buy`: at-most-once send (outline)") == applies, "\(report)")
+    #expect(report.contains("(outline)"))
   }
 
   @Test func `a projection has one step, and is eventually consistent`() throws {
@@ -97,7 +179,7 @@ struct ProposalTextTests {
           find: {reads: {index: {query: text}}, rate: 1k/s}
         """))
     #expect(report.matches(of: /### \d+\. Projection/).count == 1, "\(report)")
-    #expect(report.contains("| `update-index` | projection | eventually consistent |"), "\(report)")
+    #expect(report.contains("`find`: from a derived copy"), "\(report)")
   }
 
   @Test(arguments: [("10m", false), ("2h", true)])

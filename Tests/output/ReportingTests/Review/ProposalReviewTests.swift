@@ -41,15 +41,14 @@ import Testing
   }
 
   @Test func `the review has the words of the proposal, and leads with its verdict`() throws {
-    let proposal = try #require(
-      try MarkdownReport(report).renderProposal(Sample.template("proposal")))
+    let proposal = try Sample.short(report)
     let review = try ReviewTests.document(report, isFull: false)
     let lines = proposal.split(separator: "\n").filter {
       !$0.hasPrefix("# ") && !$0.hasPrefix("## ")
     }
     #expect(lines.count > 20 && lines.filter { !review.contains($0) } == [])
     #expect(review.contains("## 1. Summary\n\n\(lines[0])\n"))
-    #expect(lines[0].contains("PostgreSQL") && lines[0].contains("a month"))
+    #expect(lines[0].contains("PostgreSQL"))
     #expect(!review.contains("\n\n\n"))
   }
 

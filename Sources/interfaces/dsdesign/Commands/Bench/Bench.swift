@@ -26,8 +26,9 @@ struct Bench: ParsableCommand {
       protocol only at its smallest size. That takes about a minute on two cores. --full adds the \
       other sizes.
 
-      With --system and no names, bench runs the comparisons behind that spec's design, and \
-      reproduces the figures in its reports.
+      With --system and no names, bench reproduces the benchmarks in that spec's report, and adds \
+      the CPU time of their algorithms on this machine. If the report has none, it runs every \
+      protocol on the spec's topology.
 
       --save writes the results to a file. --baseline compares against saved results and reports \
       changes that exceed the noise.
@@ -55,7 +56,7 @@ struct Bench: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Compare the choices of this spec, or run the named protocols on its placement; '-' reads standard input.",
+      "Reproduce the benchmarks of this spec's report, or run the named protocols on its placement; '-' reads standard input.",
       valueName: "file"))
   var system: String?
 
@@ -98,7 +99,7 @@ struct Bench: ParsableCommand {
     var output = BenchOutput(earlier: try baseline.map { try BenchFile($0) })
     if let save { try Files.checkWritable(save) }
     var printer = BenchPrinter(format: format, earlier: output.earlier)
-    if let spec, selectsAll { output.comparisons = try compare(spec) }
+    if let spec, selectsAll { output.comparisons = try compare(spec, settings) }
     if output.comparisons == nil {
       let plan = try plan(for: spec?.design)
       if format != .json { Terminal.stream(outlivingReader: save != nil) }
@@ -157,15 +158,21 @@ struct Bench: ParsableCommand {
       repeatability: Repeatability(measured, on: machine, before: before, after: after))
   }
 
-  /// - Returns: `nil` if the spec makes no choice that can be compared.
-  private func compare(_ source: EvidenceSource) throws(DiagnosticError) -> BenchComparisons? {
-    let planner = source.comparisonPlanner(depth: evidence, timings: try timings.read())
-    let progress = ProgressLine("comparing options")
-    let report = planner.run { progress.show($0) }
-    progress.clear()
+  /// - Returns: `nil` if no decision of the spec's report depends on a benchmark.
+  private func compare(_ source: EvidenceSource, _ settings: OperationHarness.Settings)
+    throws(DiagnosticError) -> BenchComparisons?
+  {
+    let saved = try timings.read()
+    var report = source.comparisons(depth: evidence)
+    guard !report.comparisons.isEmpty else {
+      Terminal.printError("bench: this spec's report has no benchmark; running every protocol\n")
+      return nil
+    }
+    let names = report.comparisons.flatMap(\.rows).compactMap(\.work?.benchmark)
+    let algorithms = OperationBenchmarks.all.filter { names.contains($0.id) }
+    report = report.adding(saved ?? (algorithms.isEmpty ? nil : measure(algorithms, settings)))
     let file = source.analysis.facts.file.name
-    guard !report.comparisons.isEmpty else { return nil }
-    return BenchComparisons(report: report, file: file, knowledge: source.design.knowledge)
+    return BenchComparisons(report: report, file: file, knowledge: source.analysis.knowledge)
   }
 
   private func plan(for design: Analysis?) throws(DiagnosticError) -> ProtocolBenchmarks.Plan {

@@ -6,17 +6,17 @@ import Reporting
 
 /// The output of `bench --system`: the comparisons behind a spec's design.
 struct BenchComparisons {
-  static let heading = "Comparisons behind the design (virtual time on its placement)"
+  static let heading =
+    "Benchmarks behind the report's decisions (virtual time on the spec's topology)"
 
   let report: EvidenceReport
   let file: String
   let knowledge: KnowledgeBase
 
   var preamble: [String] {
-    let more = report.leftOut.isEmpty ? "" : " Comparisons not run: \(report.leftOut.count)."
-    return [
-      "A * marks the design's choice. The results come from models, not products, and are "
-        + "reproducible with seed \(report.seed).\(more)"
+    [
+      "A * marks the recommended option. The figures are from reference algorithms, not products, "
+        + "with seed \(report.seed)." + (report.machine.map { " CPU times are from \($0)." } ?? "")
     ]
   }
 
@@ -33,7 +33,7 @@ struct BenchComparisons {
     return ProtocolJSON.differences(now: Self.figures(json), before: Self.figures(before))
   }
 
-  /// Every figure's value, named by its comparison, option, faults and metric.
+  /// Every simulated figure's value, named by its comparison, option, faults and metric.
   private static func figures(_ comparisons: JSONValue) -> JSONValue {
     func items(_ value: JSONValue?) -> [JSONValue] {
       if case .array(let items)? = value { items } else { [] }
@@ -41,7 +41,7 @@ struct BenchComparisons {
     var values: JSONObject = [:]
     for comparison in items(comparisons) {
       for row in items(comparison["rows"]) {
-        for figure in items(row["figures"]) {
+        for figure in items(row["figures"]) where figure["id"]?.text != "cpu" {
           let path =
             [comparison["topic"], comparison["subject"], row["title"]].compactMap(\.self)
             + items(figure["run"]?["faults"]) + [figure["id"] ?? .null]

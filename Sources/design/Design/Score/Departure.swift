@@ -1,0 +1,73 @@
+import Analysis
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// A store of a new system that is not the default: one relational primary, or an object store for
+/// objects, which is managed unless the team has its own hardware.
+struct Departure: Sendable {
+  let store: String
+  /// The product, as a noun phrase.
+  let product: String
+  /// The load that exceeds one relational primary, as a phrase; `nil` if one would carry it.
+  let excess: String?
+
+  /// Returns `nil` for a default store, and for one that only serves a data path, such as a cache.
+  init?(_ profile: StoreProfile, in spec: SystemDescription, _ catalog: ArchetypeCatalog) {
+    let node = profile.store
+    // A ranking is an index of other data.
+    let holdsRecords = node.data.contains {
+      $0.home === node && !($0.value.type?.value == .set && !$0.value.derivedFrom.isEmpty)
+    }
+    guard spec.isNew, holdsRecords, !profile.isOnClients, !profile.isAtSites,
+      let archetype = profile.archetype, archetype.kind != .search
+    else { return nil }
+    let name = profile.offering?.title ?? node.product?.name ?? ""
+    store = node.name
+    if archetype.kind == .objects || archetype.kind == .sql && !profile.isShardedByApplication {
+      guard !profile.isManaged, !profile.regions.contains(where: spec.isOwnHardware) else {
+        return nil
+      }
+      (product, excess) = ("self-hosted \(name)", nil)
+      return
+    }
+    product = (profile.isShardedByApplication ? "sharded " : "") + name
+    let limits = catalog.archetype(.sql)?.envelope ?? [:]
+    excess =
+      LoadMeasure.allCases.lazy.compactMap { measure -> String? in
+        guard let limit = limits[measure], let load = profile.load[measure],
+          isOverCapacity(load / limit / Double(profile.deployments))
+        else { return nil }
+        return
+          "\(measure.text(rounded(load))), against a planning figure of \(measure.amount(limit))"
+      }.first
+  }
+
+  /// Why a design does not use the default in place of this store, as a sentence or two of Markdown.
+  ///
+  /// - Parameter rivals: The other candidates, best first, each with its most thorough score.
+  func reason(in design: TargetDesign, _ rivals: [(Candidate, Score)], _ brief: Brief) -> String {
+    guard let node = design.analysis.facts.graph.store(store) else { return "" }
+    if brief.tree["stores"][store]["product"] != nil { return "The spec names this product." }
+    if let name = brief.constraints.required.values.first(where: {
+      design.analysis.stores(using: $0).contains(store)
+    }), node.product.flatMap({ brief.catalog.archetype(of: $0.id) })?.kind != .sql || excess == nil
+    {
+      return "`constraints.required` lists \(code(name))."
+    }
+    if let excess { return "One relational primary would have \(excess)." }
+    let items = node.data.filter { $0.home === node }.map(\.name)
+    let rival = rivals.first { candidate, score in
+      items.allSatisfy { item in
+        let home = candidate.analysis.facts.graph.item(item)?.home?.name
+        return !score.departures.contains { $0.store == home }
+      }
+    }
+    guard let rival else {
+      return "No permitted relational service meets the needs of \(codes(items) ?? "its data")."
+    }
+    return "The best design with a relational database ranks lower. "
+      + rival.1.objection(preferring: design.score)
+  }
+}

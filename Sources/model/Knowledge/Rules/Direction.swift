@@ -1,0 +1,56 @@
+import Expressions
+import Parallel
+import YAMLDocument
+
+/// The rows of a report's table of decisions, in order.
+package enum DesignTopic: String, Sendable, CaseIterable {
+  case partitions, consistency, replication, transactions, election, clocks, conflicts, detection
+}
+
+/// What the fixes of some rules decide about one topic, in a few words.
+package struct Direction: Sendable {
+  package let topic: DesignTopic
+  /// The IDs of the rules and categories.
+  fileprivate let findings: [String]
+  /// The kind of subject that it is limited to, and a condition on that subject.
+  package let subject: SubjectKind?
+  package let when: Once<Program>?
+  /// The decision and its reason, without final periods.
+  package let decision: String
+  package let why: String
+  /// An exercise that shows the problem, with `%` for the subjects.
+  package let drill: String?
+}
+
+extension KnowledgeBase {
+  /// The directions that name the rule, followed by those that name its category.
+  package func directions(for rule: FindingRule) -> [Direction] {
+    let all = allDirections
+    return [rule.id, rule.category].flatMap { id in all.filter { $0.findings.contains(id) } }
+  }
+}
+
+extension EntryReader {
+  func direction(_ node: YAMLNode) -> Direction? {
+    let fields = fields(
+      node, of: "a direction",
+      known: ["topic", "rules", "categories", "for", "when", "do", "why", "drill"],
+      required: ["topic", "do", "why"])
+    func names(_ key: String) -> [(String, YAMLNode)] {
+      texts(fields[key], key).compactMap { node in text(node, key).map { ($0, node) } }
+    }
+    let (rules, categories) = (names("rules"), names("categories"))
+    for rule in rules { rulesUsed.append(rule) }
+    for category in categories { categoriesUsed.append(category) }
+    guard let topic = word(fields["topic"], "topic", as: DesignTopic.self),
+      let decision = text(fields["do"], "do"), let why = text(fields["why"], "why")
+    else { return nil }
+    let kind = word(fields["for"], "subject", as: SubjectKind.self)
+    let when = fields["when"].flatMap { condition in
+      parseLazily { $0.condition(condition, in: $0.scope(.findings, kind ?? .system)) }
+    }
+    return Direction(
+      topic: topic, findings: (rules + categories).map(\.0), subject: kind, when: when,
+      decision: decision, why: why, drill: text(fields["drill"], "drill"))
+  }
+}

@@ -1,0 +1,95 @@
+import Analysis
+import Design
+import Markup
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// The failures of called services, caches and workers.
+extension FailureRows {
+  /// A proposal says how it handles each. For an existing system, only those that spread have a row.
+  var dependencies: [FailureRow] {
+    guard let proposal else {
+      return coldCaches + NumbersSections(analysis: analysis).amplifiedFaults
+    }
+    let callees = graph.services.filter { !$0.callers.isEmpty }.map { row(for: $0, in: proposal) }
+    let caches = proposal.stores.filter { graph.store($0.name)?.isCache == true }.map { cache in
+      let readers = names(graph.store(cache.name)?.readers.map(\.name) ?? [])
+      return FailureRow(
+        failure: "\(MarkdownText.code(cache.name)) is down",
+        effect: cache.kind == .cdn
+          ? "\(readers): fails, unless clients can use a second CDN"
+          : "\(readers): every read goes to the store, which is sized only for the misses, so shed load"
+      )
+    }
+    let parts = proposal.blueprints.filter { $0.fit != .outline }.flatMap { design in
+      design.text.failures.map { (name: design.name, failure: $0) }
+    }.groups { [$0.failure.part, $0.failure.effect, $0.failure.loss] }.map { alike in
+      let failure = alike[0].failure
+      let owners = English.list(alike.map { MarkdownText.code($0.name) }, lastSeparator: " or ")
+      return FailureRow(
+        failure: failure.part.replacing("%", with: owners, maxReplacements: 1),
+        effect: failure.effect,
+        loss: failure.loss)
+    }
+    return callees + caches + parts
+  }
+
+  /// The caches whose loss can overload their source.
+  private var coldCaches: [FailureRow] {
+    let names = analysis.findings.filter {
+      $0.rule.category == "cold-cache-overload" && $0.rule.severity >= .medium
+    }.map(\.subject.name)
+    return unique(names).compactMap(graph.store).filter(\.isCache).map { cache in
+      FailureRow(
+        failure: "\(MarkdownText.code(cache.name)) is empty or down, as after the loss of its zone",
+        effect:
+          "\(self.names(cache.readers.map(\.name))): every read goes to the source, and can overload it"
+      )
+    }
+  }
+
+  private func row(for service: ServiceNode, in proposal: TargetDesign) -> FailureRow {
+    let callers = unique(service.callers)
+    let effects = callers.groups { reaction(of: $0, to: service, in: proposal) }.map {
+      "\(names($0.map(\.name))): \(reaction(of: $0[0], to: service, in: proposal))"
+    }
+    let losses = callers.compactMap { caller in
+      proposal.blueprints.owning(caller.name).flatMap {
+        $0.entry(in: $0.text.losses, for: caller.name)
+      }
+    }
+    return FailureRow(
+      failure: "\(MarkdownText.code(service.name)) hangs or is down",
+      effect: effects.joined(separator: "; "),
+      loss: losses.isEmpty ? "none" : unique(losses).joined(separator: "; "))
+  }
+
+  private func reaction(
+    of operation: OperationNode, to service: ServiceNode, in proposal: TargetDesign
+  )
+    -> String
+  {
+    if let design = proposal.blueprints.owning(operation.name),
+      let reaction = design.entry(in: design.text.outages, for: operation.name)
+    {
+      return reaction
+    }
+    let outline = proposal.choices.first {
+      $0.subject == operation.name && $0.topic == "remote-calls"
+    }
+    return switch outline?.id {
+    case "saga" where service.value.idempotencyKeys?.value != true:
+      "the outcome stays open until a lookup or a person settles it"
+    case "intent-then-call", "saga": "the outcome stays open, and a job repeats the call"
+    case "send-after-commit": "stays available, and its calls wait"
+    case "at-most-once-send": "a call that timed out has an unknown outcome, and is not repeated"
+    case "keyed-call": "its events wait"
+    case "direct-call": "responds that the outcome is unknown"
+    default:
+      operation.value.optionalDependencies.values.contains { $0.text == service.name }
+        ? "continues without it"
+        : operation.plan.errorSteps.isEmpty ? "fails" : "runs its error steps"
+    }
+  }
+}

@@ -1,0 +1,89 @@
+import Analysis
+import Design
+import Markup
+import SystemGraph
+import SystemModel
+
+/// The acknowledged writes that a failure loses, apart from those that the spec allows to be lost.
+extension FailureRows {
+  /// Returns `nil` if nothing is lost.
+  func loss(by key: FailureColumn.Key, _ outcomes: Outcomes) -> String? {
+    var worst: [String: FailureOutcome.DataLoss] = [:]
+    for loss in outcomes.flatMap(\.outcome.storeLosses) {
+      worst[loss.store] = max(worst[loss.store] ?? loss.loses, loss.loses)
+    }
+    var losses = graph.stores.compactMap { store -> (store: StoreNode, text: String)? in
+      (worst[store.name].map { text(for: $0, in: store, by: key) } ?? risk(in: store, by: key)).map
+      { (store, $0) }
+    }
+    losses.removeAll { keptData(in: $0.store).isEmpty }
+    var phrases = losses.groups(by: \.text).map { alike in
+      alike[0].text.replacing(
+        "%", with: names(alike.flatMap { keptData(in: $0.store) }), maxReplacements: 1)
+    }
+    let conflicting = NumbersSections(analysis: analysis).contendedData.filter { item in
+      key.separates(item.regions)
+        && outcomes.contains {
+          $0.outcome.state != .refuses && item.writers.contains($0.operation.name)
+        }
+    }
+    if !conflicting.isEmpty {
+      phrases.append("one of two conflicting writes to \(names(conflicting.map(\.name)))")
+    }
+    let unknown = outcomes.filter(\.outcome.isLossUnknown).map(\.operation.name)
+    if !unknown.isEmpty { phrases.append("unknown for \(names(unknown))") }
+    return phrases.isEmpty ? nil : phrases.joined(separator: "; ")
+  }
+
+  /// The loss, with `%` for the data.
+  private func text(
+    for loss: FailureOutcome.DataLoss, in store: StoreNode, by key: FailureColumn.Key
+  ) -> String {
+    if key.kind == .region, isSite(key.name) { return "its changes to % that were not yet sent" }
+    guard loss == .everyCopy else {
+      let isManual =
+        loss == .unreplicated && store.scheme.hasLeader && store.scheme.isAutomatic == false
+      return "the latest writes to %" + (isManual ? ", if a replica is promoted" : "")
+    }
+    let backups = store.value.backups?.value
+    let isBackedUp =
+      key.kind == .region
+      ? backups?.at.values.contains { $0.region != key.name } == true
+      : backups?.areTaken?.value == true
+    let part = store.isDeployedPerSite ? "its part of %" : "%"
+    return isBackedUp
+      ? "the writes to % since the last backup, if it never returns"
+      : "\(part), if it never returns and no backup is elsewhere"
+  }
+
+  /// A loss that a finding shows, although the failure alone does not cause it.
+  private func risk(in store: StoreNode, by key: FailureColumn.Key) -> String? {
+    if key.kind == .region, isSite(key.name), store.isInProcess, !store.isCache,
+      store.writers.contains(where: {
+        $0.service?.places.contains { $0.region == key.name } == true
+      })
+    {
+      return "its changes to % that were not yet sent"
+    }
+    let harms = analysis.findings.filter {
+      $0.subject.kind == .store && $0.subject.name == store.name && $0.rule.severity >= .medium
+    }.map { analysis.knowledge.category(of: $0.rule)?.harm }
+    if key.separates(store.allRegions), harms.contains(.twoLeaders) {
+      return "the writes to % on one side of a split brain"
+    }
+    return key.kind == .node && key.name == store.name && harms.contains(.lostWrites)
+      ? "possibly the latest writes to %" : nil
+  }
+
+  /// The store's name, or those of its items that must be kept if the others need not be.
+  private func keptData(in store: StoreNode) -> [String] {
+    let own = store.data.filter { $0.home === store }
+    let kept = own.filter { $0.value.dataLoss?.value.limit.duration != .endless }
+    let consumers = store.messaging.filter { $0.consumes.contains { $0.store === store } }
+    let keepsMessages =
+      consumers.isEmpty
+      ? store.role == .broker : consumers.contains { !$0.value.tolerates.values.contains(.loss) }
+    return keepsMessages || kept.count == own.count && !kept.isEmpty
+      ? [store.name] : kept.map(\.name)
+  }
+}

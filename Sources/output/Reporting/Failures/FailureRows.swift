@@ -1,0 +1,226 @@
+import Analysis
+import Design
+import Markup
+import SystemGraph
+import TextFormatting
+
+/// A failure, what the operations then do, and what is lost. The texts are Markdown.
+struct FailureRow {
+  let failure: String
+  let effect: String
+  var loss = "none"
+}
+
+/// The failure table of a report, a proposal and a review.
+package struct FailureRows {
+  typealias Outcomes = [(operation: OperationNode, outcome: FailureOutcome)]
+  private typealias Located = (key: FailureColumn.Key, effect: String, loss: String)
+
+  /// Stands for all zones, with the worst outcome of each operation.
+  private static let anyZone = FailureColumn.Key(kind: .zone, name: "")
+
+  let analysis: Analysis
+  /// The design, if the analysis is that of a proposal.
+  let proposal: TargetDesign?
+  /// The user's operations, and their indices in the analysis.
+  let operations: [OperationNode]
+  private let indices: [Int]
+  private let isFull: Bool
+
+  /// The most operations that are considered, and the most rows of the default report.
+  private static let limits = (operations: 500, rows: 10)
+
+  var graph: Graph { analysis.facts.graph }
+
+  package init(_ report: Report, isFull: Bool = false) {
+    let (analysis, proposal) = (report.analysis, report.isProposal ? report.target : nil)
+    (self.analysis, self.proposal, self.isFull) = (analysis, proposal, isFull)
+    indices = analysis.operations.indices.prefix(Self.limits.operations).filter {
+      proposal?.isUsers(analysis.operations[$0].subject) != false
+    }
+    operations = indices.map { analysis.facts.graph.operations[$0] }
+  }
+
+  /// The values of the `failures` partial; `nil` if no failure has an effect.
+  package var view: TemplateParts? {
+    let all = rows
+    guard !all.isEmpty else { return nil }
+    let shown = all.prefix(isFull ? MarkdownReport.rowLimit : Self.limits.rows)
+    var view: TemplateParts = [
+      "rows": shown.map { row in
+        let cells = [row.failure, row.effect, row.loss].map {
+          MarkdownText.cell(Phrasing.capitalized($0))
+        }
+        return ["failure": cells[0], "down": cells[1], "losing": cells[2]] as TemplateParts
+      }
+    ]
+    let notes =
+      [
+        all.count == shown.count
+          ? nil
+          : "`\(isFull ? "--format json" : "--detail full")` has \(Phrasing.count(all.count - shown.count, "more failure")).",
+        analysis.operations.count > Self.limits.operations
+          ? "The table covers the first \(Self.limits.operations) operations." : nil,
+      ].compactMap(\.self) + NumbersSections(analysis: analysis).unusedLocks
+    if !notes.isEmpty { view["more"] = notes.joined(separator: " ") }
+    return view
+  }
+
+  /// Failures with the same consequences share a row.
+  var rows: [FailureRow] {
+    func located(_ key: FailureColumn.Key, _ outcomes: Outcomes) -> Located? {
+      let (effect, loss) = (effect(of: key, outcomes), loss(by: key, outcomes))
+      if loss == nil, effect == nil || key.kind == .power { return nil }
+      return (key, effect ?? "none", loss ?? "none")
+    }
+    let outcomes = outcomes.filter { isFull || !isTrueOfAnySystem($0.key) }
+    var all = outcomes.compactMap(located)
+    if !isFull, unique(all.filter { $0.key.kind == .zone }.map { [$0.effect, $0.loss] }).count > 1,
+      let first = all.firstIndex(where: { $0.key.kind == .zone }),
+      let worst = located(
+        Self.anyZone, outcomes.filter { $0.key.kind == .zone }.flatMap(\.outcomes))
+    {
+      all.removeAll { $0.key.kind == .zone }
+      all.insert(worst, at: first)
+    }
+    let merged = all.groups {
+      [$0.effect, $0.loss, $0.key.kind <= .region ? "" : "\($0.key.kind)"]
+    }.map { alike in
+      let titles = alike.map(\.key).groups {
+        [$0.kind == .region && isSite($0.name) ? "site" : "\($0.kind)"]
+      }.map(title)
+      return FailureRow(
+        failure: titles.joined(separator: ", or "), effect: alike[0].effect, loss: alike[0].loss)
+    }
+    return merged + dependencies
+  }
+
+  func names(_ names: [String]) -> String {
+    Phrasing.subjects(unique(names), limit: isFull ? 12 : 3, style: MarkdownText.code)
+  }
+
+  /// Whether a region stands for many sites or devices.
+  func isSite(_ region: String) -> Bool {
+    graph.description.topology?.value.regions[region]?.value.kind != nil
+  }
+
+  // MARK: Failures
+
+  /// Everything stops with the only region, or with all power, unless a requirement says otherwise.
+  private func isTrueOfAnySystem(_ key: FailureColumn.Key) -> Bool {
+    let regions = graph.description.topology?.value.regions.entries.count ?? 0
+    let levels = operations.map(\.plan.requirements.survive?.value)
+    return key.kind == .power && !levels.contains(.powerLoss)
+      || key.kind == .region && regions == 1 && !levels.contains(.region)
+  }
+
+  /// The outcomes of each failure. The nodes of one component count as one failure.
+  private var outcomes: [(key: FailureColumn.Key, outcomes: Outcomes)] {
+    let overloads = NumbersSections(analysis: analysis).overloadingFailures
+    var all: [FailureColumn.Key: Outcomes] = [:]
+    for (index, operation) in zip(indices, operations) {
+      let numbers = analysis.numbers.operations[index]
+      // With only two regions, the link already stands for a region that is cut off.
+      let islands = numbers.cutOff.count > 2 ? numbers.cutOff : []
+      let failures =
+        numbers.losses.map { (FailureColumn($0.loss).key, $0.outcome) }
+        + islands.map { (FailureColumn(cutOff: $0.region).key, $0.outcome) }
+      for (key, var outcome) in failures {
+        if outcome.state != .refuses, overloads[operation.name]?.contains(key) == true {
+          outcome.isShort = true
+        }
+        all[key, default: []].append((operation, outcome))
+      }
+    }
+    // Clients without a link to any host obviously lose access.
+    let hosts = Set(all.keys.filter { $0.kind == .region }.map(\.name))
+    let keys = all.keys.filter { $0.kind != .cutOff || hosts.count > 1 && hosts.contains($0.name) }
+    let hasIslands = keys.contains { $0.kind == .cutOff }
+    return keys.filter { isFull || $0.kind != .link || !hasIslands }
+      .sorted { ($0.kind, $0.name) < ($1.kind, $1.name) }.map { ($0, all[$0] ?? []) }
+  }
+
+  private func title(_ keys: [FailureColumn.Key]) -> String {
+    let codes = keys.map { MarkdownText.code($0.name) }
+    let list =
+      codes.count > 4
+      ? "\(codes[0]) or one of \(codes.count - 1) others"
+      : [codes.dropLast().joined(separator: ", "), codes[codes.count - 1]].filter { !$0.isEmpty }
+        .joined(separator: " or ")
+    return switch keys[0].kind {
+    case .node: "a node of \(list)"
+    case .zone: keys == [Self.anyZone] ? "a zone, at worst" : "zone \(list)"
+    case .region: isSite(keys[0].name) ? "one of \(list) is destroyed" : "region \(list)"
+    case .faultyLink, .link: "network partition \(list)"
+    case .cutOff: "\(list) is cut off"
+    case .sharedFate: Phrasing.joined(keys.map { MarkdownText.inline($0.name) })
+    case .power: "power loss everywhere"
+    }
+  }
+
+  // MARK: Effects
+
+  /// What the operations do, with those that behave alike together; `nil` if all continue.
+  private func effect(of key: FailureColumn.Key, _ outcomes: Outcomes) -> String? {
+    let regions = graph.description.topology?.value.regions.entries.count ?? 0
+    let isRequired = operations.contains { $0.plan.requirements.survive?.value == .region }
+    let excuse =
+      key.kind == .region && !isRequired && !isSite(key.name)
+      ? ". You did not ask to survive this" : ""
+    if key.kind == .power || key.kind == .region && regions == 1 {
+      return "all operations: down\(excuse)"
+    }
+    let phrases = outcomes.groups { $0.operation.name }.compactMap {
+      own -> (name: String, text: String)? in
+      let worst = own.max {
+        ($0.outcome.state, $0.outcome.pauseSeconds) < ($1.outcome.state, $1.outcome.pauseSeconds)
+      }
+      return worst.flatMap { worst in
+        interruption(of: worst.operation, worst.outcome, by: key).map { (worst.operation.name, $0) }
+      }
+    }
+    guard !phrases.isEmpty else { return nil }
+    return phrases.groups(by: \.text).map { "\(title(of: $0.map(\.name))): \($0[0].text)" }
+      .joined(separator: "; ") + excuse
+  }
+
+  /// The names of some operations, or of their whole kind.
+  func title(of subset: [String]) -> String {
+    let kinds = [
+      ("all operations", operations), ("all requests", operations.filter(\.isRequest)),
+      ("all background work", operations.filter { !$0.isRequest }),
+    ]
+    return kinds.first { subset.count > 2 && $1.map(\.name) == subset }?.0 ?? names(subset)
+  }
+
+  /// Returns `nil` if the operation stays available.
+  private func interruption(
+    of operation: OperationNode, _ outcome: FailureOutcome, by key: FailureColumn.Key
+  )
+    -> String?
+  {
+    if outcome.isStarved { return "no new messages" }
+    let (cause, pause) = (outcome.causeSuffix, timeText(rounded(outcome.pauseSeconds)))
+    switch outcome.state {
+    case .goesOn:
+      if outcome.isShort { return "overloaded" }
+      return outcome.lacksFollower ? "down unless reads fall back to the leader" : nil
+    case .ageing: return "stale reads" + (outcome.isShort ? ", overloaded" : "")
+    case .pauses:
+      return "down for \(outcome.isIncomplete ? "at least" : "about") \(pause)\(cause)"
+        + (outcome.isStaleAfterPause ? ", then stale reads" : "")
+        + (outcome.isShort ? ", then overloaded" : "")
+    case .unknown: return outcome.lacksMajority ? "may be down" : "unknown"
+    case .refuses where outcome.refusedIn.isEmpty:
+      let manual = (proposal?.stores ?? []).filter { store in
+        key.kind == .region && operation.stores.contains { $0.name == store.name }
+      }.compactMap(\.manualFailover).max()
+      return manual.map { "down until an operator fails over, in about \(timeText($0))" }
+        ?? "down\(cause)"
+    case .refuses:
+      let place = outcome.refusedIn == [key.name] ? "there" : "in \(names(outcome.refusedIn))"
+      return "down \(place)\(cause)"
+        + (outcome.pauseSeconds > 0 ? ", and for about \(pause) elsewhere" : "")
+    }
+  }
+}

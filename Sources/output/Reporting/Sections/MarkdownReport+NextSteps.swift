@@ -1,0 +1,142 @@
+import Analysis
+import Design
+import Markup
+import SystemGraph
+
+/// Next Steps: what to decide, what was not checked, the questions and a drill.
+extension MarkdownReport {
+  private static let questionLimit = 3
+
+  func addNextSteps(to view: inout TemplateParts) {
+    let questions = unique(proposal.map(confirmations) ?? questions)
+    let shown = questions.prefix(limit(Self.questionLimit))
+    // Only the assumptions of a design are worth pointing to.
+    let more =
+      report.isProposal || isFull ? omission(questions.count - shown.count, "question") : nil
+    let unchecked = AnalysisScope(report).unchecked(limit: isFull ? .max : 5)
+    var lines: [String?] = [
+      decisionsToMake,
+      unchecked.isEmpty ? nil : "**Not checked:** \(unchecked.joined(separator: "; ")).",
+      isFull ? Coverage(analysis.verification).sentence : nil,
+    ]
+    lines += shown.map(Optional.some) + [more, drill]
+    lines += (sections?.skillGaps ?? []).map(Optional.some) + [command]
+    let all = lines.compactMap(\.self)
+    view["next"] = TargetSections.list(
+      all.isEmpty ? ["Go through `dsdesign checklist` before the next topology change."] : all)
+  }
+
+  private var decisionsToMake: String? {
+    let letters = ChoiceSection.all(in: report, prose: prose).map(\.letter)
+    let open = (proposal?.target.choices ?? []).filter { $0.outline?.decisions.isEmpty == false }
+    let sentences = [
+      letters.isEmpty
+        ? nil : "Settle \(letters.count == 1 ? "choice" : "choices") \(Phrasing.joined(letters)).",
+      open.isEmpty
+        ? nil
+        : "Make the decisions that the steps list for \(names(unique(open.map(\.subject)), limit: 8)).",
+    ].compactMap(\.self)
+    return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+  }
+
+  private var command: String? {
+    guard let sections, sections.target.undeployedReason == nil else { return nil }
+    if report.isProposal || !sections.target.stores.isEmpty || !sections.target.blueprints.isEmpty {
+      return sections.command
+    }
+    let patched = steps.indices.filter { steps[$0].patch != nil }
+    return patched.isEmpty
+      ? nil
+      : "\(MarkdownText.code("dsdesign fix \(sections.fileName)")) applies the patches to the spec."
+  }
+
+  // MARK: Questions
+
+  /// The questions on which a fix depends, and then those that could reveal a serious finding.
+  private var questions: [String] {
+    let covered = Set(
+      steps.flatMap { step in
+        let topic = analysis.direction(of: step.first)?.topic
+        return (step.culprits + step.places.map(\.subject)).map { [$0, topic?.rawValue ?? ""] }
+      })
+    // A step already says what to do about that subject and topic.
+    func isCovered(_ question: Question) -> Bool {
+      let subject = question.facts[0].split(separator: ".").dropFirst().first.map(String.init) ?? ""
+      return question.couldReveal.contains { rule in
+        analysis.knowledge.directions(for: rule).contains {
+          covered.contains([subject, $0.topic.rawValue])
+        }
+      }
+    }
+    let text = NextSteps(
+      report: report, text: prose.full, plain: prose.plain, name: MarkdownText.code)
+    let own = steps.flatMap(\.questions)
+    guard !isFull else { return own + text.questionLines(Self.rowLimit) }
+    let key = analysis.questions.indices.filter {
+      analysis.isKey(analysis.questions[$0]) && !isCovered(analysis.questions[$0])
+    }
+    return own + text.shortQuestionLines(key.prefix(Self.questionLimit))
+  }
+
+  /// What a proposal takes for granted, starting with what changes the design most.
+  private func confirmations(of proposal: TargetSections) -> [String] {
+    let blueprints = BlueprintSections(proposal)
+    let assumed = DistinctTexts.merged(proposal.assumptions).map {
+      "Confirm: \(MarkdownText.lowercasingFirst($0))"
+    }
+    return [blueprints.examples].compactMap(\.self) + assumed + distances + blueprints.questions
+  }
+
+  /// What the estimates assume about the distances between locations.
+  private var distances: [String] {
+    let graph = analysis.facts.graph
+    let used = graph.operations.flatMap(\.clientRegions) + graph.stores.flatMap(\.allRegions)
+    let unknown = analysis.numbers.distances.first {
+      $0.origin == "assumed" && used.contains($0.between.0) && used.contains($0.between.1)
+    }
+    let named =
+      analysis.numbers.distances.isEmpty
+      ? []
+      : Distances.namedLocations(analysis.description, known: analysis.knowledge.regions).keys
+        .sorted()
+    let remedy = "Set `location` on the region, or a `round_trip` under `links`."
+    return [
+      unknown.map {
+        "Confirm: the round trip between \(MarkdownText.code($0.between.0)) and \(MarkdownText.code($0.between.1)) is assumed to be \(latencyText($0.milliseconds / 1000)). \(remedy)"
+      },
+      named.isEmpty
+        ? nil
+        : "Confirm: the round trips of \(names(named, limit: 6)) are estimated from the place of that name. \(remedy)",
+    ].compactMap(\.self)
+  }
+
+  // MARK: Drill
+
+  /// The exercises for the first steps, or else for the largest failure that must be survived.
+  private var drill: String? {
+    let own = steps.filter { $0.severity >= .medium }.compactMap {
+      step -> (text: String, subject: String)? in
+      analysis.direction(of: step.first)?.drill.map { ($0, step.culprits[0]) }
+    }.groups(by: \.text).prefix(limit(1)).map {
+      $0[0].text.replacing("%", with: MarkdownText.code($0[0].subject))
+    }
+    guard own.isEmpty else { return "**Drill,** in staging: \(own.joined(separator: ". Also "))." }
+    let operations = analysis.facts.graph.operations
+    let isDeployed = sections?.target.undeployedReason == nil
+    let levels = operations.compactMap { $0.plan.requirements.survive?.value.rawValue }
+    let offline = analysis.operations.filter {
+      $0.needs.isPartitionStated && $0.needs.partition == .continue
+        && proposal?.isUsers(operation: $0.subject.name) != false
+    }
+    let exercises = [
+      ["region", "zone", "node"].first { levels.contains($0) && isDeployed }.map {
+        "shut down a \($0) under load, and compare the result with the failure table"
+      },
+      offline.isEmpty
+        ? nil
+        : "cut the network, run \(names(offline.map(\.subject.name))) on each side, and compare the data after it heals",
+    ].compactMap(\.self)
+    return exercises.isEmpty
+      ? nil : "**Drill,** in staging: \(exercises.joined(separator: ". Also "))."
+  }
+}

@@ -1,0 +1,119 @@
+import Analysis
+import Markup
+import SystemGraph
+
+/// Implementation Steps: one ranked list.
+extension MarkdownReport {
+  /// The most steps that get a section in the default report. The others get one line each.
+  private static let sectionLimit = 15
+
+  func addSteps(to view: inout TemplateParts) {
+    if let proposal {
+      view["steps"] = numbered(
+        BuildSteps(proposal, isForPage: isForPage).all.map { ($0.title, $0.body) })
+      return
+    }
+    let laidOut = steps.prefix(isFull ? steps.count : Self.sectionLimit)
+    let others = steps.indices.dropFirst(laidOut.count).map {
+      "\($0 + 1). \(steps[$0].compactLine)"
+    }
+    let parts = laidOut.indices.map(section)
+    view["steps"] = numbered(parts)
+    var blocks = (others.isEmpty ? [] : [others.joined(separator: "\n")]) + targetSteps
+    if let remainder { blocks.append(remainder) }
+    let empty =
+      report.verdict.isClear
+      ? "No changes are needed." : "There is no finding, but that is not an all-clear."
+    let note = blocks.joined(separator: "\n\n")
+    view["stepsNote"] = !note.isEmpty ? note : parts.isEmpty ? empty : nil
+  }
+
+  private func numbered(_ parts: [(title: String, body: String)]) -> [TemplateParts] {
+    parts.enumerated().map { ["number": "\($0 + 1)", "title": $1.title, "body": $1.body] }
+  }
+
+  /// What the target design adds to the fixes of the findings.
+  private var targetSteps: [String] {
+    guard let sections else { return [] }
+    let lists = [
+      ("Set up the stores", sections.storeSteps),
+      ("Finish what these steps reveal", sections.furtherChanges(beyond: steps)),
+      (
+        "Migrate in stages", isFull || !sections.storeSteps.isEmpty ? sections.target.migration : []
+      ),
+    ]
+    return lists.filter { !$1.isEmpty }.map { title, lines in
+      "**\(title).**"
+        + (lines.count == 1 ? " \(lines[0])" : "\n" + lines.map { "\n- \($0)" }.joined())
+    }
+  }
+
+  /// The findings that are not steps.
+  private var remainder: String? {
+    let rest = (report.steps.major + report.steps.minor).dropFirst(steps.count)
+    guard !rest.isEmpty else { return nil }
+    guard !isFull, rest.allSatisfy({ $0.severity < .medium }) else {
+      return "`--format json` has \(Phrasing.count(rest.count, "more problem"))."
+    }
+    return "**Minor,** with fixes in `--detail full`: \(rest.map(\.first.label).phrase(limit: 4))."
+  }
+
+  // MARK: One step
+
+  private func section(_ index: Int) -> (title: String, body: String) {
+    let step = steps[index]
+    let isLeading = isFull || steps[..<index].count { $0.evidence != nil } < FindingSummary.limit
+    let diagram = step.evidence.flatMap { evidence in
+      isForPage
+        ? PageAnchor.trace(index).mark
+        : isLeading ? SequenceDiagram(evidence.trace).markdown(report.diagramStyle) : nil
+    }
+    let choice = ChoiceSection.letter(of: step.first, in: analysis)
+    // The choice has already explained the conflict.
+    let isExplained =
+      choice != nil && !isFull
+      && analysis.knowledge.category(of: step.first.rule)?.harm == .noFailure
+    // A diagram shows what the summary of its trace says.
+    let trace =
+      diagram != nil && !isFull
+      ? step.evidence?.assumptions : isLeading || !isBrief ? step.evidenceParagraph : nil
+    let given = steps[..<index].flatMap(\.snippets).map(\.markdown)
+    let blocks =
+      [
+        placeLine(step, choice: choice), isExplained ? nil : step.problem, diagram, trace,
+        isFull ? step.consequencesParagraph : step.briefConsequences,
+      ].compactMap(\.self) + step.fixBlocks(isSelfContained: false).filter { !given.contains($0) }
+      + (isFull ? background(step) : [])
+    let mark = isForPage ? PageAnchor.finding(index).mark : ""
+    let subjects = step.first.subject.kind == .system ? "" : ": \(names(step.culprits))"
+    return (step.name + subjects + mark, blocks.joined(separator: "\n\n"))
+  }
+
+  private func placeLine(_ step: PresentedFinding, choice: String?) -> String {
+    let broken = unique(step.findings.compactMap(\.broken)).map { MarkdownText.code($0.rawValue) }
+    let parts = [
+      "**\(step.severityLabel)**", broken.isEmpty ? nil : "breaks \(Phrasing.joined(broken))",
+      choice.map { "choice \($0)" }, names(unique(step.places.map(\.position)), limit: 2),
+      names(step.rules, limit: 2),
+    ]
+    return parts.compactMap(\.self).joined(separator: " · ")
+  }
+
+  /// The reasoning and the sources, and the other findings of the step.
+  private func background(_ step: PresentedFinding) -> [String] {
+    // Only the first group's reasoning is shown, so only its sources become footnotes.
+    let texts = step.groups.enumerated().map { index, group in
+      FindingSections(report: report, prose: prose, notes: index == 0 ? notes : Footnotes([:]))
+        .section(group)
+    }
+    let related = texts.dropFirst().map {
+      "**Related: \($0.title)** · **\($0.severity)** · `\($0.rule)` · \($0.subjects) \($0.message)"
+    }
+    let main = [
+      step.places.count > 1 ? "**Subjects.** \(texts[0].subjects)" : nil,
+      "**Why it matters.** \(texts[0].why)", texts[0].except.map { "**Exceptions.** \($0)" },
+      "**Based on:** \(texts[0].premises)",
+    ]
+    return main.compactMap(\.self) + related
+  }
+}

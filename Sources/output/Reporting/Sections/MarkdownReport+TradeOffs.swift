@@ -1,0 +1,66 @@
+import Design
+import Markup
+import SystemGraph
+
+/// Trade-offs and Considerations: what each recommendation gives up, its evidence, and the failures.
+extension MarkdownReport {
+  func addTradeOffs(to view: inout TemplateParts) {
+    let isDeployed = sections?.target.undeployedReason == nil
+    let lines =
+      costsOfSteps + risks + minorFindings
+      + FindingSections(report: report, prose: prose, notes: notes).accepted(limit: limit(5))
+    let comparisons = ComparisonSection(report).full(isForPage: isForPage)
+    let failures = isDeployed ? FailureRows(report, isFull: isFull).view : nil
+    view["risks"] = TargetSections.list(lines)
+    view["comparisons"] = comparisons
+    view["failures"] = failures
+    if isFull {
+      let numbers = NumbersSections(analysis: analysis, isForPage: isForPage)
+      (view["faults"], view["margins"]) = (numbers.faults, numbers.margins)
+    }
+    guard let proposal else {
+      if lines.isEmpty, comparisons == nil, failures == nil {
+        view["risks"] = TargetSections.list(["None."])
+      }
+      return
+    }
+    view["needs"] = proposal.target.verdict.flatMap { VerdictText($0).table(isFull: isFull) }
+    view["blueprintTradeOffs"] = BlueprintSections(proposal).tradeOffs
+    // The verdict has the price. Its parts matter if they must fit a budget.
+    let hasBudget = proposal.target.source.description.constraints?.value.budget != nil
+    guard isFull || hasBudget, isDeployed else { return }
+    let tradeOffs = DesignTradeOffs(report, proposal)
+    view["costs"] = tradeOffs.costs
+    if isFull { view["candidates"] = tradeOffs.candidates }
+  }
+
+  private var costsOfSteps: [String] {
+    steps.indices.filter { steps[$0].cost != nil }.groups { steps[$0].cost }.map { alike in
+      let sentences = Sentences.split(steps[alike[0]].cost ?? "").prefix(limit(2))
+      return
+        "\(Phrasing.capitalized(Phrasing.steps(alike))): \(MarkdownText.lowercasingFirst(sentences.joined(separator: " ")))"
+    }
+  }
+
+  /// What the target design cannot guarantee, and when to design again.
+  private var risks: [String] {
+    guard let sections else { return [] }
+    guard report.isProposal else { return withoutPrices(sections.rejected) + sections.revisit }
+    guard sections.target.undeployedReason == nil else {
+      return unique(sections.target.choices.flatMap(\.caveats))
+    }
+    let isNear = sections.target.growth?.breaksAt ?? .infinity <= Self.nearGrowth
+    return DesignTradeOffs(report, sections).risks + (isFull || isNear ? sections.revisit : [])
+  }
+
+  /// The steps of an existing system include these.
+  private var minorFindings: [String] {
+    guard isFull, report.isProposal else { return [] }
+    return FindingPresenter(report).all().filter { $0.severity < .medium }.map(\.compactLine)
+  }
+
+  /// The lines that do not depend on the price, unless the report gives it.
+  func withoutPrices(_ lines: [String]) -> [String] {
+    lines.filter { showsPrice || !$0.contains("$") && !$0.contains("the price") }
+  }
+}

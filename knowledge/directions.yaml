@@ -1,0 +1,264 @@
+# What each finding's fix decides, for the report's table of decisions. The first entry that names the rule applies, or
+# else the first that names its category. Other findings are only steps. `man dsdesign-rules` describes the keys.
+
+directions:
+  # The first entry also applies to any choice between CP and AP.
+  - topic: partitions
+    rules:
+      [latest-while-cut-off, invariant-while-cut-off, fresh-while-cut-off, no-loss-while-cut-off,
+       total-order-while-cut-off]
+    do: give up availability or consistency
+    why: No system is both consistent and available in a partition
+    drill: cut the link between the regions, and send % requests on both sides
+  - topic: partitions
+    rules:
+      [served-from-behind-the-cut, no-copy-behind-the-cut, refuses-where-it-must-go-on, unavailable-in-a-partition,
+       refusing-through-the-longest-cut]
+    do: continue with a local replica
+    why: Only what runs on the same side as a client can answer it
+    drill: cut the link that % depends on, and send requests from both sides
+
+  - topic: consistency
+    rules:
+      [reads-older-than-required, current-read-from-unconfirmed-copy, decides-from-a-replica,
+       isolated-leader-serves-stale-reads, old-view-of-the-lock]
+    do: read current data
+    why: A replica can lag
+    drill: pause replication, and check what % reads
+  - topic: consistency
+    rules: [convergence]
+    categories: [stale-read]
+    do: keep the copy within its staleness bound
+    why: A copy is only as fresh as its last update
+    drill: stop the updates that reach %, and measure how old a read can get
+  - topic: consistency
+    rules: [causal-order-missed]
+    do: keep cause and effect in one ordered log
+    why: Separate copies lag by different amounts
+  - topic: consistency
+    categories: [session-guarantee-missed]
+    do: serve each client from a copy that has its writes
+    why: Another copy can lack a client's own write
+    drill: delay replication, write, and at once run %
+  - topic: consistency
+    categories: [consistency-not-met]
+    do: use a stronger consistency or isolation level
+    why: The current level allows anomalies that the data does not
+
+  - topic: replication
+    rules:
+      [async-failover-loses-writes, failover-loses-last-writes, async-promotion-loses-writes, confirmed-with-one-copy,
+       copies-fall-to-one-silently, acknowledged-before-majority, one-replica-acknowledges, fewer-acks-than-faults,
+       in-sync-set-may-shrink-to-one, semi-sync-falls-back, acknowledged-inside-one-region,
+       multi-leader-loses-unsent-writes, request-gives-up-durability, asynchronous-failover,
+       single-replica-acknowledgment]
+    do: acknowledge a write only once it is safely replicated
+    why: A failover loses what the new leader has not received
+    drill: delay the replication of %, kill the leader under load, and look for every acknowledged write
+  - topic: replication
+    rules: [election-ignores-acknowledged, unclean-leader-election]
+    do: promote only a replica that has every acknowledged write
+    why: A stale leader discards the later writes
+  - topic: replication
+    rules:
+      [empty-restart-wipes-replicas, full-memory-drops-data, full-memory-ends-holds-early, full-memory-ends-sessions,
+       full-memory-resets-counts, index-as-system-of-record, state-lost-on-restart, in-memory-queue-loses-messages,
+       evicting-data-store]
+    do: keep the data on durable storage
+    why: A restart or an eviction loses what is only in memory
+  - topic: replication
+    categories: [no-durable-flush]
+    do: make a write durable before acknowledging it
+    why: A crash loses what is only in memory
+    drill: power off the nodes of % under load, and look for every acknowledged write
+  - topic: replication
+    rules: [one-named-standby-must-answer, every-copy-must-answer, no-spare-replica]
+    do: add a replica that can acknowledge in place of another
+    why: A write that needs one particular replica stops with it
+    drill: stop a standby of %, and check that writes continue
+  - topic: replication
+    rules: [stale-connections-after-failover]
+    do: reconnect after a failover
+    why: A client that keeps its old connection never reaches the new leader
+  - topic: replication
+    categories: [spof, hidden-site-dependency]
+    do: remove the single point of failure
+    why: One failure stops what depends on it
+    drill: stop a node of % under load, and time the recovery
+  - topic: replication
+    categories: [quorum-shared-domain, even-voters]
+    do: spread the replicas over more failure domains
+    why: One outage must leave a quorum
+    drill: shut down the location with the most nodes of %, and check that writes continue
+  - topic: replication
+    rules: [too-few-validators]
+    categories: [byzantine-outside-model]
+    do: use Byzantine fault tolerance, with 3f + 1 validators for f faulty ones
+    why: Raft and Paxos assume that no node lies
+  - topic: replication
+    categories: [too-few-replicas]
+    do: keep more replicas
+    why: There are too few to outlast a failure
+
+  - topic: transactions
+    rules: [all-or-nothing-over-several-stores]
+    for: operation
+    when: size(operation.effect_calls) > 0
+    do: use a saga with compensations
+    why: No transaction spans separate services, and a saga is only eventually atomic
+    drill: have the last step of % rejected, and check that the earlier ones are undone
+  - topic: transactions
+    rules: [refusal-without-way-back, saga-write-without-undo, saga-call-without-undo, half-done-operation-forgotten]
+    do: use a saga with compensations
+    why: No transaction spans separate services, and a saga is only eventually atomic
+    drill: have the last step of % rejected, and check that the earlier ones are undone
+  - topic: transactions
+    categories: [saga-no-compensation]
+    do: change the steps so that the saga can always finish or be undone
+    why: A step can fail when there is no way back
+  - topic: transactions
+    rules: [event-beside-the-write, one-fact-written-to-two-stores, index-written-beside-its-source, outbox-not-offered]
+    do: commit to one store, and derive the rest from that commit
+    why: No transaction spans two stores, or a store and a broker
+    drill: kill % between its commit and its next write or event
+  - topic: transactions
+    categories: [dual-write]
+    do: record the intent before the call
+    why: A call cannot be part of a commit
+    drill: kill % between its call and its commit
+  - topic: transactions
+    rules: [unique-insert-unguarded, series-number-taken-twice, unique-index-not-offered]
+    do: reject the second write with a unique key
+    why: Two requests can both pass a check
+    drill: send % the same value twice at once
+  - topic: transactions
+    categories: [check-then-act-race]
+    do: make the check and the write atomic
+    why: Another request can come between them
+    drill: run two conflicting requests against % at once
+  - topic: transactions
+    rules: [legal-transition]
+    do: change the state only from the state that is expected
+    why: A late request can overwrite a newer state
+    drill: deliver a request to % late, after the row has moved on
+  - topic: transactions
+    categories: [non-idempotent-retry, exactly-once-assumed]
+    do: make a repeat harmless
+    why: A timeout or a crash does not say whether the effect happened
+    drill: kill % just after its effect, and check that the retry does not repeat it
+  - topic: transactions
+    rules:
+      [handed-over-counts-as-handled, no-lost-message, exactly-once-wanted-at-most-once-given, error-swallowed,
+       redelivery-not-offered]
+    do: acknowledge only finished or stored work
+    why: A crash loses work that is only in memory
+    drill: kill % in the middle of a message, and check that the message returns
+  - topic: transactions
+    rules: [no-stuck-state, missing-error-transition, reconciliation, no-orphan]
+    do: finish or undo work that stops halfway
+    why: Nothing else resumes it
+    drill: make the last step of the work on % fail, and check that the row does not stay pending
+  - topic: transactions
+    categories: [atomicity-missing]
+    do: commit the changes together, or complete them after a failure
+    why: A failure between two commits leaves only the first
+    drill: kill % between two of its writes
+  - topic: transactions
+    categories: [two-phase-commit-misuse]
+    do: keep each transaction local and short
+    why: A distributed or open transaction holds its locks while a participant is slow
+  - topic: transactions
+    categories: [deadlock]
+    do: acquire locks and connections without a cycle
+    why: Two requests can wait for each other
+
+  - topic: election
+    categories: [lock-without-fencing]
+    do: fence the previous holder
+    why: A paused or partitioned holder does not know that it has been replaced
+    drill: pause the holder of % beyond its lease, and check that its next write is rejected
+  - topic: election
+    rules: [lock-store-forgets-grants, lock-in-a-queue-or-cache, lock-not-shared]
+    categories: [home-made-coordination]
+    do: keep the lock in a durable store that all holders share
+    why: A store that forgets a lock grants it twice
+  - topic: election
+    rules: [lock-never-expires]
+    do: end the lock with its holder
+    why: A crashed holder never releases it
+    drill: kill the holder of %, and time the takeover
+  - topic: election
+    rules: [idle-after-lost-lock]
+    do: rejoin the election after losing the lock
+    why: An idle process cannot take over
+  - topic: election
+    rules: [two-leaders-drop-writes]
+    categories: [split-brain]
+    do: make sure that only one leader accepts writes
+    why: A partitioned leader looks like a failed one
+    drill: cut the leader of % off from its peers, and write to both sides
+  - topic: election
+    categories: [lease-timing]
+    do: make the lease safe against slow work and pauses
+    why: Work that outlasts its lease runs twice
+
+  - topic: clocks
+    categories: [wall-clock-ordering]
+    do: do not rely on wall clocks for order or duration
+    why: Clocks disagree, and can step backward
+    drill: set the clock of one writer back, and check the order in %
+  - topic: clocks
+    categories: [clock-skew-bound]
+    do: keep the clock skew within the bound that it assumes
+    why: Beyond that bound, its guarantees do not hold
+  - topic: clocks
+    categories: [ordering-not-guaranteed]
+    do: enforce the order of its changes
+    why: Retries and parallel paths reorder messages
+    drill: deliver two messages to % in reverse order
+
+  - topic: conflicts
+    categories: [lww-lost-update]
+    do: keep or reject a concurrent write, instead of overwriting it
+    why: Last write wins discards one of them silently
+    drill: change the same item of % in two places at once, and look for both changes
+  - topic: conflicts
+    rules: [no-resurrection]
+    do: keep a deleted row deleted
+    why: A later write can recreate it
+  - topic: conflicts
+    rules: [concurrent-edits-rejected]
+    categories: [conflict-unresolved]
+    do: set a rule for concurrent writes
+    why: Several replicas accept writes to one item
+  - topic: conflicts
+    categories: [invariant-not-mergeable]
+    do: give each item or share one owner
+    why: No merge preserves this invariant
+    drill: cut the link, and use the last unit of % on both sides
+
+  - topic: detection
+    rules: [one-observer-promotes, observers-fall-with-a-copy, two-observers-cannot-agree]
+    do: have a majority of independent observers decide
+    why: One observer cannot tell a broken link from a failed node
+    drill: cut only the link between % and the node that it watches
+  - topic: detection
+    rules: [detection-below-round-trips, election-timeout-below-round-trips]
+    categories: [failover-too-aggressive]
+    do: suspect a failure less eagerly
+    why: A pause or a short partition looks like a failure
+    drill: pause the node behind % briefly, and check that nothing fails over
+  - topic: detection
+    categories: [gray-failure-blind]
+    do: check health from the side of the clients
+    why: A stalled node can still answer a shallow check
+  - topic: detection
+    categories: [recovery-time-infeasible]
+    do: detect a failure and recover sooner
+    why: Detection and takeover both count toward the recovery time
+    drill: stop % without warning, and time the recovery
+  - topic: detection
+    rules: [work-outlasts-redelivery, slower-than-redelivery, batch-outlasts-processing-deadline]
+    do: keep a slow worker from being taken for a failed one
+    why: The broker gives its message to a second worker
+    drill: give % its slowest message, and check that it is not delivered again
