@@ -23,6 +23,31 @@ package struct Fragment: Sendable {
     "LOCALTIME": "CAST(world.now() AS time)",
   ]
 
+  /// The settings that would hide lock waits from the tester, or end sessions by the real clock. SQL gets
+  /// a setting of the same name in `world` instead, which has no effect.
+  package static let inertSettings = [
+    "client_min_messages", "statement_timeout", "idle_in_transaction_session_timeout",
+    "idle_session_timeout", "transaction_timeout",
+  ]
+
+  /// Returns the token with an inert setting in place of the real one; `nil` if it names none.
+  private func withInertSetting(_ token: Token) -> String? {
+    let name = (token.kind == .word ? token.text : token.content).lowercased()
+    guard Self.inertSettings.contains(name), token.kind == .word || token.text.hasPrefix("'") else {
+      return nil
+    }
+    let before = tokens.dropLast().reversed().prefix { $0.key != ";" }.map(\.key)
+    guard token.kind == .word else {
+      return ["SET_CONFIG", "CURRENT_SETTING"].contains(before.dropFirst().first)
+        ? "'world.\(name)'" : nil
+    }
+    // The defaults of a role or a database yield to the settings of the connection.
+    let isDefault =
+      before.contains("ROLE") || before.contains("USER") || before.contains("DATABASE")
+    return ["SET", "LOCAL", "SESSION", "RESET", "SHOW"].contains(before.first) && !isDefault
+      ? "world.\(name)" : nil
+  }
+
   /// - Parameters:
   ///   - wrapper: The SQL before and after the tokens.
   ///   - bindsVariables: Whether `:name` is a variable.
@@ -60,7 +85,7 @@ package struct Fragment: Sendable {
         append(lexer.rest(), of: source, bindsVariables: false)
         sql += " " + tag
       } else {
-        sql += token.text
+        sql += withInertSetting(token) ?? token.text
       }
     }
   }

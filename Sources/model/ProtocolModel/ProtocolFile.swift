@@ -65,7 +65,7 @@ package struct ProtocolFile: Sendable {
   /// The steps of all procedures, by ID.
   package internal(set) var steps: [Step] = []
   /// The IDs of the steps that only stand in for the outside world.
-  var standInSteps: Set<Int> = []
+  package internal(set) var standInSteps: Set<Int> = []
   /// Each client makes its requests one after another.
   package internal(set) var clients: [[Invocation]] = []
   package internal(set) var retried: Set<String> = []

@@ -40,7 +40,10 @@ package enum Move: Sendable {
   /// Starts a job, or the first waiting request or message with these arguments. Later moves refer to the
   /// run by this name.
   case start(RunName, arguments: [(name: String, text: String)])
+  /// First commits the run's statement, if `overlap` has delayed that.
   case run(RunName, Extent)
+  /// Runs an autocommitted statement, and delays its commit so that other runs can act first.
+  case overlap(RunName)
   /// A crash happens at once. Any other fault happens at the run's next opportunity.
   case fault(RunName, Fault)
   /// The run's late call takes effect.

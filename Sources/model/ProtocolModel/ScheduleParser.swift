@@ -6,7 +6,7 @@ struct ScheduleParser {
   let procedures: [String]
   let problems: Problems
 
-  private static let verbs = ["run", "fault", "arrive", "wait", "expect"]
+  private static let verbs = ["run", "overlap", "fault", "arrive", "wait", "expect"]
 
   func lines(of source: EmbeddedText) -> [ScriptedSchedule.Line] {
     source.bytes.split(separator: UInt8(ascii: "\n")).compactMap { bytes in
@@ -36,6 +36,7 @@ struct ScheduleParser {
         [.wait(milliseconds: $0)]
       }
     case ("arrive", 2): return existing(words[1], at: span).map { [.arrive($0)] }
+    case ("overlap", 2): return existing(words[1], at: span).map { [.overlap($0)] }
     case ("fault", 3):
       problems.check(words[2], is: "fault", among: Fault.allCases.map(\.rawValue), at: span)
       return existing(words[1], at: span).flatMap { run in
@@ -47,7 +48,7 @@ struct ScheduleParser {
         at: span)
     default:
       let forms = [
-        "expect": "QUERY", "wait": "DURATION", "arrive": "PROCEDURE#1",
+        "expect": "QUERY", "wait": "DURATION", "arrive": "PROCEDURE#1", "overlap": "PROCEDURE#1",
         "fault": "PROCEDURE#1 FAULT",
       ]
       problems.report("expected `\(verb) \(forms[verb] ?? "PROCEDURE")`", at: span)

@@ -28,6 +28,9 @@ package final class Connection {
   private var preparing: (statement: Statement, name: String)?
   /// Whether the messages that arrive are still those of the `SET` before a statement.
   private var isSetting = false
+  /// Whether the statement in progress must not commit until `commit()` is called.
+  private var delaysCommit = false
+  private var preparedCount = 0
   private var result = SQLResult()
   private var parameterTypes: [SQLValue.TypeID] = []
 
@@ -35,6 +38,8 @@ package final class Connection {
   package private(set) var processID: Int32 = 0
   /// Whether a transaction block is open, or has failed and awaits its rollback.
   package private(set) var isInTransaction = false
+  /// Whether an autocommitted statement has run, and waits for `commit()`.
+  package private(set) var awaitsCommit = false
 
   init(
     _ socket: LocalSocket, settings: [(String, String)], isCancelled: @escaping @Sendable () -> Bool
@@ -66,9 +71,12 @@ package final class Connection {
 
   /// Starts a statement, which stays prepared for later calls.
   ///
-  /// - Parameter setting: A `SET` command that runs first, in the same transaction and round trip.
+  /// - Parameters:
+  ///   - setting: A `SET` command that runs first, in the same transaction and round trip.
+  ///   - delaysCommit: Whether the statement keeps its implicit transaction open if it succeeds.
   package func send(
-    _ sql: String, types: [SQLValue.TypeID], values: [SQLValue], after setting: String? = nil
+    _ sql: String, types: [SQLValue.TypeID], values: [SQLValue], after setting: String? = nil,
+    delaysCommit: Bool = false
   ) {
     let statement = Statement(sql: sql, types: types)
     var writer = MessageWriter()
@@ -78,14 +86,25 @@ package final class Connection {
       execute("", with: [], &writer)
     }
     let known = prepared[statement]
-    let name = known ?? "s\(prepared.count)"
+    let name = known ?? "dsdesign \(preparedCount)"
     if known == nil {
+      preparedCount += 1
       preparing = (statement, name)
       parse(statement, as: name, &writer)
     }
     execute(name, with: values, &writer)
+    // Unlike Sync, Flush asks for the result without ending the implicit transaction.
+    writer.message(delaysCommit ? "H" : "S")
+    self.delaysCommit = delaysCommit
+    socket.write(writer.bytes)
+  }
+
+  /// Starts the delayed commit. `receive` then returns the statement's result again, with any error.
+  package func commit() {
+    var writer = MessageWriter()
     writer.message("S")
     socket.write(writer.bytes)
+    (delaysCommit, awaitsCommit) = (false, false)
   }
 
   /// The types that the server infers for the unspecified parameters of a statement.
@@ -149,13 +168,20 @@ package final class Connection {
       switch message.kind {
       case "Z":
         isInTransaction = message.byte() != UInt8(ascii: "I")
-        preparing = nil
+        (preparing, awaitsCommit) = (nil, false)
         defer { result = SQLResult() }
         return result
       case "N":
         let fields = message.fields()
         if fields["R"] == "ProcSleep", fields["M"]?.contains("still waiting") == true { return nil }
       case "G", "H": throw .copyUnsupported
+      case "C" where delaysCommit && !isSetting:
+        take(&message)
+        (delaysCommit, awaitsCommit) = (false, true)
+        return result
+      case "E" where delaysCommit:
+        take(&message)
+        commit()
       default: take(&message)
       }
     }
@@ -168,6 +194,7 @@ package final class Connection {
     case "C":
       result.tag = message.string()
       isSetting = false
+      if ["DEALLOCATE ALL", "DISCARD ALL"].contains(result.tag) { prepared = [:] }
     case "t": parameterTypes = (0..<message.int16()).map { _ in message.typeID() }
     case "D": result.rows.append(readRow(&message))
     case "T":

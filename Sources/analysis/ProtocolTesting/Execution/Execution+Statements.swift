@@ -11,34 +11,59 @@ extension Execution {
   private static let deadlockCode = "40P01"
   private static let noDeadlock = "no deadlock"
 
-  func send(_ sql: Fragment, in run: Run) throws {
+  func send(_ sql: Fragment, in run: Run, delaysCommit: Bool = false) throws {
     let session = try run.session ?? sandbox.takeSession(of: run.database)
     if run.session == nil { run.sessions.append(session) }
     run.values = try values(for: sql, in: run)
-    try sandbox.send(sql, run.values, on: session)
+    try sandbox.send(sql, run.values, on: session, delaysCommit: delaysCommit)
     try collect(run)
+  }
+
+  /// Whether the run's next step is an autocommitted statement whose commit can be delayed.
+  func canOverlap(_ run: Run) -> Bool {
+    run.next.map { sandbox.traits.overlaps[$0.id] } == true && !run.isBlocked && !run.awaitsCommit
+      && run.session?.connection.isInTransaction != true
+  }
+
+  /// Ends the implicit transaction of a statement that has overlapped with others.
+  func commit(_ run: Run) throws {
+    run.isCommitting = true
+    run.session?.connection.commit()
+    try collect(run)
+    try wakeBlocked()
+  }
+
+  /// Commits all such statements, because no wait or fault falls between a statement and its commit.
+  func commitOverlapping() throws {
+    while let run = active.first(where: \.awaitsCommit) { try commit(run) }
   }
 
   /// Waits until the run's statement has ended or waits for a lock.
   private func collect(_ run: Run) throws {
     guard let step = run.next, let sql = step.statement, let session = run.session else { return }
     let values = run.values
-    let wasBlocked = run.isBlocked
+    let (wasBlocked, isCommitting) = (run.isBlocked, run.isCommitting)
     let database = file.databases[run.database].title
     guard let result = try session.connection.receive() else {
       session.connection.suspend()
       run.isBlocked = true
       if !wasBlocked {
-        log(.step, of: run.name, to: database, "\(sql.text(with: values)) → waits for a lock")
+        log(
+          .step, of: run.name, to: database,
+          "\(isCommitting ? "its commit" : sql.text(with: values)) → waits for a lock")
       }
       return observe(step, outcome: .blocked, in: run)
     }
-    run.isBlocked = false
+    (run.isBlocked, run.isCommitting) = (false, false)
     let isUndone = result.tag == "ROLLBACK" && sql.verb != "ROLLBACK"
+    let note = run.awaitsCommit ? ", not yet committed" : ""
     log(
       .step, of: run.name, to: database,
-      (wasBlocked ? "gets the lock" : sql.text(with: values))
-        + (isUndone ? " → rolls back" : result.summary))
+      isCommitting
+        ? "that statement commits" + (result.failure == nil ? "" : result.summary)
+        : (wasBlocked ? "gets the lock" : sql.text(with: values))
+          + (isUndone ? " → rolls back" : result.summary) + note)
+    guard !run.awaitsCommit else { return }
     if let failure = result.failure { return try fail(run, at: step, failure) }
     bind(result, in: run)
     let hasRows = result.count ?? 0 > 0

@@ -9,12 +9,18 @@ extension Execution {
   private static let retryDelay = 1000
 
   /// Runs the step that comes next, and then whatever it has unblocked.
-  func step(_ run: Run) throws {
+  func step(_ run: Run, delaysCommit: Bool = false) throws {
     guard let step = run.next else { return }
+    guard !run.awaitsCommit else { return try commit(run) }
+    // The handler of a service runs in one step, so it cannot wait for a delayed commit.
+    if case .call(let call) = step.kind, file.services[call.service]?.handlers[call.action] != nil {
+      try commitOverlapping()
+    }
     run.hasJustActed = false
     try sandbox.tick()
     switch step.kind {
-    case .statement(let sql, _), .loop(let sql, _): try send(sql, in: run)
+    case .statement(let sql, _), .loop(let sql, _):
+      try send(sql, in: run, delaysCommit: delaysCommit)
     case .call(let call): try self.call(call, at: step, in: run)
     case .lookup(let call): try lookUp(call, at: step, in: run)
     case .send(let procedure, let arguments):

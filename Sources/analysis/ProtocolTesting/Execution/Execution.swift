@@ -79,19 +79,27 @@ final class Execution {
       guard let run = find(name) else { return name.number == 0 ? nil : "\(name) is not running" }
       if run.isBlocked { return "\(name) waits for a lock" }
       try advance(run, extent)
+    case .overlap(let name):
+      guard let run = find(name), canOverlap(run) else {
+        return "\(name) is not about to run an autocommitted statement that writes or locks"
+      }
+      try recording(.overlap(run.name), of: run) { try step(run, delaysCommit: true) }
     case .fault(let name, .crash):
+      try recordCommits()
       guard let run = find(name), !run.isBlocked else {
         return "\(name) is not running, or waits for a lock"
       }
       try recording(.fault(run.name, .crash)) { try crash(run) }
     case .fault(let name, let fault): armed.append((aliases[name] ?? name, fault))
     case .arrive(let name):
+      try recordCommits()
       let actual = aliases[name] ?? name
       guard let index = services.late.firstIndex(where: { $0.run == actual }) else {
         return "\(name) has no late call"
       }
       try recording(.arrive(actual)) { try land(index) }
     case .wait(let span):
+      try recordCommits()
       let isTooLong = !active.isEmpty && !canStall(span)
       try recording(move) { try wait(span) }
       return isTooLong
@@ -109,6 +117,11 @@ final class Execution {
   private func find(_ name: RunName) -> Run? {
     let actual = aliases[name] ?? name
     return active.first { $0.name == actual }
+  }
+
+  /// Commits the statements that overlap, as moves of their own.
+  private func recordCommits() throws {
+    while let run = active.first(where: \.awaitsCommit) { try advance(run, .steps(0)) }
   }
 
   private func recording(_ move: Move, of run: Run? = nil, _ body: () throws -> Void) throws {
@@ -163,6 +176,8 @@ final class Execution {
   }
 
   private func advance(_ run: Run, _ extent: Move.Extent) throws {
+    // The implicit commit is no step.
+    if run.awaitsCommit { try recording(.run(run.name, .steps(0)), of: run) { try commit(run) } }
     var taken = 0
     while let next = run.next, !run.isBlocked {
       switch extent {
@@ -178,6 +193,7 @@ final class Execution {
 
   /// The fault that happens to a run at a point where some can.
   func fault(for run: RunName, among possible: [Fault]) -> Fault? {
+    guard !active.contains(where: \.awaitsCommit) else { return nil }
     let index = armed.firstIndex { $0.run == run && possible.contains($0.fault) }
     guard
       let fault = index.map({ armed.remove(at: $0).fault })

@@ -60,7 +60,9 @@ struct Observations: Sendable {
     let isAtCall = run.followsCall && (outcome == .crashed || step.children.isEmpty)
     features.append(
       Feature(hash: run.path &+ history, point: point, weight: isAtCall ? Self.weights.call : 1))
-    let beside = others.filter { $0 !== run }.map { Self.mix(point, 3 + ($0.next?.id ?? -1)) }
+    let beside = others.filter { $0 !== run }.map {
+      Self.mix(point, 3 + ($0.next?.id ?? -1)) &+ ($0.awaitsCommit ? 1 : 0)
+    }
     features += beside.map { Feature(hash: $0, point: point) }
     // Runs that have outlived a wait can hold leases that others have taken over.
     let stale = others.filter { $0.startedAt < run.startedAt }

@@ -46,6 +46,8 @@ final class Run {
   /// The parameters of the statement in progress.
   var values: [SQLValue] = []
   var isBlocked = false
+  /// Whether the statement in progress has been reported, and only its commit is left.
+  var isCommitting = false
   /// Whether its last step had an effect that a crash would not undo.
   var hasJustActed = false
   /// Whether no statement has run since its last call.
@@ -66,6 +68,9 @@ final class Run {
   }
 
   var session: Session? { sessions.first { $0.database == database } }
+
+  /// Whether its statement has run, and others can act before it commits.
+  var awaitsCommit: Bool { session?.connection.awaitsCommit == true }
 
   /// The next step of the innermost block that has one left.
   func takeStep() -> Step? {

@@ -17,6 +17,7 @@ struct ProtocolTraits {
 
   private static let passiveStatements = [
     "SELECT", "BEGIN", "START", "COMMIT", "END", "ROLLBACK", "SAVEPOINT", "RELEASE", "SET", "LOCK",
+    "RESET", "SHOW", "DEALLOCATE", "DISCARD",
   ]
 
   let readsLiveClock: Bool
@@ -25,6 +26,9 @@ struct ProtocolTraits {
   let changesSessions: Bool
   /// Whether each step changes rows, by its ID.
   let writing: [Writing]
+  /// Whether the search can delay the commit of each step, by its ID. A plain read gains nothing from
+  /// that, and a stand-in acts atomically.
+  let overlaps: [Bool]
   let always: AssertionGroup
   let finally: AssertionGroup
 
@@ -40,10 +44,18 @@ struct ProtocolTraits {
           || ["SET_CONFIG", "TEMP", "TEMPORARY", "LISTEN", "CURSOR"].contains($0)
       }
       || statements.contains { ["SET", "RESET"].contains($0.first) }
-    writing = statements.map { words in
+    let writing = statements.map { words -> Writing in
       guard let verb = words.first, functions.isDisjoint(with: words) else { return .possibly }
       if Self.passiveStatements.contains(verb) { return .never }
       return ["INSERT", "UPDATE", "DELETE"].contains(verb) ? .ifRowsMatch : .possibly
+    }
+    self.writing = writing
+    overlaps = statements.indices.map { id in
+      let locks =
+        statements[id].first == "SELECT"
+        && statements[id].contains { $0 == "FOR" || $0.contains("ADVISORY") }
+      return !statements[id].isEmpty && !file.standInSteps.contains(id)
+        && (writing[id] != .never || locks)
     }
     always = AssertionGroup(file.always)
     finally = AssertionGroup(file.always + file.finally)

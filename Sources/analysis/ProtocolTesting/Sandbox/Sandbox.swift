@@ -72,7 +72,8 @@ final class Sandbox {
       separator: ", ")
     return try server.connect(
       as: WorldSchema.role, to: WorldSchema.database,
-      settings: settings + [("search_path", path), ("world.began", "0")])
+      settings: settings + [("search_path", path), ("world.began", "0")]
+        + WorldSchema.sessionSettings)
   }
 
   /// Creates the tables and their first rows.
@@ -156,7 +157,9 @@ final class Sandbox {
 
   /// Rolls back the session's transaction, and frees its locks.
   func release(_ session: Session) throws {
-    if session.connection.isInTransaction { _ = try session.connection.run("ROLLBACK") }
+    if session.connection.isInTransaction || session.connection.awaitsCommit {
+      _ = try session.connection.run("ROLLBACK")
+    }
     if traits.changesSessions { _ = try session.connection.run(WorldSchema.cleanSession) }
     session.hasWritten = false
     idle[session.database].append(session)
@@ -168,11 +171,15 @@ final class Sandbox {
       ? nil : "SET world.began = '\(microseconds + (session === control ? 1 : 0))'"
   }
 
-  func send(_ sql: Fragment, _ values: [SQLValue], on session: Session) throws {
+  func send(_ sql: Fragment, _ values: [SQLValue], on session: Session, delaysCommit: Bool = false)
+    throws
+  {
     let types = try types(of: sql, values)
     currentSpan = sql.span(at: nil)
     session.connection.send(
-      sql.sql, types: types, values: values, after: clockSetting(for: session))
+      sql.sql, types: types, values: values,
+      // `DISCARD ALL` cannot share its transaction.
+      after: sql.verb == "DISCARD" ? nil : clockSetting(for: session), delaysCommit: delaysCommit)
   }
 
   /// A parameter has the type of its value. A string is like a quoted constant, which takes the type that its place needs.

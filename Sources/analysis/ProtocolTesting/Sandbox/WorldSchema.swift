@@ -1,10 +1,18 @@
 import Postgres
+import ProtocolModel
 
 /// The SQL that gives a protocol its simulated world: a clock, random values and the records of calls and responses.
 enum WorldSchema {
   /// The unprivileged role that runs all of the user's SQL.
   static let role = "tester"
   static let database = "protocol"
+
+  /// The settings of each connection. They take precedence over any defaults that the user's SQL sets.
+  static let sessionSettings =
+    [
+      ("client_min_messages", "log"), ("statement_timeout", "0"),
+      ("idle_in_transaction_session_timeout", "0"),
+    ] + Fragment.inertSettings.map { ("world.\($0)", "") }
 
   /// The administrator runs this before any of the user's SQL. It lets the role restore rows without firing triggers.
   static let privileged = """

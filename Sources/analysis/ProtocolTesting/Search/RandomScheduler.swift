@@ -17,6 +17,8 @@ final class RandomScheduler {
   private var faultRate = 0.0
   /// The chance that the last run also takes the next step.
   private var persistence = 0.0
+  /// The chance that other runs act between an autocommitted statement and its commit.
+  private var overlapRate = 0.0
   private var movesLeft = 400
   private var jobsLeft = 0
   private var waitsLeft = 0
@@ -35,6 +37,7 @@ final class RandomScheduler {
     persistence = pick([0.5, 0.8, 0.93])
     jobsLeft = pick([2, 3, 4, 6])
     waitsLeft = pick([0, 0, 1, 3])
+    overlapRate = pick([0, 0, 0.15, 0.5])
   }
 
   private func uniform() -> Double { Double(random.next() >> 11) / Double(1 << 53) }
@@ -121,6 +124,12 @@ final class RandomScheduler {
   private func step(_ run: Run) throws -> Bool {
     last = run
     parked.remove(run.name)
+    guard !run.awaitsCommit else { return try execution.perform(.run(run.name, .steps(0))) == nil }
+    if execution.canOverlap(run), chance(overlapRate) {
+      last = nil
+      parked.insert(run.name)
+      return try execution.perform(.overlap(run.name)) == nil
+    }
     // A crash anywhere else in a transaction has the same effect as one before its commit.
     let isAtBoundary = run.hasJustActed || run.next?.statement?.verb == "COMMIT"
     let crashes = canFail && chance(isAtBoundary ? faultRate : faultRate / 20)

@@ -31,17 +31,21 @@ struct ScriptWriter {
       turn = Turn(
         run: name, head: (["run", name.procedure] + words).joined(separator: " "), next: record.next
       )
-    case .run(let name, _):
+    case .run(let name, let extent):
       if turn?.run != name {
         endTurn()
         turn = Turn(run: name, head: "run \(name)")
       }
-      turn?.ran.append(record.ran ?? "")
+      // A delayed commit is no step.
+      if case .steps(1) = extent { turn?.ran.append(record.ran ?? "") }
       turn?.next = record.next
     case .fault(let name, let fault):
       // A fault in a run's first step can be armed before the run starts.
       if fault == .crash || turn?.ran.isEmpty != true { endTurn() }
       lines.append("fault \(name) \(fault.rawValue)")
+    case .overlap(let name):
+      endTurn()
+      lines.append("overlap \(name)")
     case .arrive(let name):
       endTurn()
       lines.append("arrive \(name)")

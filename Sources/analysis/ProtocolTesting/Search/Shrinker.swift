@@ -24,6 +24,7 @@ struct Shrinker {
     repeat {
       previous = bestCost
       try removeRuns()
+      try removeOverlaps()
       try removeMoves()
       try joinTurns()
     } while bestCost < previous
@@ -65,6 +66,16 @@ struct Shrinker {
       index = min(index, moves.count) - 1
       guard index >= 0, case .start(let name, _) = moves[index] else { continue }
       _ = try attempt(moves.filter { $0.run != name })
+    }
+  }
+
+  /// Runs each overlapping statement as an ordinary one.
+  private mutating func removeOverlaps() throws {
+    for index in moves.indices.reversed() where index < moves.count {
+      guard case .overlap(let run) = moves[index] else { continue }
+      var candidate = moves
+      candidate[index] = .run(run, .steps(1))
+      _ = try attempt(candidate)
     }
   }
 
@@ -115,7 +126,9 @@ struct Shrinker {
 extension Move {
   fileprivate var run: RunName? {
     switch self {
-    case .start(let name, _), .run(let name, _), .fault(let name, _), .arrive(let name): name
+    case .start(let name, _), .run(let name, _), .overlap(let name), .fault(let name, _),
+      .arrive(let name):
+      name
     case .wait, .expect: nil
     }
   }
