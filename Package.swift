@@ -199,7 +199,7 @@ if !tested.isEmpty {
 let hotModules: Set = [
   "Diagnostics", "Parallel", "YAMLDocument", "JSONDocument", "Expressions", "Consistency",
   "Quantities", "ModelChecking", "Simulation", "SystemModel", "Knowledge", "SystemGraph",
-  "FactDefinitions", "Verification", "Analysis",
+  "FactDefinitions", "Verification", "Analysis", "Postgres", "ProtocolModel", "ProtocolTesting",
 ]
 /// These have few tight loops, so release builds optimize them for size, which takes less time.
 let warmModules: Set = [
