@@ -124,7 +124,7 @@ import Testing
   func `the period of a job decides a deadline`(period: String, holds: Bool) throws {
     let report = try test(
       """
-      schema: CREATE TABLE tasks (id int, at timestamptz DEFAULT now(), done timestamptz)
+      schema: CREATE TABLE tasks (id int, at timestamptz DEFAULT now(), done timestamptz, arrival serial)
       procedures: {add: INSERT INTO tasks VALUES (:id), work: UPDATE tasks SET done = now() WHERE done IS NULL}
       requests: [[add: {id: 1}, add: {id: 2}]]
       jobs: [work: {every: \(period)}]
@@ -132,7 +132,7 @@ import Testing
       settle: 20m
       always:
         in time: SELECT id FROM tasks WHERE coalesce(done, now()) > at + interval '5 minutes'
-        in order: SELECT FROM tasks HAVING array_agg(id) = '{2,1}'
+        in order: SELECT FROM tasks HAVING array_agg(id ORDER BY arrival) = '{2,1}'
       """, schedules: 48)
     #expect(report.counterexample?.violation.name == (holds ? nil : "in time"))
   }
