@@ -27,9 +27,9 @@ debug test test-integration golden: export DSDESIGN_OPTIMIZE_HOT_MODULES = $(if 
 build bench-search seeds fuzzer speed: export DSDESIGN_OPTIMIZE_HOT_MODULES = 1
 
 .PHONY: bench-search demo debug build test test-integration test-module test-all test-optimized \
-  test-optimized-designer test-search test-mutations test-packages api dependencies unit-tools \
-  integration-tools lint format golden incidents bench lab lab-sql seeds fuzz fuzzer growth sanitize speed \
-  man screenshot install uninstall dist
+  test-optimized-designer test-search test-mutations test-plans test-packages api dependencies \
+  unit-tools integration-tools lint format golden incidents bench lab lab-sql seeds fuzz fuzzer growth \
+  sanitize speed man screenshot install uninstall dist
 
 # One run does not repay any optimization. A separate directory keeps the other builds valid.
 demo: dependencies
@@ -58,7 +58,8 @@ test-module: dependencies
 	  $(SWIFT) test --scratch-path .build/module $(LEAN_FLAGS) $(if $(FILTER),--filter '$(FILTER)')
 
 # Adds the slow checks. Each part also runs alone.
-test-all: test test-integration test-optimized test-optimized-designer test-search test-mutations api test-packages
+test-all: test test-integration test-optimized test-optimized-designer test-search test-mutations test-plans \
+  api test-packages
 
 # These two run the tests at full size, and share an optimized build.
 test-optimized: unit-tools integration-tools
@@ -68,12 +69,18 @@ test-optimized-designer: dependencies
 	scripts/test.sh designer
 
 # Searches the schedules of each blueprint's examples, or of some: make test-search BLUEPRINTS='booking saga'.
+# For this target and the next two, POSTGRES=DIR selects the directory of PostgreSQL's programs.
+WITH_POSTGRES = $(if $(POSTGRES),--postgres "$(POSTGRES)")
 test-search: build
-	scripts/check_blueprints.py $(RELEASE) search $(BLUEPRINTS)
+	scripts/check_blueprints.py $(RELEASE) search $(WITH_POSTGRES) $(BLUEPRINTS)
 
 # Removes each safeguard from those examples.
 test-mutations: build
-	scripts/check_blueprints.py $(RELEASE) mutate $(BLUEPRINTS)
+	scripts/check_blueprints.py $(RELEASE) mutate $(WITH_POSTGRES) $(BLUEPRINTS)
+
+# Checks the plans of the blueprints' statements against a million old rows.
+test-plans: build
+	scripts/check_plans.py $(RELEASE) $(WITH_POSTGRES)
 
 # Checks the library products, the packages and the integrations. Needs PyPI.
 test-packages: dist

@@ -1,13 +1,16 @@
 #!/usr/bin/env python3
 """Runs the protocols of the blueprints' examples on PostgreSQL.
 
-Usage: check_blueprints.py DSDESIGN scripts|search|mutate [BLUEPRINT ...]
+Usage: check_blueprints.py DSDESIGN scripts|search|mutate [--postgres DIR] [BLUEPRINT ...]
 
   scripts  the scripted schedules
   search   a search of the default length, which must also reach every statement
   mutate   removes each safeguard, which a test must notice unless the protocol says why it is redundant
+
+--postgres selects the directory of PostgreSQL's programs, as for `dsdesign test`.
 """
 
+import argparse
 import json
 import subprocess
 import sys
@@ -17,8 +20,15 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-TOOL, MODE, *NAMES = sys.argv[1:]
-OPTIONS = {"scripts": ["--schedules", "0"], "search": [], "mutate": ["--schedules", "120", "--mutate"]}[MODE]
+MODES = {"scripts": ["--schedules", "0"], "search": [], "mutate": ["--schedules", "120", "--mutate"]}
+PARSER = argparse.ArgumentParser(usage=__doc__.partition("Usage: ")[2])
+PARSER.add_argument("tool")
+PARSER.add_argument("mode", choices=MODES)
+PARSER.add_argument("--postgres")
+PARSER.add_argument("names", nargs="*")
+GIVEN = PARSER.parse_intermixed_args()
+TOOL, MODE, NAMES = GIVEN.tool, GIVEN.mode, GIVEN.names
+OPTIONS = MODES[MODE] + (["--postgres", GIVEN.postgres] if GIVEN.postgres else [])
 
 
 class NoServerError(Exception):

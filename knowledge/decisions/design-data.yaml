@@ -632,10 +632,6 @@
           say: >-
             The race between $subject and $read is not designed. The rows that it reads can change before it commits,
             unless it takes the lock that the blueprint takes.
-        - if: [started, rivals]
-          say: >-
-            The race between $started and $rivals is not designed. They can run for the same row at once and call the
-            same services, so have $subject wait or refuse while the other one is unfinished.
 
 - topic: ordered-overwrites
   for: operation

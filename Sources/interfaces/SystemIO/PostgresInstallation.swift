@@ -36,7 +36,7 @@ package enum PostgresInstallation {
       let folder = (path + installed + ["/usr/local/pgsql"]).lazy.compactMap(programs(in:)).first
     else {
       throw DiagnosticError(
-        "this command needs the programs of a PostgreSQL server, version 13 or later", file: "test",
+        "this command needs the programs of a PostgreSQL server, version 14 or later", file: "test",
         help:
           "install them with `apt install postgresql`, `dnf install postgresql-server postgresql-contrib` or `brew install postgresql@17`, or give their folder with --postgres"
       )

@@ -143,10 +143,54 @@ import Testing
       report.contains("with a timeout of 1 min")
         && report.contains("at most 9/s of the 10/s allowed"))
     let sql = try Tool.run("design", "-", "--format", "sql", input: Self.jobs).output
-    let lease = try #require(report.firstMatch(of: /next_at = now\(\) \+ interval '[^']+'/)).output
+    let lease = try #require(
+      report.firstMatch(of: /next_at = clock_timestamp\(\) \+ interval '[^']+'/)
+    ).output
     #expect(sql.contains(lease) && !sql.contains("your_records"))
     let printed = try Tool.run("test", "-", "--print", input: Self.jobs).output
     #expect(printed.contains(lease) && printed.contains("your_records"))
+  }
+
+  @Test func `every blueprint says when not to build it`() throws {
+    for name in try FileManager.default.contentsOfDirectory(atPath: Self.folder.path)
+    where name != "parts" {
+      #expect(
+        try Tool.run("explain", "blueprint:\(name)").output.contains("When not to build it"),
+        "\(name)")
+    }
+    #expect(try proposal(Self.jobs).contains("**Before you build it:** Prefer a job library"))
+  }
+
+  @Test(
+    arguments: [
+      ("", "", nil),
+      (
+        "rename: {writes: [accounts], rate: 1/s}", "",
+        "`opening` works on a row of `accounts` while `rename` can"
+      ),
+      (
+        "close: {writes: [accounts], rate: 1/s}",
+        "closing: {blueprint: handover, by: erp, after: [close]}",
+        "`opening` and `closing` can work on the same row of `accounts` at once."
+      ),
+    ] as [(String, String, String?)])
+  func `a subject that others can change is named as not tested`(
+    operation: String, use: String, sentence: String?
+  ) throws {
+    let report = try proposal(
+      """
+      dsdesign: 1
+      system: {name: Accounts, stage: greenfield}
+      services: {erp: {external: true, idempotency_keys: true, latency: {p99: 1s}}}
+      data: {accounts: {class: identity}}
+      operations:
+        open: {writes: {accounts: {update: insert}}, rate: 1/s}
+        \(operation)
+      uses:
+        opening: {blueprint: handover, by: erp, after: [open]}
+        \(use)
+      """)
+    #expect(report.contains("**Not tested:** \(sentence ?? "")") == (sentence != nil), "\(report)")
   }
 
   @Test func `a deadline is missed if the peak exceeds the quota`() throws {

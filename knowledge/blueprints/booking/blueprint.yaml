@@ -1,4 +1,6 @@
 purpose: Reserve seats, stock or time, optionally pay, and cancel.
+instead: >-
+  Prefer a booking or ticketing product, such as Cal.com or pretix, unless a booking must commit with your own data.
 use_name: bookings
 fits:
   - Tickets, class places, limited stock, rooms by the night, appointments and rentals
@@ -7,6 +9,7 @@ fits:
 does_not_fit:
   - Inventory that another system owns or also sells; see `saga`
   - Approval by a person, auctions, lotteries and recurring series
+  - Free and paid places together; make them two uses
   - Payment in parts, or payouts to sellers; see `ledger`
 outlines: [intent-then-call, saga]
 includes: {volume: "true", outbox: "true", pacing: is_paid && quota != null, worker: is_paid, card-payments: is_paid}
@@ -86,7 +89,8 @@ figures:
   cutoff: "time(cancel_before == 'never' ? null : cancel_before)"
   has_cutoff: cutoff != null && cutoff > 0.0
   last_cancel: "time(cutoff == null ? null : late_refund == null ? cutoff : 0.0)"
-  fee_percent: "late_refund == null ? null : ceil(100.0 - 100.0 * late_refund)"
+  fee_percent: "late_refund == null ? null : floor(10000.5 - 10000.0 * late_refund) / 100.0"
+  least_price: "is_paid ? 1.0 : 0.0"
   row_size: "400.0"
   payments_stored: bytes(about(max(1000000.0, 400.0 * daily * sized_for / 86400.0)))
 
@@ -100,6 +104,7 @@ figures:
   calls_daily: daily / 10.0
   cancel_rate: rate(payment_rate / 10.0)
 
+  has_one_sale: is_paid || customer_limit != null
   test_limit: otherwise(customer_limit, 1.0)
   test_start: time(otherwise(cutoff, 0.0) + 4.0 * otherwise(attempt_time, 0.0) + 14.0 * 86400.0)
   past_hold: time(otherwise(attempt_time, 0.0) + 1.0)

@@ -1,4 +1,6 @@
 purpose: Ordered messages with live delivery, catch-up and unread counts.
+instead: >-
+  Prefer a chat service or server, such as Stream or a Matrix server, unless messages must commit with your own data.
 use_name: chat
 fits:
   - Team chat, direct messages and support conversations
@@ -28,6 +30,8 @@ figures:
   uses_notify: peak <= 500.0 && gateways <= 10.0
   heartbeat_rate: rate(about(connections / 30.0))
   search_fits: stored <= 1000000000000.0 && otherwise(search_rate, 0.0) <= 50.0
+  longest_body: max(16000.0, ceil(4.0 * otherwise(item_size, 0.0)))
+  pruning: "'`delete-old-posts` deletes older messages in batches, but not the copies on clients.'"
   live_within: time(otherwise(deadline, system.deadline))
 events:
   sent: {means: "A message is stored. Its subject is the message, and its owner the sender.", by: send}

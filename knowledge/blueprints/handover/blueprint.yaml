@@ -1,4 +1,7 @@
 purpose: Have each record processed once, by an outside system or a slow worker.
+instead: >-
+  Prefer a job library that queues in your database, such as River, Oban or pg-boss, if your language has one. It still
+  needs the rule for a call whose outcome is unknown.
 use_name: jobs
 fits:
   - Sending orders, invoices or filings to a partner, an ERP or a legacy system

@@ -1,4 +1,7 @@
 purpose: Keep each tenant in its region, with globally unique names.
+instead: >-
+  Prefer a database with regional placement, such as CockroachDB or YugabyteDB, if one global deployment satisfies your
+  residency rules.
 use_name: directory
 example_regions: 2
 fits:

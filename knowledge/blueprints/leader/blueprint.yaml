@@ -1,4 +1,7 @@
 purpose: Let one process act at a time, with a lease and fencing.
+instead: >-
+  Prefer your platform's lease, such as a Kubernetes Lease or an etcd election, if two leaders for a moment are
+  harmless. Otherwise its holder still needs the fencing.
 use_name: leader
 fits:
   - A poller, a controller or a consumer of which only one may be active
@@ -30,6 +33,9 @@ figures:
   lease: time(takeover - poll)
   renewal: time(about(lease / 3.0))
   stop_after: time(about(0.8 * lease))
+  # A frozen leader keeps its lock for one statement and one idle timeout at most, which must fit into the lease.
+  transaction_wait: time(min(5.0, renewal))
+  timeout_ms: number(floor(1000.0 * transaction_wait))
   lease_count: otherwise(partitions, 1.0)
   renewal_rate: rate(lease_count / renewal)
   peak: rate

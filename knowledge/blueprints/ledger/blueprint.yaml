@@ -1,4 +1,7 @@
 purpose: "Keep balances: transfers, holds, spending and payouts."
+instead: >-
+  Prefer a ledger service or database, such as Formance or TigerBeetle, unless a transfer must commit with your own
+  data.
 use_name: accounts
 fits:
   - Wallets, prepaid credit and the earnings of sellers
@@ -7,7 +10,7 @@ fits:
 does_not_fit:
   - Taking card payments; combine it with `payment`
   - Credits that expire one by one, and are spent in that order
-  - Exchange between currencies, interest and netting
+  - Several currencies in one ledger, exchange, interest and netting
 outlines: [intent-then-call]
 includes: {volume: "true", outbox: "true", trigger: "true", pacing: pays_out && quota != null, worker: pays_out}
 parameters:
@@ -77,13 +80,13 @@ figures:
   backlog: payees
   finish_within: deadline
   has_debts: clawbacks || beyond_hold == 'charge'
+  refunds_waiting: available_after != null && !clawbacks
   charges_beyond: beyond_hold == 'charge'
   row_size: "250.0"
-  pruning: "'Before you archive older entries, carry their sum forward as an opening entry.'"
+  pruning: "'Archiving is not designed. It must carry the sum of the older entries forward as an opening entry.'"
   degrades: store.degraded_lock_time > store.lock_time
   is_too_hot: hottest_rate != null && hottest_rate > row_limit
   past_hold: time(otherwise(hold, 0.0) + 1.0)
-  past_maturity: time(otherwise(available_after, 0.0) + 1.0)
   test_balance: 100.0 + otherwise(low_balance, 0.0)
   test_amount: test_balance - 30.0
 checks:
@@ -92,4 +95,4 @@ events:
   posted: {means: "A transfer is in the books. Its owner is the account that pays.", by: transfer}
   low: {means: A balance has fallen below `low_balance`., by: transfer, if: low_balance != null, share: "0.01"}
   paid-out: {means: The provider has accepted a payout., by: payout, share: call_rate / peak}
-  payout-failed: {means: "A payout was rejected, or its result is unknown.", by: payout, share: "0.001"}
+  payout-failed: {means: "A payout was rejected or failed after it was paid, or its result is unknown.", by: payout, share: "0.001"}

@@ -1,4 +1,7 @@
 purpose: Send email, SMS or push through providers.
+instead: >-
+  Prefer a notification service, such as Knock or Novu, if you need templates, preferences or several channels. You then
+  need only an outbox that feeds it.
 use_name: notices
 fits:
   - Confirmations, receipts, alerts, reminders and campaigns
@@ -60,6 +63,8 @@ figures:
   finish_within: time(otherwise(deadline, system.deadline))
   longest_backoff: time(min(300.0, tidy(give_up_after / 10.0)))
   test_lead: time(otherwise(before, 86400.0))
+  # The test moves a reminder so far that it leaves the window of the limit.
+  test_move: "time(recipient_limit == null ? 7200.0 : 2.0 * limit_window)"
   send_rate: rate(min(peak, throughput))
   outlasted_by_night: before == null && give_up_after < 43200.0
 checks:

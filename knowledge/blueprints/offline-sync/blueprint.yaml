@@ -1,4 +1,7 @@
 purpose: Edit on devices without a connection, and merge without silent loss.
+instead: >-
+  Prefer a sync engine, such as PowerSync or Couchbase Lite, if it supports your devices and its rule for conflicts
+  suits you.
 use_name: sync
 fits:
   - Field apps, forms, notes, inspections and tills, with a server as the authority
@@ -41,11 +44,12 @@ figures:
   has_amounts: records.exists(r, r.change in ['amounts', 'limited'])
   has_limit: records.exists(r, r.change == 'limited')
   has_text: records.exists(r, r.change == 'text')
+  pruning: "'The SQL does not delete them: add a job that deletes the start of each log in batches, by `created_at`.'"
   asks: same_field == 'ask'
   pull_rate: rate(devices / refresh)
   backlog: about(daily / devices * offline_for / 86400.0)
 checks:
   - {if: retention != null && retention < 2.0 * offline_for, at: keep_for, say: "the history must be kept for at least twice `offline_for`"}
 events:
-  applied: {means: "A change is applied. Its subject is its position, and its owner the device.", by: upload}
+  applied: {means: "A change is applied. Its subject is its ID in `changes`, and its owner the device.", by: upload}
   refused: {means: A change is in conflict or was rejected., by: upload, share: "0.01"}

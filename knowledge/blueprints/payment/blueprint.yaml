@@ -1,4 +1,7 @@
 purpose: Charge for an order once, directly or on a hosted page, and refund it.
+instead: >-
+  Prefer your provider's checkout and billing products, or a commerce platform such as Shopify or Medusa, if they can
+  hold your orders.
 use_name: orders
 fits:
   - Checkout, invoices, top-ups and donations, where a customer starts each payment
@@ -52,6 +55,6 @@ events:
     means: An order is paid. The amount is its price.
     by: settle
     current: SELECT id, CAST(NULL AS timestamptz) FROM orders WHERE status = 'paid'
-  refunded: {means: "Money for a paid order has gone back. The amount is negative.", by: refund, share: "0.05"}
+  refunded: {means: "Money for a paid order has gone back. The amount is negative. With chargebacks, the total can exceed the price.", by: refund, share: "0.05"}
   returned: {means: Money that came too late for its order has gone back., by: refund, share: "0.001"}
   refund-failed: {means: "A refund was rejected, or its result is unknown.", by: refund, share: "0.001"}

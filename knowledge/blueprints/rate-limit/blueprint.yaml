@@ -1,4 +1,7 @@
 purpose: Enforce a limit or quota, in one region or several.
+instead: >-
+  Prefer the limiter of a gateway that you already run, such as Envoy or Kong, unless the limit is billed or depends on
+  your own data.
 use_name: limits
 fits:
   - Requests for each key, user or address in a span of time
@@ -36,9 +39,9 @@ parameters:
     need: true
   sync_within: {asks: "How late may a region learn of the usage in the others?", type: time, example: 5s, with: "!exact", need: true}
   change_within: {asks: "How soon must a changed limit apply?", type: time, default: 1m, with: "!exact", need: true}
+  keep_for: {asks: "How long after its window is each use kept, as evidence for the bill?", type: time, values: [forever], example: 90d, with: exact, need: true}
 figures:
   per_day: "null"
-  keep_for: "null"
   daily_is_assumed: "false"
   regions: system.regions
   region_count: double(size(regions))
@@ -51,12 +54,15 @@ figures:
   # The busiest key in each region needs one cache node, and the others spread.
   is_too_hot: "hottest_rate != null && hottest_rate > (exact ? row_limit : 30000.0)"
   changed_keys: rate(about(min(peak, keys / exchange_every)))
-  estimated_size: "bytes(about(max(1000000.0, exact ? 200.0 * (keys + daily) : 200.0 * keys)))"
+  estimated_size: "bytes(about(max(1000000.0, exact ? 200.0 * (keys + daily * (sized_for + window) / 86400.0) : 200.0 * keys)))"
   counters_stored: bytes(about(max(1000000.0, 300.0 * keys * max(1.0, region_count))))
+  pruning: "'`delete-old-uses` deletes older rows in batches.'"
+  is_in_sync: sync_within == null || !is_global || lag <= sync_within
   allows: on_failure == 'allow'
   half_window: time(window / 2.0)
   late_in_window: time(window * 0.9)
   just_after: time(window * 0.11)
+  old_period: -2.0 - ceil(sized_for / window)
 checks:
   - {if: window < 1.0, at: window, say: "a window must be at least 1 s"}
   - {if: "hottest_rate != null && hottest_rate > rate", at: hottest_rate, say: "`hottest_rate` cannot exceed `rate`"}

@@ -1,4 +1,7 @@
 purpose: Complete or undo steps in several services, which you list.
+instead: >-
+  Prefer a workflow engine, such as Temporal or AWS Step Functions, if you run one, or if the steps branch, loop or wait
+  for people.
 use_name: workflow
 fits:
   - Checkout across stock, payment and shipping services; trips; provisioning; onboarding
@@ -54,7 +57,16 @@ figures:
   calls_daily: daily * step_count
   skips: undo_after != null || can_cancel
   rows_written: 4.0 * step_count
-  described: "steps.map(s, {'do': s.do, 'service': s.by.name, 'undo': s.undo, 'harmless': s.harmless, 'is_late': s.position > pivot})"
+  described: >-
+    steps.map(s, {'do': s.do, 'service': s.by.name, 'undo': s.position < pivot ? s.undo : null,
+      'harmless': s.harmless || s.undo != null, 'is_late': s.position > pivot})
+  # For each action, the runs of the worker that lead a test to it. An undo follows the rejection of the next step.
+  paths: >-
+    steps.map(s, {'goal': s.do, 'run': s.position, 'is_step': true, 'gets_stuck': s.position > pivot, 'is_last': s.position == step_count,
+      'earlier': steps.filter(e, e.position < s.position).map(e, {'run': e.position, 'is_rejected': false})})
+    + undoable.filter(s, s.position < pivot).map(s, {'goal': s.undo, 'run': s.position + 2.0, 'is_step': false, 'gets_stuck': true, 'is_last': false,
+      'earlier': steps.filter(e, e.position <= s.position + 1.0).map(e, {'run': e.position, 'is_rejected': e.position > s.position})})
+  repairs: paths.filter(p, p.gets_stuck)
   past_escalation: time(otherwise(escalate_after, 0.0) + 1.0)
   test_outage: time(max(past_window, past_escalation))
   row_size: 300.0 * (1.0 + step_count)

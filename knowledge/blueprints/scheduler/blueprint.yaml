@@ -1,4 +1,7 @@
 purpose: Act at a time or on a schedule, despite failures.
+instead: >-
+  Prefer a job library or a workflow engine with schedules, such as Quartz or Temporal, if you already run one or its
+  rules for missed runs suit you.
 use_name: schedules
 fits:
   - Cron services, renewals, recurring reports and periodic syncs
@@ -35,7 +38,7 @@ parameters:
     with: schedule=recurring
     need: true
   after_pause:
-    asks: "When a schedule is paused or canceled, do the runs that were already due still start (finish), or not (drop)?"
+    asks: "When a schedule is paused or canceled, do the runs that were already queued still start (finish), or not (drop)?"
     type: choice
     values: [finish, drop]
     required: true
@@ -52,11 +55,16 @@ figures:
   is_ordered: overlap == 'wait'
   rechecks: source != null && source.events.all(e, e.current != null)
   drops: after_pause == 'drop'
-  skips: drops || rechecks
+  has_own_skips: drops || !recurs
+  skips: has_own_skips || rechecks
+  # Whether callers choose the keys, and whether each request has its own rule.
+  has_keys: source == null || has_callers
+  takes_rule: recurs && source == null
+  retry_wait: time(max(longest_backoff, lease))
   edit_rate: "rate(recurs ? max(1.0, peak / 100.0) : peak)"
   test_lead: time(60.0)
   until_due: time(otherwise(delay, 60.0) + 1.0)
-  test_outage: time(max(past_window, until_due))
+  test_outage: time(max(max(past_window, past_give_up), until_due))
 events:
   done: {means: A run has succeeded. Its subject is the schedule., by: start}
   failed: {means: "A run was rejected or given up, or its result is unknown.", by: start, share: "0.01"}

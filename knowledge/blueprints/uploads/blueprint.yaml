@@ -1,4 +1,7 @@
 purpose: Accept, check, process, attach and delete files.
+instead: >-
+  Prefer your framework's attachments or an upload service, such as Active Storage or Cloudinary, unless you need your
+  own checks and states.
 use_name: files
 fits:
   - Attachments, documents, photos and videos, of any size
@@ -33,7 +36,7 @@ parameters:
     need: true
   download_rate: {asks: "How many downloads, or segments of a video, are requested at the peak?", type: rate, starter: true, example: 50/s}
   download_size: {asks: "How large is one of those, if it is not a whole file?", type: size, example: 2MB, with: download_rate}
-  unattached_for: {asks: "After how long is a file deleted that was never attached to a record?", type: time, example: 1d, need: true}
+  unattached_for: {asks: "How long after its upload is a file deleted that was never attached to a record?", type: time, example: 1d, need: true}
   recoverable_for: {asks: "For how long can a deleted file be restored?", type: time, starter: true, example: 14d, need: true}
   quota_per_owner: {asks: "How much may one owner store?", type: size, example: 10GB, need: true}
   keep_for: {asks: "How long is a file kept, unless someone deletes it?", type: time, values: [forever], starter: true, example: 5y, need: true}
@@ -53,6 +56,8 @@ figures:
   past_upload: time(purge_after + 1.0)
   past_unattached: time(max(past_upload, unattached_for) + 1.0)
   past_recovery: time(max(past_upload, recoverable_for) + 1.0)
+  # No job runs during a wait up to this long.
+  test_outage: "time(max(max(past_unattached, past_recovery), processes ? max(past_window, past_give_up) : 0.0))"
   quota_bytes: number(quota_per_owner)
   test_size: number(otherwise(quota_per_owner, 10.0))
 checks:

@@ -1,4 +1,7 @@
 purpose: Deliver events to customers' endpoints, fairly.
+instead: >-
+  Prefer a webhook delivery service, such as Svix or Convoy, if your events may pass through it. You then need only an
+  outbox that feeds it.
 use_name: webhooks
 fits:
   - Signed HTTP callbacks to many endpoints that you do not control
@@ -49,10 +52,17 @@ figures:
   first_attempt: time(otherwise(deadline, system.deadline))
   outlasts_deadline: first_attempt != null && store.failover > first_attempt
   is_large: endpoint_count > 20000.0 || delivery_rate > 1000.0
+  # Whether callers choose the keys.
+  has_keys: source == null || has_callers
+  pruning: "'A job deletes older finished rows in batches.'"
   past_lease: time(lease + 1.0)
   past_backoff: time(max(lease, longest_backoff) + 1.0)
   test_pause: time(past_lease + 10.0)
   past_disabling: time(otherwise(disable_after, 0.0) + 1.0)
+  past_give_up: time(give_up_after + 1.0)
+  past_retention: time(otherwise(retention, 0.0) + 1.0)
+  # No job runs during a wait up to this long.
+  test_outage: time(largest([past_disabling, past_give_up, past_retention]))
 checks:
   - {if: to.destinations == null, at: to, say: "this service needs `destinations`, with the number of endpoints"}
   - {if: retention != null && retention < give_up_after, at: keep_for, say: "the log must be kept for at least as long as a delivery is retried"}

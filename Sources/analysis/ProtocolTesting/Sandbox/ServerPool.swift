@@ -95,7 +95,7 @@ final class ServerPool: Sendable {
     case .cannotStart(let reason):
       DiagnosticError(
         "cannot start PostgreSQL: \(reason)",
-        help: "use --postgres to select another installation of version 13 or later")
+        help: "use --postgres to select another installation of version 14 or later")
     case .disconnected(let reason):
       error(
         "the test cannot go on: \(reason)",

@@ -1,3 +1,4 @@
+import Blueprints
 import SystemGraph
 import SystemModel
 
@@ -6,19 +7,33 @@ enum BlueprintUsers {
   static let rewrite: Rewrite = { name, _, workload in
     guard let operation = workload.graph.operation(name) else { return nil }
     let spec = workload.brief.spec
-    func uses(_ items: [DataNode]) -> [String] {
-      unique(items.compactMap { $0.tableOwner(in: spec) })
+    let read = unique(operation.reads.compactMap { $0.tableOwner(in: spec) })
+    return read.isEmpty ? nil : ["read": codes(read)]
+  }
+}
+
+extension TargetDesign {
+  /// The user's items that a use works on while another use or one of the user's operations can change
+  /// them. A use works on the items that it writes, and on those whose change starts it.
+  package var sharedSubjects: [(item: String, uses: [String], operations: [String])] {
+    let built = blueprints.filter { $0.fit != .outline }
+    return analysis.facts.graph.data.compactMap { item in
+      guard source.description.data[item.name] != nil,
+        item.tableOwner(in: source.description) == nil
+      else { return nil }
+      let writers = unique(item.writers.map(\.name))
+      let uses = built.filter { use in
+        writers.contains {
+          blueprints.owning($0)?.name == use.name
+            || use.instance.trigger.operations.contains($0) && blueprints.owning($0) == nil
+        }
+      }
+      let operations = unique(item.writers).filter { writer in
+        blueprints.owning(writer.name) == nil && !writer.appends(to: item)
+          && !uses.contains { $0.instance.trigger.operations.contains(writer.name) }
+      }
+      return uses.isEmpty || uses.count == 1 && operations.isEmpty
+        ? nil : (item.name, uses.map(\.name), operations.map(\.name))
     }
-    func callees(_ uses: [String]) -> Set<String> {
-      Set(spec.instances.filter { uses.contains($0.name) }.flatMap(\.services))
-    }
-    let started = uses(operation.writes)
-    let others = operation.writes.filter { $0.tableOwner(in: spec) == nil }.flatMap(\.writers)
-    let rivals = uses(others.flatMap(\.writes)).filter {
-      !started.contains($0) && !callees([$0]).isDisjoint(with: callees(started))
-    }
-    let read = uses(operation.reads)
-    return read.isEmpty && rivals.isEmpty
-      ? nil : ["read": codes(read), "started": codes(started), "rivals": codes(rivals)]
   }
 }

@@ -69,7 +69,7 @@ struct BlueprintScript {
         let relay =
           event.store === model.store ? [] : [Outbox.relayName(to: event.store?.name ?? "broker")]
         return (model.consumers[event.event] ?? relay).map {
-          "INSERT INTO subscriptions VALUES (\(literal(event.event)), \(literal($0)));"
+          "INSERT INTO outbox_subscriptions VALUES (\(literal(event.event)), \(literal($0)));"
         }
       }
   }

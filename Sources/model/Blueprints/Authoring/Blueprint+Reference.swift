@@ -14,7 +14,7 @@ extension Blueprint {
     let common = BlueprintUse.fields.dropFirst().map { "`\($0.key)`" }.joined(separator: ", ")
     let blocks = [
       "# Blueprint: \(name)", purpose, list("It fits", fits), list("It does not fit", doesNotFit),
-      list("Questions", keys),
+      instead.map { "## When not to build it\n\n\($0)" }, list("Questions", keys),
       "Any use can also have \(common). `dsdesign init \(name)` writes a first spec.",
       entryNames.isEmpty
         ? nil

@@ -62,6 +62,8 @@ package struct Blueprint: Sendable {
   package var purpose: String?
   /// The name that a starter spec gives its use.
   var useName: String
+  /// The kind of library or service that solves the same problem, and when to prefer it.
+  package var instead: String?
   package var fits: [String] = []
   package var doesNotFit: [String] = []
   /// How many regions the spec that `init` writes has.

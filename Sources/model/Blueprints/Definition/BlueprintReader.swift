@@ -4,7 +4,8 @@ import YAMLDocument
 /// Reads the `blueprint.yaml` of a folder.
 struct BlueprintReader {
   private static let keys = [
-    "purpose", "use_name", "example_regions", "fits", "does_not_fit", "outlines", "includes",
+    "purpose", "instead", "use_name", "example_regions", "fits", "does_not_fit", "outlines",
+    "includes",
     "shared", "parameters",
     "figures", "checks", "events",
   ]
@@ -52,6 +53,7 @@ struct BlueprintReader {
       name: name, isBuiltIn: isBuiltIn, purpose: root["purpose"]?.scalarText,
       useName: root["use_name"]?.scalarText ?? name)
     blueprint.exampleRegions = max(1, root["example_regions"]?.scalarText.flatMap { Int($0) } ?? 1)
+    blueprint.instead = root["instead"]?.scalarText
     blueprint.fits = texts(root["fits"])
     blueprint.doesNotFit = texts(root["does_not_fit"])
     blueprint.outlines = texts(root["outlines"])

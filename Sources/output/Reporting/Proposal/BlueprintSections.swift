@@ -43,19 +43,39 @@ struct BlueprintSections {
         "It works like \(MarkdownText.code($0.name)), with the same promises unless they are listed here."
       }
       let assumptions = design.text.assumptions.joined(separator: " ")
+      let instead = design.instance.blueprint.instead.flatMap {
+        earlier == nil && target.isProposal
+          ? "**Before you build it:** \($0) Check that choice against the promises below." : nil
+      }
       let blocks =
-        [heading] + [same].compactMap(\.self) + paragraphs
+        [heading] + [same, instead].compactMap(\.self) + paragraphs
         + (promises.isEmpty ? [] : ["**It promises:**", promises])
         + (assumptions.isEmpty ? [] : ["**It assumes:** \(assumptions)"]) + steps
       return blocks.joined(separator: "\n\n")
     }
-    return uses.isEmpty ? [] : uses + [evidence].compactMap(\.self)
+    return uses.isEmpty ? [] : uses + [evidence, sharedSubjects].compactMap(\.self)
   }
 
   private func reasonForOutline(_ design: BlueprintDesign) -> String {
     "The blueprint needs a relational database with row locks, and "
       + "\(MarkdownText.code(design.store)) is \(MarkdownText.inline(design.product)). "
       + "So \(MarkdownText.code(design.name)) gets only an outline, and nothing about it is tested."
+  }
+
+  private var sharedSubjects: String? {
+    func names(_ names: [String]) -> String {
+      Phrasing.subjects(names, limit: 4, style: MarkdownText.code)
+    }
+    let sentences = target.sharedSubjects.map { item, uses, operations in
+      let work =
+        uses.count > 1
+        ? "\(names(uses)) can work on the same row of" : "\(names(uses)) works on a row of"
+      return "\(work) \(MarkdownText.code(item))"
+        + (operations.isEmpty ? " at once." : " while \(names(operations)) can change it.")
+    }
+    return sentences.isEmpty
+      ? nil
+      : "**Not tested:** \(sentences.joined(separator: " ")) Where the order matters, make each write conditional on the row's state, and start no work while other work on that row is unfinished."
   }
 
   /// What has judged the protocols, and what has not.

@@ -11,7 +11,7 @@ figures:
   retention: "time(keep_for == 'forever' ? null : keep_for)"
   sized_for: time(otherwise(retention, 365.0 * 86400.0))
   row_size: "300.0"
-  pruning: "'Delete older finished rows in batches.'"
+  pruning: "'The SQL does not delete them: add a job that deletes older finished rows in batches.'"
   # Indexes and dead rows add about half.
   estimated_size: bytes(about(max(1000000.0, 1.5 * daily * sized_for / 86400.0 * (row_size + otherwise(item_size, 200.0)))))
   stored: bytes(otherwise(system.size, estimated_size))

@@ -47,9 +47,11 @@ figures:
   can_be_unknown: is_careful && routes.exists(r, !r.lookup)
   # After an unknown outcome, such a call is not repeated.
   is_bare: is_careful && routes.exists(r, !r.lookup && !r.keys)
+  can_settle: can_be_unknown && !may_drop
   drops_unknown: is_bare && may_drop
   without_lookup: routes.filter(r, !r.lookup && !r.is_repeat).map(r, r.name)
-  lease: "tidy(is_local ? 60.0 : waits_for_quiet ? quiet : max(30.0, 2.0 * call_timeout + 10.0))"
+  # An attempt can be a lookup and a call.
+  lease: "tidy(is_local ? 60.0 : 2.0 * call_timeout + (waits_for_quiet ? pause + late_effect : max(10.0, 30.0 - 2.0 * call_timeout)))"
   can_expire: give_up != null || most_attempts != null && may_repeat
   can_stop: skips || give_up != null || most_attempts != null
 
@@ -72,7 +74,9 @@ figures:
   drain_rate: rate(otherwise(throughput, about(slots / mean_time)))
   drain: "time(backlog == null ? null : ceil(backlog / drain_rate))"
   serial_drain: time(about(max(drain, backlog * mean_time)))
-  slots: otherwise(most_concurrent, max(4.0, ceil(about(max(planned_rate, 2.0 * min(call_rate, throughput)) * mean_time))))
+  slots: >-
+    otherwise(most_concurrent, max(quota == null ? 4.0 : max(4.0, batch),
+      ceil(about(max(planned_rate, 2.0 * min(call_rate, throughput)) * mean_time))))
   usual_wait: time(otherwise(drain, 1.0))
   worst_wait: time(usual_wait + interruption)
   is_on_time: finish_within == null || usual_wait <= finish_within
@@ -87,7 +91,13 @@ figures:
   past_backoff: time(max(longest_backoff, past_lease) + 1.0)
   past_callback: time(max(past_backoff, completes_within) + 1.0)
   past_window: time(largest(routes.map(r, r.window)) + past_backoff)
+  past_quiet: time(lease + quiet + 1.0)
+  past_give_up: time(otherwise(give_up, 0.0) + 1.0)
+  # The attempts that a script spends, if a limit ends the row.
+  test_attempts: >-
+    give_up != null || !can_expire || most_attempts > 12.0 ? []
+      : [1.0, 2.0, 3.0, 4.0, 5.0, 6.0, 7.0, 8.0, 9.0, 10.0, 11.0, 12.0].filter(n, n <= most_attempts).map(n, {'attempt': n})
   # No job runs during a wait up to this long.
-  test_outage: past_window
+  test_outage: time(max(past_window, past_give_up))
   test_pause: "time(waits_for_quiet ? pause : min(past_lease + pause, quiet))"
   stalls_past_lease: test_pause > past_lease
