@@ -33,6 +33,11 @@ let:
   changed_items: operation.writes.filter(d, known(d.is_mutable) && d.is_mutable)
   has_leader: operation.written_stores.exists(s, known(s.multi_writer) && !s.multi_writer)
   ranked: system.priorities.filter(p, p in ['correctness', 'availability', 'durability'])
+  # The spec asks for both consistency and availability, and its priorities say which one yields.
+  availability_wins:
+    - must_go_on && known(operation.requirements.consistency)
+    - size(ranked) > 0 && ranked[0] == 'availability'
+    - none: operation.writes.exists(d, known(d.class) && d.class == 'money')
 # There is nothing to decide unless the operation must reject requests or stay available. An operation that runs
 # in the same region as all its clients is unaffected by partitions between regions, but partitions between zones
 # still matter if it needs coordination.
@@ -86,6 +91,9 @@ options:
         strength: moderate
         why: "{operation.name} must stay available during a partition."
         sources: [{cite: gl02}]
+      - if: availability_wins
+        strength: strong
+        why: "{system.name} prioritizes availability over correctness."
     costs:
       - - if: operation.spends_shares
           say: A partitioned region rejects requests once its share is exhausted.
@@ -178,9 +186,10 @@ options:
           the invariant.
         sources: [{cite: bailis15, at: "table 2"}]
       - if:
-          any:
-            - operation.requirements.consistency in ['linearizable', 'strict-serializable']
-            - operation.is_write && operation.requirements.consistency in ['sequential', 'serializable']
+          - none: availability_wins
+          - any:
+              - operation.requirements.consistency in ['linearizable', 'strict-serializable']
+              - operation.is_write && operation.requirements.consistency in ['sequential', 'serializable']
         why: >-
           The spec requires {names([operation.requirements.consistency])} semantics, which cannot be guaranteed on both
           sides of a partition.
@@ -275,6 +284,14 @@ examples:
       data: {handle: {store: db, class: uniqueness, invariants: [unique]}}
       operations: {claim: {writes: [handle]}, look-up: {reads: [handle]}}
     chooses: {claim: cp, look-up: null}
+  - system:
+      priorities: [availability]
+      topology: {regions: {us: {zones: [a, b]}, eu: {zones: [a]}}}
+      stores: {db: {product: etcd, replicas: [us/a, us/b, eu/a]}}
+      data: {page: {store: db, class: content}, balance: {store: db, class: money}}
+      requirements: {consistency: linearizable, on_partition: continue}
+      operations: {show: {reads: [page], from: [us, eu]}, pay: {writes: [balance], from: [us, eu]}}
+    chooses: {show: ap, pay: cp}
   - system:
       stores: {db: {product: custom, guarantees: {reads: linearizable, writes: linearizable, replication: raft}}}
       data: {page: {store: db, class: content}, visit: {store: db, class: order}}

@@ -719,8 +719,8 @@
     - any: [needs_the_latest, writes_in_one_order]
     - "!operation.is_safe_from_partitions"
   message: >-
-    {operation.name} requires {model} and must stay available during a network partition between its replicas. No system
-    can do both.
+    {operation.name} requires {model} consistency, and must stay available during a network partition between its
+    replicas. No system can do both.
   why: >-
     A side that cannot reach the others cannot know which writes they accepted. If it responds anyway, the responses
     contradict each other. If it waits, it is unavailable. This is a theorem, not a product limitation.

@@ -1,5 +1,5 @@
 product: rds
-name: Amazon RDS instance (PostgreSQL, MySQL, MariaDB)
+name: Amazon RDS
 also: [amazon-rds, aws-rds, rds-postgresql, rds-postgres, rds-mysql, rds-mariadb, rds-multi-az, rds-postgresql-multi-az,
   rds-postgres-multi-az, rds-mysql-multi-az, rds-for-postgresql, rds-for-mysql, amazon-rds-for-postgresql, amazon-rds-for-mysql]
 engines: [postgresql, mysql, mariadb]

@@ -135,3 +135,23 @@ upserted rows with a retention period accumulate:
     data: {readings: {class: telemetry, key: meter-id, item_size: 800B, keep_for: 6y}}
     operations: {report: {writes: {readings: {update: upsert}}, rate: 900/s, per_day: 70M}}
   uses: [cold-tier@readings]
+
+a site that can lose its log is no reason to leave the default store:
+  spec:
+    topology: {regions: {eu: {zones: [a, b, c]}, gate: {kind: site, count: 40}}}
+    data: {entries: {class: audit-log, type: log, key: gate-id}}
+    operations: {enter: {writes: [entries], from: [gate], rate: 10/s, requirements: {on_partition: continue}}}
+  stores: {entries: sql}
+  target: {operations: {enter: {ordering_by: sequence}}}
+  misses: [data_loss]
+
+a missed budget is no reason to change the engine:
+  spec:
+    constraints: {budget: 150}
+    requirements: {survive: zone}
+    data: {stock: {class: inventory, invariants: [non-negative]}, orders: {class: order, size: 50GB}}
+    operations:
+      buy: {reads: [stock], writes: [stock, orders], rate: 50/s, repeated_by_users: true}
+      browse: {reads: [stock], rate: 2k/s, requirements: {staleness: 10s}}
+  target: {stores: {db: {settings: {engine: postgres}}}}
+  misses: [budget]

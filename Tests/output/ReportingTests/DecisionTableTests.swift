@@ -56,6 +56,29 @@ struct DecisionTableTests {
     }
   }
 
+  @Test(arguments: [("correctness", "CP"), ("availability", "AP")], ["reads", "writes"])
+  func `the priorities choose between consistency and availability`(
+    choice: (priority: String, stance: String), access: String
+  ) throws {
+    let report = try Sample.report(
+      """
+      dsdesign: 1
+      system: Pages
+      priorities: [\(choice.priority)]
+      topology: {regions: {north: [a, b], south: [a]}}
+      stores: {db: {product: etcd, replicas: [north/a, north/b, south/a]}}
+      data: {page: {store: db, class: content}}
+      operations:
+        use:
+          \(access): page
+          from: [north, south]
+          requirements: {consistency: linearizable, on_partition: continue}
+      """)
+    let rows = try Self.rows(report)
+    #expect(rows["Network partitions"]?[1].contains("(\(choice.stance), ") == true)
+    #expect(choice.stance == "CP" || rows["Consistency"]?[1] != "Keep")
+  }
+
   @Test func `a topic that does not apply gets a sentence`() throws {
     let report = try Sample.report(
       """

@@ -85,7 +85,11 @@ extension Analysis {
   package var choices: [[Finding]] {
     findings.filter { $0.choice != nil && !$0.isAccepted && conflict(explaining: $0) == nil }
       .groups { finding in
-        [finding.choice?.title?.text ?? finding.rule.id + finding.subject.path]
+        [
+          finding.choice.map {
+            $0.title?.text ?? finding.rule.id + $0.because.text + $0.way.summary.text
+          } ?? ""
+        ]
           + ["\(finding.choice?.recommended ?? 0)"]
       }
   }

@@ -167,17 +167,18 @@ struct RequirementCheck {
       .flatMap(\.authoritativeStores)
       + node.consumes.compactMap(\.store).filter { !$0.isRefilledByOutbox }
       + (node.writes.isEmpty ? node.publishes.compactMap(\.store) : [])
-    var isKnown = !stores.isEmpty
     // A write that exists only on a device counts against the request that made it.
-    for store in stores
-    where node.isRequest || !store.nodes.regions.contains(where: devices.contains) {
-      let event = node.provided(.losesAcknowledged, of: store)
-      isKnown = isKnown && event != nil
-      guard let event, event != "no" else { continue }
-      var found = verdict(.dataLoss, isMet: false, causes: [store.name])
-      found.event = event
+    let events = stores.filter {
+      node.isRequest || !$0.nodes.regions.contains(where: devices.contains)
+    }.map { (store: $0.name, event: node.provided(.losesAcknowledged, of: $0)) }
+    let losing = events.filter { $0.event != nil && $0.event != "no" }
+    // A power loss is the rarest event, and must not hide what another store loses.
+    if let worst = losing.first(where: { $0.event != "power-loss" }) ?? losing.first {
+      var found = verdict(.dataLoss, isMet: false, causes: [worst.store])
+      found.event = worst.event
       return found
     }
+    let isKnown = !stores.isEmpty && events.allSatisfy { $0.event != nil }
     let outcomes = requiredOutcomes
     if outcomes.contains(where: { $0.loses != nil }) { return verdict(.dataLoss, isMet: false) }
     return verdict(

@@ -40,10 +40,15 @@ enum OfflineWork {
       "assumed": codes(regions.filter { brief.topology.regions[$0]?.value.kind == nil }),
     ]
     if writes != nil {
+      let isOwner = operation.writes.allSatisfy {
+        $0.value.home != nil || Set($0.writingRegions) == Set(regions) && $0.value.conflict == nil
+      }
       let event = "\(name)-change"
       let publishes = value.take("publishes")
       value.fill([
-        "guard": "single-writer", "ordering_by": "vector",
+        "guard": "single-writer",
+        // Only changes that can conflict need more than the order of the location's log.
+        "ordering_by": isOwner || operation.writes.allSatisfy(\.isLog) ? "sequence" : "vector",
         "publishes": [event: ["to": .text(site.store), "via": "outbox", "key": "entity-id"]],
       ])
       let updated = operation.writes.filter(operation.reads.contains(identical:)).map(\.name)
@@ -62,9 +67,6 @@ enum OfflineWork {
           "publishes": publishes, "batch": isBulk ? ["size": "1000", "wait": "1s"] : nil,
           "retries": retries,
         ])
-      let isOwner = operation.writes.allSatisfy {
-        $0.value.home != nil || Set($0.writingRegions) == Set(regions) && $0.value.conflict == nil
-      }
       figures["syncs"] = ""
       figures[isOwner ? "owner" : "guest"] = ""
     }

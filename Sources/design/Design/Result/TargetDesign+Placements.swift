@@ -112,8 +112,14 @@ extension TargetDesign {
           $0.writes.isEmpty && $0.calls.isEmpty && $0.stores.allSatisfy { isOwn($0.name) }
         } == true
     }
+    let infeasible = Set(analysis.clashes.flatMap(\.requirements))
+    func isForced(_ finding: Finding) -> Bool {
+      analysis.knowledge.category(of: finding.rule)?.threatens.contains {
+        infeasible.contains($0.rawValue)
+      } == true
+    }
     let finding = unexplainedFindings.first {
-      $0.rule.severity >= .high && !$0.isPresumed
+      $0.rule.severity >= .high && !$0.isPresumed && !isForced($0)
         && (isUsers($0.subject)
           ? isOwnViolation($0) || isOwnPlacement($0)
           : $0.subject.kind != .store || isOwn($0.subject.name))
@@ -154,7 +160,9 @@ extension TargetDesign {
       !item.writingRegions.isEmpty
       ? item.writingRegions : isSeparate ? hosts : leader.map { [$0] } ?? Array(hosts.prefix(1))
     let isShared = owners.count > 1 || owners.contains(where: isRemote)
-    let isLed = !isSeparate && local.isEmpty && built.home?.provided.has(.multiWriter) != true
+    let isLed =
+      !isSeparate && local.isEmpty && built.home?.provided.has(.multiWriter) != true
+      && (undeployedReason == nil || owners.contains(leader ?? ""))
     var decision: String
     if let sources = codes(stated.value.derivedFrom.values) {
       decision = "Derived from \(sources), in \(places(owners))"

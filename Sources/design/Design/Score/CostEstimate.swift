@@ -9,6 +9,7 @@ package struct CostEstimate: Sendable {
   /// A store, or the application's servers.
   package struct Line: Sendable {
     package let name: String
+    /// The product and its engine.
     var product = ""
     var charges: [Charge] = []
     /// Whether the price is that of comparable machines, because the product or site has none.
@@ -17,7 +18,7 @@ package struct CostEstimate: Sendable {
     var operating = 0.0
     /// The kinds of server that the team must know, including routers and coordinators.
     var parts = 1
-    /// Whether the team has listed its skills without the product, or rents it from a further vendor.
+    /// Whether the product is new to the team, not the default engine, or from a further vendor.
     var isForeign = false
     var needsOperator = false
     /// Why the product takes more work than the usual choice, as clauses.

@@ -95,7 +95,8 @@ struct Pricing {
       store, in: analysis.facts, knowledge: analysis.knowledge, outlines: outlines)
     guard !profile.isOnClients else { return nil }
     var line = CostEstimate.Line(
-      name: store.name, product: store.product?.id ?? "", engineers: profile.engineers)
+      name: store.name, product: (store.product?.id ?? "") + (profile.offering?.skill ?? ""),
+      engineers: profile.engineers)
     line.needsOperator = !profile.isManaged && !store.isInProcess && store.product != nil
     // The work of operating a store includes that of its coordinator.
     line.operating = store.role == .coordination && !store.neededBy.isEmpty ? 0 : operating(profile)
@@ -116,10 +117,16 @@ struct Pricing {
     let isNewToTeam = isUnfamiliar(profile) && profile.archetype?.role == nil
     let addsVendor =
       profile.isManaged && store.product?.platform == nil && profile.archetype?.isGeneral == true
-    line.isForeign = isNewToTeam || addsVendor
+    // A few dollars are no reason to leave the catalog's first relational engine.
+    let isOtherEngine =
+      spec.isNew && spec.team?.value.skills.isEmpty != false
+      && profile.archetype?.kind == .sql
+      && profile.offering?.skill != profile.archetype?.products[0].skill
+    line.isForeign = isNewToTeam || addsVendor || isOtherEngine
     let name = profile.offering?.title ?? store.product?.name ?? ""
     line.burdens = [
       isUnfamiliar(profile) ? "uses \(name), which is new to your team" : nil,
+      isOtherEngine ? "leaves the default engine for \(name)" : nil,
       lacksSQL(profile) ? "keeps business records without SQL" : nil,
       line.needsOperator && cloud != nil ? "needs \(name) to be self-hosted" : nil,
       profile.isShardedByApplication ? "makes the application route to shards" : nil,

@@ -121,7 +121,8 @@ package struct DecisionTable {
 
   /// Whether a finding about another topic rules out keeping this one as it is.
   private func affects(_ topic: DesignTopic, _ finding: Finding) -> Bool {
-    switch topic {
+    if finding.choice?.way.gives.contains(where: topic.kinds.contains) == true { return true }
+    return switch topic {
     case .partitions:
       analysis.knowledge.category(of: finding.rule)?.harm == .twoLeaders
         || finding.rule.category == "invariant-not-mergeable"

@@ -24,7 +24,14 @@ extension TopicFacts {
   }
 
   var partitionReason: String? {
-    guard requirements(of: .partitions).isEmpty else { return nil }
+    guard requirements(of: .partitions).isEmpty else {
+      let bound = stances.filter { name, stance in
+        stance == OperationDesign.Stance.consistent.rawValue
+          && graph.operation(name)?.plan.requirements.onPartition?.value == .continue
+      }
+      return proposal == nil || bound.isEmpty
+        ? nil : "But the data of \(names(bound.map(\.name))) is decided in one place"
+    }
     let strict = indices.map { analysis.operations[$0] }.filter(\.needs.needsCoordination)
     return strict.isEmpty
       ? "No operation must stay available in a partition"
@@ -69,6 +76,13 @@ extension TopicFacts {
   }
 
   var readReason: String? {
+    if let proposal, laggingReaders.isEmpty, proposal.undeployedReason == nil,
+      proposal.score.flaws.isEmpty,
+      operations.contains(where: { $0.plan.requirements.staleness?.value.duration ?? .zero > .zero }
+      )
+    {
+      return "That allows a stale copy, but the load does not need one"
+    }
     let free = laggingReaders.map { analysis.operations[$0] }.filter { $0.needs.age == nil }
     return free.isEmpty ? nil : "Nothing limits the staleness of \(names(free.map(\.subject.name)))"
   }

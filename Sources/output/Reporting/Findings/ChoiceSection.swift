@@ -25,8 +25,12 @@ package struct ChoiceSection: Sendable {
     // A proposal can resolve a conflict without having a finding about it.
     let subjects = Set(analysis.choices.joined().map(\.subject.name))
     let clashes = analysis.clashes.filter { report.isProposal && !subjects.contains($0.subject) }
+    let alike = clashes.groups { clash in
+      clash.requirements + [prose.plain(clash.because)]
+        + clash.relaxations.map { prose.plain($0.text) }
+    }
     return stated
-      + zip(letters.dropFirst(stated.count), clashes).map { ChoiceSection($0, $1, prose: prose) }
+      + zip(letters.dropFirst(stated.count), alike).map { ChoiceSection($0, $1, prose: prose) }
   }
 
   /// The letter of the choice that a finding states.
@@ -35,10 +39,12 @@ package struct ChoiceSection: Sendable {
     return zip(letters, analysis.choices).first { $1.contains { $0 === finding } }?.0
   }
 
-  private init(_ letter: String, _ clash: FeasibilityConflict, prose: Prose) {
+  private init(_ letter: String, _ clashes: [FeasibilityConflict], prose: Prose) {
     self.letter = letter
+    let clash = clashes[0]
+    let names = Phrasing.subjects(clashes.map(\.subject), limit: 4, style: MarkdownText.code)
     let keys = Phrasing.joined(clash.requirements.map(MarkdownText.code))
-    title = "\(keys) of \(MarkdownText.code(clash.subject)) cannot be met"
+    title = "\(keys) of \(names) cannot be met"
     reason = Phrasing.capitalized(prose.plain(clash.because)) + "."
     var texts = clash.relaxations.map { prose.plain($0.text) + "." }
     if let first = clash.settled { texts.insert(texts.remove(at: first), at: 0) }

@@ -44,10 +44,11 @@ extension MarkdownReport {
     if report.isProposal || !sections.target.stores.isEmpty || !sections.target.blueprints.isEmpty {
       return sections.command
     }
-    let patched = steps.indices.filter { steps[$0].patch != nil }
-    return patched.isEmpty
-      ? nil
-      : "\(MarkdownText.code("dsdesign fix \(sections.fileName)")) applies the patches to the spec."
+    let patched = steps.filter { $0.patch != nil }
+    guard patched.contains(where: { !$0.first.isPresumed }) else { return nil }
+    let exception = patched.contains(where: \.first.isPresumed) ? ", except those to verify" : ""
+    return
+      "\(MarkdownText.code("dsdesign fix --all \(sections.fileName)")) applies the patches to the spec\(exception)."
   }
 
   // MARK: Questions
@@ -99,7 +100,7 @@ extension MarkdownReport {
       ? []
       : Distances.namedLocations(analysis.description, known: analysis.knowledge.regions).keys
         .sorted()
-    let remedy = "Set `location` on the region, or a `round_trip` under `links`."
+    let remedy = "Set `location` on the region, or an `rtt` under `links`."
     return [
       unknown.map {
         "Confirm: the round trip between \(MarkdownText.code($0.between.0)) and \(MarkdownText.code($0.between.1)) is assumed to be \(latencyText($0.milliseconds / 1000)). \(remedy)"
