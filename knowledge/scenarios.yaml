@@ -8,7 +8,9 @@
 # the anomaly to count, and `remedy` the fix under which the same run must show none. Advice that
 # recommends a different fix sets its own `remedy` next to its `say`.
 # `cannot_show`: why no such run exists; reports print this with the finding.
-# To add a scenario, see docs/evidence.md.
+#
+# To add a scenario, copy `of`, `fault` and `harm` from a similar entry. Then add `evidence: ID` to the
+# topic's options, or `counterexample: ID` to the rules. A new model needs code; see ARCHITECTURE.md.
 
 async-failover:
   shows: How many acknowledged writes a failover loses, and the cost of waiting for replicas.

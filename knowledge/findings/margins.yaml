@@ -1,4 +1,4 @@
-# Timing margins and the results of the fault matrix. The arithmetic is described in docs/margins.md.
+# Timing margins and the results of the fault matrix. `man dsdesign-rules` lists the margins.
 # Other rules that read margins are in locks.yaml, failure-detection.yaml, clocks.yaml and processes.yaml.
 # `violated` is unknown if a margin fails only for a reference value. The finding is then one to verify.
 

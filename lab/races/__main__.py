@@ -123,10 +123,11 @@ def compare(options: argparse.Namespace, spec: Node, observed: dict[Check, list[
     return passed
 
 
-def summary(counts: Counts, totals: list[str]) -> str:
+def summary(counts: Counts, totals: list[str], by_property: bool) -> str:
     columns = list(dict.fromkeys(VERDICTS.values()))
     rows = [["property", *columns], ["---"] * (len(columns) + 1)]
-    rows += [[f"`{name}`", *(str(counts[name, column]) for column in columns)] for name in PROPERTIES]
+    if by_property:
+        rows += [[f"`{name}`", *(str(counts[name, column]) for column in columns)] for name in PROPERTIES]
     rows.append(["Total", *(str(sum(counts[name, column] for name in PROPERTIES)) for column in columns)])
     holds, absent = (counts[SHARED_LOCK_DEADLOCK[0], result] for result in ("holds", "absent"))
     deadlocks = f"Specs with an unreported shared-lock deadlock: {holds + absent} (`no-deadlock` holds in {holds})"
@@ -170,9 +171,9 @@ def main() -> int:
                 failures += not compare(options, spec, observer.observe(spec), counts)
             count = sum(exploration["interleavings"] for exploration in observer.explorations.values())
             totals.append(f"{database.name} {observer.version}: {len(seeds)} specs, {count:,} interleavings")
-    text = summary(counts, totals)
-    print(f"{text}\n\nraces: failing specs: {failures}")
+    print(f"{summary(counts, totals, by_property=True)}\n\nraces: failing specs: {failures}")
     if options.write:
+        text = summary(counts, totals, by_property=False)
         PAGE.write_text(re.sub(r"(?s)(<!-- races -->\n).*(<!-- /races -->)", rf"\1\n{text}\n\n\2", PAGE.read_text()))
     return int(failures > 0)
 

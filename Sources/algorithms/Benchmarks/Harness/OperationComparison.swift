@@ -3,6 +3,7 @@
 /// A timing counts as changed if three conditions hold: the round medians differ in a Mann-Whitney
 /// test (p <= 0.01); the shift exceeds the combined uncertainty of the runs (the root sum of
 /// squares); and the shift exceeds 5%, which is how much runs can differ on a quiet machine.
+/// The test alone is not enough, because the rounds of one run are correlated.
 /// Metadata sizes are exact, so any difference is a change.
 package struct OperationComparison: Sendable, Hashable {
   /// The largest p-value at which two timings count as different.

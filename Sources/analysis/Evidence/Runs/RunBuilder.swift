@@ -7,6 +7,11 @@ import Simulation
 import SystemModel
 
 /// Builds protocol simulations for the components of a spec.
+///
+/// A store with more nodes than replicas is reduced to the replicas of one item. A log with in-sync
+/// replicas is a primary that waits for its standbys. A multi-step operation contacts each store or
+/// service once per step. Primary-backup and leaderless stores do not deduplicate requests, so
+/// their clients retry only after the timeout.
 package struct RunBuilder: Sendable {
   let inputs: SimulationInputs
   /// The replicas on which a store runs, in place of those in the spec.

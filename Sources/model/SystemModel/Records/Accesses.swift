@@ -69,14 +69,16 @@ package struct WriteDetails: Record {
     Field(
       "from", \.from, bounds: .atLeast(1),
       "States in which the write applies; the store tests them atomically with the write.")
-    Field("to", \.to, "State that the write sets.")
+    Field("to", \.to, "State that the write sets; without `fields`, it writes nothing else.")
     Field("otherwise", \.otherwise, "What the operation does if the write matches no row.")
     Field("update", \.update, "How the write changes the item; overrides the step's `update`.")
     Field("guard", \.guardKind, "Concurrency control for the write; overrides the step's `guard`.")
     Field(
       "fields", \.columns, bounds: .atLeast(1),
       "Columns that are written, or `all` if everything that was read is written back.")
-    Field("rows", \.rows, bounds: .atLeast(1), "Number of distinct rows that one run writes.")
+    Field(
+      "rows", \.rows, bounds: .atLeast(1),
+      "Number of distinct rows that one run writes; by default, one for each item of a batch.")
   }
 }
 

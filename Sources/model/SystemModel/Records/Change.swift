@@ -19,7 +19,7 @@ public struct Change: Record {
     Field("scope", \.scope, "Blast radius of one rollout step.")
     Field(
       "mixed_versions", \.mixedVersions,
-      "Whether the old and new versions are compatible while both are running.")
+      "Whether the old and new versions are compatible; `never` means that they do not overlap.")
     Field("validated", \.validated, "Whether the change is validated before it takes effect.")
     Field("rollback", \.rollback, "Whether the change can be rolled back.")
     Field(

@@ -20,8 +20,10 @@ public struct Constraints: Record {
       "managed_only", \.managedOnly, default: false,
       "Whether only managed services are allowed, and no self-hosted products.")
     Field("residency", \.residency, "Regions that the data must not leave.")
-    Field("forbidden", \.forbidden, "Products that must not be used.")
-    Field("required", \.required, "Products that must be used.")
+    Field(
+      "forbidden", \.forbidden,
+      "Products that must not be used, including the services that run them.")
+    Field("required", \.required, "Products that must be used; a service that runs one counts.")
     Field(
       "budget", \.budget,
       "The most that the infrastructure may cost, in US dollars a month. Another currency needs its rate, as in `1800 EUR at 1.1`."

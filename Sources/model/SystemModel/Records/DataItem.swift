@@ -35,7 +35,9 @@ public struct DataItem: Record {
 
   public static let schema = RecordSchema<DataItem>("a data item") {
     Field("store", \.store, "Store that holds the data.")
-    Field("stores", \.stores, "Stores that hold the data, if there are several.")
+    Field(
+      "stores", \.stores,
+      "Stores that hold the data, in place of `store` if a cache or index also holds it.")
     Field(
       "class", \.dataClass,
       "Kind of data, which determines the impact of losing it or getting it wrong.")
@@ -51,7 +53,9 @@ public struct DataItem: Record {
       "resident", \.resident,
       "Whether every copy must stay in the regions of `written_in` and, with `home`, in the item's own region."
     )
-    Field("size", \.size, "Total size of all items, excluding replication.")
+    Field(
+      "size", \.size,
+      "Total size of all items, before compression and replication; computed if omitted.")
     Field("items", \.items, "Number of items.")
     Field(
       "expires_after", \.expiresAfter, bounds: .positive,
@@ -69,7 +73,9 @@ public struct DataItem: Record {
       "states", \.states,
       "Status values, starting with the initial one: a list that allows every forward transition, or a map from each state to its successors."
     )
-    Field("transient", \.transient, "States that the system must leave without a further request.")
+    Field(
+      "transient", \.transient,
+      "States that the system must leave without a further request; any other may be final.")
     Field(
       "belongs_to", \.owner, "Row of another item that must exist exactly as long as this one does."
     )

@@ -53,7 +53,9 @@ public struct Consumption: Record {
     Field(
       "dead_letter", \.deadLetter,
       "Whether events that keep failing are moved to a dead-letter queue.")
-    Field("ordering", \.ordering, "Order in which events arrive.")
+    Field(
+      "ordering", \.ordering,
+      "Order in which events arrive; for a log, it follows from the `key` and the partitions.")
     Field("ack", \.ack, "When the consumer acknowledges a message or commits its offset.")
     Field(
       "batch", \.batch, bounds: .atLeast(1), "Number of messages fetched and acknowledged together."

@@ -75,7 +75,7 @@ public struct Operation: Record {
     Field("writes", \.writeAccesses, "Data items that the operation writes.")
     Field(
       "calls", \.calls, default: Calls(services: []),
-      "Services that the operation calls, including external ones.")
+      "Services that the operation calls in sequence, including external ones.")
     Field("publishes", \.publishes, "Events that the operation publishes, by name.")
     Field(
       "steps", \.steps,
@@ -84,7 +84,8 @@ public struct Operation: Record {
       "coordinated_by", \.coordinatedBy,
       "How the steps are coordinated so that they succeed or fail together.")
     Field(
-      "progress", \.progress, "Where the progress of a partially completed operation is stored.")
+      "progress", \.progress,
+      "Where completed steps are recorded; with `durable`, a restart repeats the last step.")
     Field("session_by", \.sessionBy, "Mechanism that ensures that a client reads its own writes.")
     Field("isolation", \.isolation, "Isolation level that the operation's transaction requests.")
     Field("guard", \.guardKind, "Concurrency control for a write that depends on an earlier read.")
@@ -159,13 +160,13 @@ public struct Operation: Record {
     Field("fires_on", \.firesOn, "What starts the runs of a job.")
     Field(
       "fan_out", \.fanOut, bounds: .atLeast(1),
-      "Number of parallel calls per request, all of which are awaited.")
+      "Number of parallel calls per request, all awaited; without calls, of messages per run.")
     Field(
       "batch", \.batch,
       "Items that share one run and its store accesses; `rate` then counts items.")
     Field(
       "burst", \.burst, bounds: .atLeast(1),
-      "Largest number of items that arrive or fall due at once.")
+      "Largest number of items that arrive or fall due at once; it also reaches the consumers.")
     Field(
       "per_day", \.perDay, bounds: .atLeast(1),
       "Number of requests or items on an average day. It determines data growth and usage fees.")
@@ -174,7 +175,7 @@ public struct Operation: Record {
       "Number of connected clients to which each request or message is pushed.")
     Field(
       "duration_per", \.durationPer,
-      "Whether the `duration` covers one message or a whole batch.")
+      "Whether the `duration` covers one message, which is the default, or a whole batch.")
     Field(
       "invokes", \.invokes,
       "Operations of the called services that one request runs, each with its number of calls.")
@@ -183,12 +184,14 @@ public struct Operation: Record {
       "Time for which the operation waits for the services and stores that it uses, or `none`.")
     Field(
       "connections", \.connections, bounds: .count(upTo: 1_000_000),
-      "Number of connections from the same pool that one request holds at a time.")
+      "Connections from one pool that a request holds at a time; nested transactions imply it.")
     Field(
       "ack", \.ack,
       "When a request or webhook gets its response; `before-processing` leaves the work to a background task."
     )
-    Field("on_error", \.onError, "What the operation reports if one of its writes or calls fails.")
+    Field(
+      "on_error", \.onError,
+      "With `ignore`, the operation reports success or acknowledges even if a write or call fails.")
     Field(
       "tolerates", \.tolerates,
       "Whether it is harmless to repeat or to lose the operation's effects.")

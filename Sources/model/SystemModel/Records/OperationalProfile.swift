@@ -76,7 +76,9 @@ public struct HealthCheck: Record {
     Field(
       "missed", \.missed, bounds: .count(upTo: 1_000_000),
       "Number of consecutive failed checks that count as a failure.")
-    Field("on_failure", \.onFailure, "What happens to an instance that fails the check.")
+    Field(
+      "on_failure", \.onFailure,
+      "What happens to an instance that fails the check; with both probes, describe liveness.")
     Field("checks", \.checks, "Stores and services that the check queries, which makes it `deep`.")
     Field(
       "startup_grace", \.startupGrace,

@@ -57,7 +57,7 @@ public struct Service: Record {
     Field("legacy", \.legacy, default: false, "Whether the service is due to be replaced.")
     Field(
       "existing", \.existing,
-      "Whether the service already runs, so that a design does not pay for it.")
+      "Whether the service already runs, so that a design neither sizes it nor pays for it.")
     Field("failover", \.failover, "What happens when the service's active instance fails.")
     Field("stands_in_for", \.standsInFor, "Service that this one takes over from if it fails.")
     Field(
@@ -65,11 +65,11 @@ public struct Service: Record {
       "Number of requests or messages that one process handles at a time.")
     Field(
       "processes", \.processes, bounds: .count(upTo: 1_000_000),
-      "Number of worker processes in one instance, each with its own pools, timers and memory.")
+      "Worker processes per instance, by default 1; each has its own pools, timers and memory.")
     Field("read_only", \.readOnly, "Whether calls to the service have no side effects.")
     Field(
       "pools", \.pools,
-      "Number of connections that one process opens, by store; a list if it has several pools.")
+      "Connections that one process opens, including overflow, by store; a list for several pools.")
     Field(
       "surge", \.surge,
       "Extra instances that run during a rolling deployment, as a number or a percentage.")
@@ -100,11 +100,13 @@ public struct Service: Record {
       "Time for which the service keeps an idle connection open.")
     Field(
       "shutdown_delay", \.shutdownDelay,
-      "Time that a stopping instance waits before it drains, such as a preStop sleep.")
+      "Wait before a stopping instance drains, such as a preStop sleep; part of `shutdown_grace`.")
     Field(
       "max_clock_offset", \.maxClockOffset,
       "Clock skew that the service allows when it checks another host's timestamps.")
-    Field("reversible", \.reversible, "Whether the effect of a call to the service can be undone.")
+    Field(
+      "reversible", \.reversible,
+      "Whether a call to the service can be undone, which determines the order of a saga's steps.")
     Field(
       "status_lookup", \.statusLookup,
       "Whether a caller can ask the service if an earlier call took effect.")

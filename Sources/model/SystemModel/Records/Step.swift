@@ -63,7 +63,9 @@ public struct Step: Record {
       "guard", \.guardKind,
       "Concurrency control for the step's writes; overrides the operation's `guard`.")
     Field("idempotency_key", \.key, "Key that deduplicates retries of this step.")
-    Field("on_timeout", \.onTimeout, "What the operation does when this step's call times out.")
+    Field(
+      "on_timeout", \.onTimeout,
+      "What the operation does when this step's call times out; `reconcile` queries the callee.")
     Field(
       "fan_out", \.fanOut, bounds: .atLeast(1),
       "Number of parallel calls that the step makes, all of which are awaited.")
@@ -75,7 +77,7 @@ public struct Step: Record {
     Field("when", \.when, "The kind of failure after which the step runs; it never runs otherwise.")
     Field(
       "of", \.handledSteps, bounds: .atLeast(1),
-      "Steps whose failure this step handles; by default, all of them.")
+      "Steps whose failure this step handles; by default, all but a first step that claims a row.")
     Field("on_error", \.onError, "With `ignore`, the operation continues if this step fails.")
     Field(
       "lookup", \.lookup,
@@ -83,7 +85,7 @@ public struct Step: Record {
     )
     Field(
       "reverses", \.reverses,
-      "Whether the call undoes an earlier call to the service, as a refund does."
+      "Whether the call undoes earlier calls to the service; this is the default with `when`."
     )
     Field("publishes", \.publishes, "Events that the operation publishes at this step, by name.")
   }

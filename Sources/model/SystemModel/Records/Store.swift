@@ -154,7 +154,9 @@ public struct CachePolicy: Record {
       "coalesces_misses", \.coalescesMisses,
       "Whether concurrent misses for the same key are coalesced into a single read from the source."
     )
-    Field("hit_ratio", \.hitRatio, "Fraction of reads that the cache serves when it is warm.")
+    Field(
+      "hit_ratio", \.hitRatio,
+      "Fraction of reads that the cache serves when it is warm, by default 90%.")
   }
 }
 

@@ -50,10 +50,13 @@ public struct Region: Record {
     )
     Field(
       "availability", \.availability, bounds: .positive, "Fraction of time that the region is up.")
-    Field("location", \.location, "Geographic coordinates of the region.")
+    Field(
+      "location", \.location,
+      "Geographic coordinates of the region, from which round-trip times are estimated.")
     Field("kind", \.kind, "What the location is, if it is not a data center or cloud region.")
     Field(
-      "count", \.count, bounds: .atLeast(1), "Number of sites or devices that the entry stands for."
+      "count", \.count, bounds: .atLeast(1),
+      "Number of sites or devices that the entry stands for; they share its load evenly."
     )
   }
 
