@@ -64,8 +64,8 @@ package struct Budget: Sendable {
   package let kind: Kind
   package let subject: Node
   package var scenario = Scenario.peak
-  package internal(set) var demand: Figure
-  package let limit: Figure
+  package internal(set) var demand: Estimate
+  package let limit: Estimate
   package let unit: Unit
   package var bound = Bound.capacity
   /// A clause that shows the calculation, using the most favorable plausible inputs.
@@ -89,9 +89,9 @@ package struct Budget: Sendable {
   }
 
   /// Demand divided by limit, with the best plausible values.
-  package var utilization: Double { Figure.quotient(demand.low, limit.high) }
+  package var utilization: Double { Estimate.quotient(demand.low, limit.high) }
   /// Demand divided by limit, with the worst plausible values.
-  package var worstUtilization: Double { Figure.quotient(demand.high, limit.low) }
+  package var worstUtilization: Double { Estimate.quotient(demand.high, limit.low) }
 
   package var status: Status {
     if Self.exceeds(utilization) { return statusIfOver }
@@ -107,7 +107,7 @@ package struct Budget: Sendable {
   package var isLowerBound: Bool { worstUtilization > utilization || !demand.missing.isEmpty }
 
   /// The inputs, guesses and assumptions of both the demand and the limit.
-  package var basis: Figure { demand.citing(limit) }
+  package var basis: Estimate { demand.citing(limit) }
 
   /// A phrase that says when the demand occurs, for use at the start of a sentence.
   package var condition: String {
@@ -144,7 +144,7 @@ package struct Budget: Sendable {
 
   /// Returns the value of a guessed input at which utilization reaches 1. The budget must have no
   /// other guessed input.
-  private func threshold(of guess: Figure.Guess) -> Double? {
+  private func threshold(of guess: Estimate.Guess) -> Double? {
     let (best, worst) = (utilization, worstUtilization)
     // A deadline adds fixed waits to the longest of several drain times, so it has no such formula.
     guard kind != .deadline, worst.isFinite, guess.worst.isFinite, best < 1 else { return nil }

@@ -157,13 +157,13 @@ final class Worksheet {
 
 /// A sum that keeps its terms, so that the largest terms can be shown in the report.
 struct Sum {
-  private var terms: [(value: Figure, text: () -> String)] = []
-  private var skipped = Figure.zero
+  private var terms: [(value: Estimate, text: () -> String)] = []
+  private var skipped = Estimate.zero
   private static let shown = 3
 
-  mutating func add(_ value: Figure, _ text: @autoclosure @escaping () -> String) {
+  mutating func add(_ value: Estimate, _ text: @autoclosure @escaping () -> String) {
     if value.isZero {
-      skipped += value.missing.first.map { Figure(missing: $0) } ?? .zero
+      skipped += value.missing.first.map { Estimate(missing: $0) } ?? .zero
     } else {
       terms.append((value, text))
     }
@@ -171,9 +171,9 @@ struct Sum {
 
   /// Returns the total, and a string that joins the terms with `+`. The total lists the inputs of
   /// the largest terms first.
-  func result(_ unit: Unit) -> (total: Figure, text: String) {
+  func result(_ unit: Unit) -> (total: Estimate, text: String) {
     let order = terms.indices.sorted { (terms[$1].value.low, $0) < (terms[$0].value.low, $1) }
-    let total = order.reduce(Figure.zero) { $0 + terms[$1].value } + skipped
+    let total = order.reduce(Estimate.zero) { $0 + terms[$1].value } + skipped
     let counted = order.filter { terms[$0].value.low > 0 }
     var parts = counted.prefix(Self.shown).map { terms[$0].text() }
     let rest = counted.dropFirst(Self.shown)

@@ -8,14 +8,14 @@ import SystemModel
 final class LoadFlow {
   /// The number of first attempts per second for each operation, in spec order, followed by the
   /// rate of each event.
-  private var rates: [Figure]
+  private var rates: [Estimate]
   /// The load that each operation or event receives from callers and events, indexed like `rates`.
-  private var inflows: [Figure]
+  private var inflows: [Estimate]
   private let description: SystemDescription
 
   private struct Edge {
     let target: Int
-    let factor: Figure
+    let factor: Estimate
     /// Whether the load comes from a call. Retries repeat calls, but they do not repeat events or
     /// the user's next request.
     let isCall: Bool
@@ -45,13 +45,13 @@ final class LoadFlow {
     {
       guard !isDone[index] else { continue }
       isDone[index] = true
-      var attempts = Figure.one
+      var attempts = Estimate.one
       if index < operations.count {
         let operation = operations[index]
         attempts = model.attempts(of: operation, scenario)
-        if let rate = Figure(operation.value.rate, "rate") {
+        if let rate = Estimate(operation.value.rate, "rate") {
           rates[index] = peak.map { grown(rate, index, $0) } ?? rate
-        } else if let every = Figure(operation.period, "every") {
+        } else if let every = Estimate(operation.period, "every") {
           rates[index] = .one / every
         } else {
           rates[index] = isFed[index] ? inflows[index] : entryRate(operation)
@@ -72,11 +72,11 @@ final class LoadFlow {
     }
   }
 
-  func rate(of operation: OperationNode) -> Figure { rates[index(of: operation)] }
+  func rate(of operation: OperationNode) -> Estimate { rates[index(of: operation)] }
 
   /// Returns the rate of the events and calls that reach the operation, regardless of its specified
   /// `rate`.
-  func inflow(of operation: OperationNode) -> Figure { inflows[index(of: operation)] }
+  func inflow(of operation: OperationNode) -> Estimate { inflows[index(of: operation)] }
 
   private func index(of operation: OperationNode) -> Int {
     description.operations.position(of: operation.name)!
@@ -84,7 +84,7 @@ final class LoadFlow {
 
   /// Scales a specified rate to a degraded scenario. The specified rate describes the peak, and it
   /// grows with the load from the operation's callers.
-  private func grown(_ rate: Figure, _ index: Int, _ peak: LoadFlow) -> Figure {
+  private func grown(_ rate: Estimate, _ index: Int, _ peak: LoadFlow) -> Estimate {
     let (now, before) = (inflows[index], peak.inflows[index])
     func added(_ now: Double, _ before: Double) -> Double {
       now > before ? (now - before) * min(1, before > 0 ? rate.low / before : 1) : 0
@@ -119,7 +119,7 @@ final class LoadFlow {
     for service in graph.services where !service.operations.isEmpty {
       for caller in model.callers(of: service) {
         guard let handlers = model.handlers(of: caller, in: service) else { continue }
-        var targets = handlers.invoked.map { ($0.operation, Figure($0.count, "invokes") ?? .one) }
+        var targets = handlers.invoked.map { ($0.operation, Estimate($0.count, "invokes") ?? .one) }
         if targets.isEmpty, let callee = handlers.callee {
           targets = [(callee, model.calls(from: caller, to: service, scenario))]
         }
@@ -135,17 +135,20 @@ final class LoadFlow {
 
   /// Computes the rate of an operation that has no `rate` and receives no calls or events. Such
   /// operations share the part of `peak_rate` that the other operations do not use.
-  private static func entryRate(_ model: LoadModel, _ unfed: [Int]) -> (OperationNode) -> Figure {
+  private static func entryRate(_ model: LoadModel, _ unfed: [Int]) -> (OperationNode) -> Estimate {
     let entries = unfed.map { model.graph.operations[$0] }.filter(\.isRequest)
     let taken = entries.reduce(0) { $0 + ($1.value.rate?.value.perSecond ?? 0) }
     let unrated = Double(entries.count { $0.value.rate == nil })
-    let total = Figure(model.scale?.peakRate, "peak_rate")
+    let total = Estimate(model.scale?.peakRate, "peak_rate")
     return { operation in
       let path = operation.path("rate")
-      guard operation.isRequest, let total, total.low > taken else { return Figure(missing: path) }
+      guard operation.isRequest, let total, total.low > taken else {
+        return Estimate(missing: path)
+      }
       if entries.count == 1 { return total }
       let subject = "the peak rate of \(code(operation.name))"
-      return Figure(best: 0, worst: (total.low - taken) / unrated, .perSecond, subject, path: path)
+      return Estimate(
+        best: 0, worst: (total.low - taken) / unrated, .perSecond, subject, path: path)
     }
   }
 }
@@ -155,18 +158,18 @@ extension OperationNode {
   var countsRuns: Bool { value.rate == nil && period != nil }
 
   /// If an operation makes calls, its `fan_out` counts those.
-  var messageFanOut: Figure? { calls.isEmpty ? Figure(value.fanOut, "fan_out") : nil }
+  var messageFanOut: Estimate? { calls.isEmpty ? Estimate(value.fanOut, "fan_out") : nil }
 }
 
 extension LoadModel {
   /// The number of times that one run publishes each of its events.
-  func events(perRunOf operation: OperationNode) -> Figure {
+  func events(perRunOf operation: OperationNode) -> Estimate {
     if let fanOut = operation.messageFanOut { return fanOut * itemsPerRun(of: operation) }
     // A poller publishes once per matching row, so its schedule does not determine the rate.
     if case .poll = operation.plan.trigger, operation.value.rate == nil,
       operation.value.perDay == nil
     {
-      return Figure(missing: operation.path("rate"))
+      return Estimate(missing: operation.path("rate"))
     }
     return itemsPerRun(of: operation)
   }

@@ -27,10 +27,10 @@ final class LoadModel {
   private(set) lazy var publishers = Self.index(graph.operations) { $0.publishes.map(\.event) }
   private(set) lazy var consumers = Self.index(graph.operations) { $0.consumes.map(\.event) }
   /// For each event, the longest `delay` with which it is published.
-  private(set) lazy var delays: [String: Figure] = graph.operations.reduce(into: [:]) {
+  private(set) lazy var delays: [String: Estimate] = graph.operations.reduce(into: [:]) {
     delays, operation in
     for event in operation.value.publishes.entries {
-      guard let delay = Figure(event.value.delay, "delay") else { continue }
+      guard let delay = Estimate(event.value.delay, "delay") else { continue }
       delays[event.name] = delay.raised(to: delays[event.name] ?? .zero)
     }
   }
@@ -103,29 +103,29 @@ final class LoadModel {
   }
 
   /// Returns the number of executions per second, including retries.
-  func executions(of operation: OperationNode, _ scenario: Budget.Scenario) -> Figure {
+  func executions(of operation: OperationNode, _ scenario: Budget.Scenario) -> Estimate {
     flow(scenario).rate(of: operation) * attempts(of: operation, scenario)
   }
 
-  func attempts(of operation: OperationNode, _ scenario: Budget.Scenario) -> Figure {
+  func attempts(of operation: OperationNode, _ scenario: Budget.Scenario) -> Estimate {
     guard scenario == .retries, let retries = operation.value.retries?.value else { return .one }
-    var attempts = Figure(retries.attempts, "retries") ?? .one
+    var attempts = Estimate(retries.attempts, "retries") ?? .one
     if retries.attempts?.value == .unbounded {
       attempts = attempts.map { _ in Self.unboundedAttempts }.assuming(
         "\(code(operation.name)) makes \(counted(Self.unboundedAttempts, "attempt")) per request")
     }
-    return Figure(retries.budget, "budget").map { attempts.capped(at: $0 + .one) } ?? attempts
+    return Estimate(retries.budget, "budget").map { attempts.capped(at: $0 + .one) } ?? attempts
   }
 
   /// Returns the fraction of requests that miss a cache in the given scenario.
-  func share(_ misses: Figure?, _ scenario: Budget.Scenario) -> Figure {
+  func share(_ misses: Estimate?, _ scenario: Budget.Scenario) -> Estimate {
     scenario == .coldCache ? .one : misses ?? .one
   }
 
-  func missRatio(of cache: StoreNode) -> Figure {
+  func missRatio(of cache: StoreNode) -> Estimate {
     let hits =
-      Figure(cache.value.cache?.value.hitRatio, "hit_ratio")
-      ?? Figure(
+      Estimate(cache.value.cache?.value.hitRatio, "hit_ratio")
+      ?? Estimate(
         best: 1, worst: max(0, 2 * graph.defaults.hitRatio - 1), .fraction,
         "the hit ratio of \(code(cache.name))",
         path: cache.path("cache.hit_ratio"))
@@ -134,20 +134,20 @@ final class LoadModel {
 
   /// Returns the number of calls that one execution of an operation makes to a service.
   func calls(from caller: OperationNode, to service: ServiceNode, _ scenario: Budget.Scenario)
-    -> Figure
+    -> Estimate
   {
     if let invoked = handlers(of: caller, in: service)?.invoked, !invoked.isEmpty {
-      return invoked.compactMap { Figure($0.count, "invokes") }.reduce(.zero, +)
+      return invoked.compactMap { Estimate($0.count, "invokes") }.reduce(.zero, +)
     }
     return plan(of: caller).calls.filter { $0.service === service }
       .reduce(.zero) { $0 + $1.count * share($1.misses, scenario) }
   }
 
   /// Returns the number of times that one execution of an operation runs a handler that it always calls.
-  func calls(from caller: OperationNode, to handler: OperationNode) -> Figure {
+  func calls(from caller: OperationNode, to handler: OperationNode) -> Estimate {
     guard let service = handler.service else { return .one }
     let invoked = handlers(of: caller, in: service)?.invoked.first { $0.operation === handler }
-    return Figure(invoked?.count, "invokes") ?? calls(from: caller, to: service, .peak)
+    return Estimate(invoked?.count, "invokes") ?? calls(from: caller, to: service, .peak)
   }
 
   func handlers(of caller: OperationNode, in service: ServiceNode) -> CallHandlers? {
@@ -176,36 +176,36 @@ final class LoadModel {
   }
 
   /// The mean time for which one request or message occupies a worker.
-  func workTime(of operation: OperationNode) -> Figure {
+  func workTime(of operation: OperationNode) -> Estimate {
     guard let mean = duration(of: operation)?.mean else {
-      return Figure(missing: operation.path("duration"))
+      return Estimate(missing: operation.path("duration"))
     }
     return mean / batchPerDuration(of: operation)
   }
 
   /// Returns the number of messages that the operation processes within one `duration`.
-  func batchPerDuration(of operation: OperationNode) -> Figure {
+  func batchPerDuration(of operation: OperationNode) -> Estimate {
     operation.value.durationPer?.value == .batch && !operation.countsRuns
       ? batchSize(of: operation) : .one
   }
 
   /// Returns the number of items that share one run and its store accesses.
-  func batchSize(of operation: OperationNode) -> Figure {
+  func batchSize(of operation: OperationNode) -> Estimate {
     guard let stated = operation.value.batch?.value else {
       guard operation.value.durationPer?.value == .batch, let link = operation.consumes.first
       else { return .one }
       return batch(of: operation, link.entry.value, from: link.store)
     }
-    let size = Figure(stated.size, "batch")
+    let size = Estimate(stated.size, "batch")
     if operation.countsRuns { return itemsPerRun(of: operation) }
     let rate = flow(.peak).rate(of: operation)
     guard
-      let wait = Figure(
+      let wait = Estimate(
         stated.wait ?? operation.period, stated.wait == nil ? "every" : "wait"),
       !rate.isZero
     else { return size ?? .one }
     // Each process that serves requests fills its own batches.
-    var fillers = Figure.one
+    var fillers = Estimate.one
     if operation.isRequest, let service = operation.service {
       fillers = (instances(of: service, .peak) ?? .one) * processes(of: service)
     }
@@ -214,32 +214,32 @@ final class LoadModel {
 
   /// Returns the items that one execution stands for. The rate of a scheduled job counts its runs, but
   /// its calls and events are per item.
-  func itemsPerRun(of operation: OperationNode) -> Figure {
-    guard operation.countsRuns, let every = Figure(operation.period, "every") else { return .one }
-    let size = Figure(operation.value.batch?.value.size, "batch")
-    if let daily = Figure(operation.value.perDay, "per_day") {
+  func itemsPerRun(of operation: OperationNode) -> Estimate {
+    guard operation.countsRuns, let every = Estimate(operation.period, "every") else { return .one }
+    let size = Estimate(operation.value.batch?.value.size, "batch")
+    if let daily = Estimate(operation.value.perDay, "per_day") {
       return (daily * every * (1 / 86_400)).capped(at: size ?? .unlimited).raised(to: .one)
     }
     // Without a rate, the number of items in the batch is unknown.
     let subject = "the number of items in one run of \(code(operation.name))"
-    return Figure(best: 1, worst: size?.high ?? 1, .count, subject, path: operation.path("rate"))
+    return Estimate(best: 1, worst: size?.high ?? 1, .count, subject, path: operation.path("rate"))
   }
 
   /// Returns the number of runs per second, each of which handles one batch.
-  func runs(of operation: OperationNode, _ scenario: Budget.Scenario) -> Figure {
+  func runs(of operation: OperationNode, _ scenario: Budget.Scenario) -> Estimate {
     let items = executions(of: operation, scenario)
     return operation.countsRuns ? items : items / batchSize(of: operation)
   }
 
   /// Returns the number of rows that one run accesses.
-  func rows(_ stated: Resolved<Int>, of operation: OperationNode) -> Figure {
-    Figure(stated.stated, "rows") ?? batchSize(of: operation)
+  func rows(_ stated: Resolved<Int>, of operation: OperationNode) -> Estimate {
+    Estimate(stated.stated, "rows") ?? batchSize(of: operation)
   }
 
   func batch(of operation: OperationNode, _ consumption: Consumption, from broker: StoreNode?)
-    -> Figure
+    -> Estimate
   {
-    Figure(consumption.batch ?? operation.value.batch?.value.size, "batch")
+    Estimate(consumption.batch ?? operation.value.batch?.value.size, "batch")
       ?? broker.flatMap { limit(.batchSize, of: $0, for: operation)?.value } ?? .one
   }
 
@@ -279,7 +279,7 @@ final class LoadModel {
 
   /// A limit from the product catalog.
   struct Limit {
-    let value: Figure
+    let value: Estimate
     /// The source of the value, as a phrase to show in parentheses.
     let note: String
     /// The name of the setting that changes the limit.
@@ -296,7 +296,7 @@ final class LoadModel {
     let limit = store.limit(name, for: operation).map { limit -> Limit in
       let note = limit.note.split(separator: "`", omittingEmptySubsequences: false).enumerated()
         .map { $0.offset % 2 == 1 ? code(String($0.element)) : String($0.element) }.joined()
-      var value = Figure(
+      var value = Estimate(
         best: limit.best, worst: limit.worst, nil,
         "the \(name.rawValue.replacing("_", with: " ")) limit of \(code(store.name)) (\(note))",
         path: store.path("settings"))
@@ -305,7 +305,7 @@ final class LoadModel {
         let stated = [operation?.value.settings, store.value.settings].lazy.flatMap { settings in
           names.compactMap { settings?.value[$0] }
         }.first
-        if let stated { value = value.citing(Figure(0, stated.name, at: stated.span)) }
+        if let stated { value = value.citing(Estimate(0, stated.name, at: stated.span)) }
       }
       if value.inputs.isEmpty, value.isExact, let setting = limit.settings.first {
         value = value.assuming("\(code(store.name)) uses the default \(code(setting))")
@@ -318,23 +318,23 @@ final class LoadModel {
 
   /// Returns the number of instances that serve requests in a scenario, or `nil` if the spec gives
   /// no maximum number of instances.
-  func instances(of service: ServiceNode, _ scenario: Budget.Scenario) -> Figure? {
+  func instances(of service: ServiceNode, _ scenario: Budget.Scenario) -> Estimate? {
     guard let stated = service.value.instanceRange, let most = stated.max else { return nil }
-    let all = Figure(Double(most), "instances", at: stated.span)
+    let all = Estimate(Double(most), "instances", at: stated.span)
     if scenario == .deploy, let surge = service.value.surge {
-      return all + Figure(surge.value.extra(over: all.low), "surge", at: surge.span)
+      return all + Estimate(surge.value.extra(over: all.low), "surge", at: surge.span)
     }
     guard scenario == .zoneLoss, let loss = loss(of: service) else { return all }
     let left = all.low - loss.count
     guard stated.isAutoscaled else { return all.map { _ in left }.citing(loss.requirement) }
     let subject = "the number of \(code(service.name)) instances left after the loss"
-    return Figure(best: all.low, worst: left, .count, subject, path: service.path("instances"))
+    return Estimate(best: all.low, worst: left, .count, subject, path: service.path("instances"))
       .citing(all)
   }
 
   /// Returns the number of processes in one instance of a service.
-  func processes(of service: ServiceNode) -> Figure {
-    Figure(service.value.processes, "processes") ?? .one
+  func processes(of service: ServiceNode) -> Estimate {
+    Estimate(service.value.processes, "processes") ?? .one
   }
 
   func loss(of service: ServiceNode) -> InstanceLoss? {
@@ -351,10 +351,10 @@ final class LoadModel {
 
   /// Returns the largest tenant's share of an operation's work, from its data or else from that of the
   /// operations that give it work.
-  func tenantShare(of operation: OperationNode, hops: Int = 3) -> Figure? {
+  func tenantShare(of operation: OperationNode, hops: Int = 3) -> Estimate? {
     let items =
       operation.reads + operation.writes + operation.consumes.flatMap { $0.store?.data ?? [] }
-    var shares = items.compactMap { Figure($0.value.largestTenant, "largest_tenant") }
+    var shares = items.compactMap { Estimate($0.value.largestTenant, "largest_tenant") }
     if shares.isEmpty, hops > 0 {
       let sources =
         operation.consumes.flatMap { publishers[$0.event] ?? [] }
@@ -365,14 +365,14 @@ final class LoadModel {
   }
 
   /// Returns the fraction of a broker's messages that have the most frequent key.
-  func hottestShare(in broker: StoreNode) -> Figure? {
-    broker.data.compactMap { Figure($0.value.hottestKey, "hottest_key") }.max { $0.low < $1.low }
+  func hottestShare(in broker: StoreNode) -> Estimate? {
+    broker.data.compactMap { Estimate($0.value.hottestKey, "hottest_key") }.max { $0.low < $1.low }
   }
 
   /// The number of partitions or shards, from the settings or from `shards`.
-  func partitions(of store: StoreNode, for operation: OperationNode? = nil) -> Figure? {
+  func partitions(of store: StoreNode, for operation: OperationNode? = nil) -> Estimate? {
     (operation?.value.settings?.value.partitions ?? store.partitions).flatMap {
-      Figure($0.count, $0.key)
+      Estimate($0.count, $0.key)
     }
   }
 }
@@ -383,7 +383,7 @@ struct InstanceLoss {
   /// The kind of failure domain, which is `node`, `zone` or `region`.
   let domain: String
   let count: Double
-  let requirement: Figure
+  let requirement: Estimate
   /// The fraction of the instances that are in the failure domain, or 0 if the domain is one node.
   private let share: Double
 
@@ -424,7 +424,7 @@ struct InstanceLoss {
       (domain, share) = ("node", 0)
     }
     count = max(1, roundedUp(instances * share))
-    requirement = Figure(0, key, at: span)
+    requirement = Estimate(0, key, at: span)
     guard count < instances else { return nil }
   }
 }

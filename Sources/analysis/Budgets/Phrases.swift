@@ -5,7 +5,7 @@ import TextFormatting
 // Helper functions that format the phrases shared by the calculations and fixes of several budgets.
 
 /// Formats a rate multiplied by a time, such as "40/s × 1.52 s (`print-label`)".
-func littlesLaw(_ rate: Figure, _ time: Figure, _ operation: OperationNode) -> String {
+func littlesLaw(_ rate: Estimate, _ time: Estimate, _ operation: OperationNode) -> String {
   "\(Unit.perSecond.text(rate.low)) × \(Unit.seconds.text(time.low)) (\(code(operation.name)))"
 }
 
@@ -37,6 +37,6 @@ func sentence(_ options: [String]) -> String {
 }
 
 /// Formats a factor, such as " × 15%" or " × 40". A factor of 1 is omitted.
-func times(_ factor: Figure) -> String {
+func times(_ factor: Estimate) -> String {
   factor.low == 1 ? "" : " × \((factor.low < 1 ? Unit.fraction : .count).text(factor.low))"
 }

@@ -24,16 +24,16 @@ struct RequestPlan {
     var sharesRow = false
     let rows: Resolved<Int>
     /// The fraction of requests that miss the cache and make this access, if a cache applies.
-    let misses: Figure?
+    let misses: Estimate?
   }
 
   struct Call {
     let service: ServiceNode
     let handlers: CallHandlers
     /// The number of calls per request.
-    let count: Figure
+    let count: Estimate
     /// The fraction of requests that miss the cache and make this call, if a cache applies.
-    let misses: Figure?
+    let misses: Estimate?
   }
 
   let operation: OperationNode
@@ -70,7 +70,7 @@ struct RequestPlan {
       operation.value.duration?.value.percentiles, path: operation.path("duration"))
     duration = stated?.time() ?? parts.reduce(Time()) { $0 + $1.time }
     if stated == nil, !duration.isKnown || parts.contains(where: { !$0.time.isKnown }) {
-      duration.mean += Figure(missing: operation.path("duration"))
+      duration.mean += Estimate(missing: operation.path("duration"))
     }
   }
 
@@ -79,7 +79,7 @@ struct RequestPlan {
 
   /// Returns the mean time for which a request holds a connection to the store, counting only
   /// requests that access the store.
-  func connectionTime(_ store: StoreNode) -> Figure {
+  func connectionTime(_ store: StoreNode) -> Estimate {
     var held: Set<Int> = []
     var counted: Set<ClosedRange<Int>> = []
     for (index, part) in parts.enumerated()
@@ -91,7 +91,7 @@ struct RequestPlan {
   }
 
   /// The mean time from the first write or locking read of a row to the end of the commit.
-  func lockTime(_ item: DataNode, in store: StoreNode) -> Figure {
+  func lockTime(_ item: DataNode, in store: StoreNode) -> Estimate {
     var held: Set<Int> = []
     for (index, part) in parts.enumerated()
     where !held.contains(index)
@@ -104,18 +104,18 @@ struct RequestPlan {
 
   /// Returns the time of the given parts, plus their share of the operation's duration that is not
   /// attributed to any part.
-  private func time(in held: Set<Int>, _ store: StoreNode, _ subject: String) -> Figure {
+  private func time(in held: Set<Int>, _ store: StoreNode, _ subject: String) -> Estimate {
     guard !held.isEmpty else { return .zero }
-    let timed = held.sorted().reduce(Figure.zero) { $0 + parts[$1].time.mean }
+    let timed = held.sorted().reduce(Estimate.zero) { $0 + parts[$1].time.mean }
     let untimed = Set(parts.indices.filter { !parts[$0].time.isKnown })
     guard operation.value.duration != nil else {
       return untimed.isDisjoint(with: held)
-        ? timed : timed + Figure(missing: operation.path("duration"))
+        ? timed : timed + Estimate(missing: operation.path("duration"))
     }
     let inTransaction = held.contains { parts[$0].transaction != nil }
     if inTransaction, held.count == parts.count { return whole }
     let others = parts.indices.filter { !held.contains($0) }
-      .reduce(Figure.zero) { $0 + parts[$1].time.mean }
+      .reduce(Estimate.zero) { $0 + parts[$1].time.mean }
     let most = duration.mean.citing(others)
       .with(
         low: max(0, duration.mean.low - others.high), high: max(0, duration.mean.high - others.low)
@@ -128,13 +128,13 @@ struct RequestPlan {
       return held.count == parts.count ? whole : most
     }
     guard !untimed.isDisjoint(with: held) else { return timed }
-    return Figure(
+    return Estimate(
       best: timed.low, worst: most.high, .seconds, subject, path: operation.path("steps")
     )
     .citing(timed).citing(most)
   }
 
-  private var whole: Figure {
+  private var whole: Estimate {
     guard operation.plan.listedSteps.isEmpty else { return duration.mean }
     return duration.mean.assuming(
       "\(code(operation.name)) spends its whole \(code("duration")) in the database")
@@ -194,18 +194,18 @@ struct RequestPlan {
       || reads.allSatisfy { $0.states.isEmpty && !operation.writes.contains(identical: $0.item) }
   }
 
-  private func count(_ fanOut: Resolved<Int>) -> Figure {
-    guard fanOut.isAssumed, let shared = Figure(operation.value.fanOut, "fan_out") else {
-      return Figure(fanOut.stated, "fan_out") ?? .one
+  private func count(_ fanOut: Resolved<Int>) -> Estimate {
+    guard fanOut.isAssumed, let shared = Estimate(operation.value.fanOut, "fan_out") else {
+      return Estimate(fanOut.stated, "fan_out") ?? .one
     }
     let subject = "the service that \(code(operation.name)) fans out to"
-    return Figure(best: 1, worst: shared.high, nil, subject, path: operation.path("steps"))
+    return Estimate(best: 1, worst: shared.high, nil, subject, path: operation.path("steps"))
       .citing(shared)
   }
 
   private func time(of part: Part, _ step: Step?, _ model: LoadModel) -> Time {
     if let stated = step?.runTime {
-      let exact = Figure(stated.value.longest.inSeconds, "duration", at: stated.span)
+      let exact = Estimate(stated.value.longest.inSeconds, "duration", at: stated.span)
       return TimeCurve(stated.value.percentiles, path: operation.path("steps.duration"))?.time()
         ?? Time(mean: exact, tail: exact)
     }

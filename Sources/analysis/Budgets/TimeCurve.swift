@@ -6,7 +6,7 @@ struct TimeCurve {
   /// The points of the curve, in ascending order of both the standard normal score and the time in
   /// seconds. The array is never empty.
   private let points: [(score: Double, seconds: Double)]
-  private let source: Figure
+  private let source: Estimate
   private let path: String
 
   /// The lowest plausible ratio of the mean to a high percentile. It is used if the spec gives only
@@ -27,7 +27,7 @@ struct TimeCurve {
     self.points = points
     self.path = path()
     let key = self.path.hasSuffix(".duration") ? "duration" : "latency"
-    source = Figure(0, key, at: first.duration.span)
+    source = Estimate(0, key, at: first.duration.span)
   }
 
   /// Returns the mean and the p99 of the slowest of `count` parallel calls.
@@ -38,24 +38,24 @@ struct TimeCurve {
     let top = points[points.count - 1]
     let slowest = seconds(atScore: Self.score(0.99, slowestOf: count))
     let tail = count > 1 ? slowest : min(top.seconds, slowest)
-    var mean = Figure(top.seconds)
+    var mean = Estimate(top.seconds)
     if points.count == 1, top.score > 0 {
       let subject = "the mean of \(code(path))"
-      mean = Figure(
+      mean = Estimate(
         best: top.seconds * Self.lowestMeanShare, worst: top.seconds, .seconds, subject, path: path)
     } else if points[0].seconds < top.seconds {
-      mean = Figure(count == 1 ? exactMean : sampledMean(slowestOf: count))
+      mean = Estimate(count == 1 ? exactMean : sampledMean(slowestOf: count))
     }
-    return Time(mean: mean.citing(source), tail: Figure(tail).citing(source))
+    return Time(mean: mean.citing(source), tail: Estimate(tail).citing(source))
   }
 
   /// Returns a quantile of the time that the slowest of `count` calls takes, extrapolating the
   /// curve if necessary.
-  func quantile(_ quantile: Double, slowestOf count: Double) -> Figure {
+  func quantile(_ quantile: Double, slowestOf count: Double) -> Estimate {
     let score = Self.score(quantile, slowestOf: count)
     let top = points[points.count - 1]
     if points.count == 1, score < top.score { return time().mean }
-    let value = Figure(seconds(atScore: score)).citing(source)
+    let value = Estimate(seconds(atScore: score)).citing(source)
     guard points.count > 1, score > top.score + 0.01 else { return value }
     return value.assuming("\(code(path)) is log-normal beyond its highest percentile")
   }
@@ -101,8 +101,8 @@ struct TimeCurve {
 
 /// The mean and the p99 of a duration, in seconds. Both are zero if the duration is unknown.
 struct Time {
-  var mean = Figure.zero
-  var tail = Figure.zero
+  var mean = Estimate.zero
+  var tail = Estimate.zero
 
   var isKnown: Bool { !tail.isZero }
 
@@ -110,7 +110,7 @@ struct Time {
   /// add like standard deviations.
   static func + (left: Time, right: Time) -> Time {
     let mean = left.mean + right.mean
-    func tail(_ bound: (Figure) -> Double) -> Double {
+    func tail(_ bound: (Estimate) -> Double) -> Double {
       let (a, b) = (bound(left.tail) - bound(left.mean), bound(right.tail) - bound(right.mean))
       guard a > 0, b > 0 else {
         return max(bound(left.tail) + bound(right.mean), bound(left.mean) + bound(right.tail))

@@ -8,10 +8,10 @@ extension Worksheet {
     /// The operation that enqueues the messages, or `nil` if the consumer declares the burst.
     let publisher: OperationNode?
     let consumer: OperationNode
-    let size: Figure
-    let time: Figure
+    let size: Estimate
+    let time: Estimate
 
-    var work: Figure { size * time }
+    var work: Estimate { size * time }
   }
 
   /// The most calls and consumers through which a burst is followed.
@@ -19,14 +19,17 @@ extension Worksheet {
 
   /// Returns for each event the largest number of messages that one publisher enqueues at once. A
   /// burst passes through callees, and through consumers whose throughput has no known limit.
-  func findEventBursts() -> [String: (publisher: OperationNode?, size: Figure)] {
-    var largest: [String: (publisher: OperationNode?, size: Figure)] = [:]
+  func findEventBursts() -> [String: (publisher: OperationNode?, size: Estimate)] {
+    var largest: [String: (publisher: OperationNode?, size: Estimate)] = [:]
     var reached: [String: Double] = [:]
     var queue = graph.operations.map {
-      (operation: $0, count: Figure($0.value.burst, "burst") ?? model.itemsPerRun(of: $0), hops: 0)
+      (
+        operation: $0, count: Estimate($0.value.burst, "burst") ?? model.itemsPerRun(of: $0),
+        hops: 0
+      )
     }[...]
     while let (operation, count, hops) = queue.popFirst() {
-      func pass(_ size: Figure, to next: OperationNode) {
+      func pass(_ size: Estimate, to next: OperationNode) {
         guard hops < Self.hopLimit, next.value.burst == nil, size.low > reached[next.name] ?? 1
         else { return }
         reached[next.name] = size.low
@@ -51,9 +54,9 @@ extension Worksheet {
 
   /// Returns the operation's own burst, or else the largest burst of the events.
   func burst(of operation: OperationNode, from links: [OperationPlan.Consumption])
-    -> (publisher: OperationNode?, size: Figure)?
+    -> (publisher: OperationNode?, size: Estimate)?
   {
-    if let own = Figure(operation.value.burst, "burst") { return (nil, own) }
+    if let own = Estimate(operation.value.burst, "burst") { return (nil, own) }
     return links.compactMap { eventBursts[$0.event] }.max { $0.size.low < $1.size.low }
   }
 
@@ -86,20 +89,20 @@ extension Worksheet {
       bursts[[service.name, broker.name]]?.first { $0.consumer !== operation }.map { (broker, $0) }
     }
     guard !ahead.isEmpty else { return }
-    guard let concurrency = Figure(service.value.concurrency, "concurrency") else {
+    guard let concurrency = Estimate(service.value.concurrency, "concurrency") else {
       return skip(.burstWait, operation, needs: "concurrency")
     }
     guard let instances = model.instances(of: service, .peak) else {
       return skip(.burstWait, operation, needs: "instances")
     }
     let workers = instances * model.processes(of: service) * concurrency
-    let limit = Figure(
+    let limit = Estimate(
       target.value.inSeconds, required.latency == nil ? "deadline" : "latency", at: target.span)
     add(.burstWait, operation) { _ in
       ahead.map { broker, burst in
         let wait = (burst.work / workers).assuming(
           "\(code(broker.name)) delivers messages in order of arrival, without priorities")
-        let fitting = roundedDown(Figure.quotient(limit.low * workers.high, burst.time.low))
+        let fitting = roundedDown(Estimate.quotient(limit.low * workers.high, burst.time.low))
         let sender = burst.publisher.map { code($0.name) }
         let throttle = "have \(sender ?? "the publishers") enqueue at most \(Unit.number(fitting)) "
         return Budget(

@@ -9,15 +9,15 @@ extension Worksheet {
     let operation: OperationNode
     let store: StoreNode
     let item: DataNode
-    let rate: Figure
-    let size: Figure
+    let rate: Estimate
+    let size: Estimate
     let isWrite: Bool
     /// Whether a queue can hold it back during a peak.
     var canWait = false
 
     var isFromAnyReplica: Bool { !isWrite && operation.access(to: store).read.isSentToReplica }
 
-    func add(_ share: Figure, to sum: inout Sum) {
+    func add(_ share: Estimate, to sum: inout Sum) {
       sum.add(
         rate * size * share,
         "\(Unit.perSecond.text(rate.low)) × \(Unit.bytes.text(size.low))\(times(share)) "
@@ -37,9 +37,9 @@ extension Worksheet {
     var all: [Transfer] = []
     func add(
       _ item: DataNode?, _ store: StoreNode?, isWrite: Bool, canWait: Bool = false,
-      _ rate: @autoclosure () -> Figure
+      _ rate: @autoclosure () -> Estimate
     ) {
-      guard let item, let size = Figure(item.value.itemSize, "item_size"), let store,
+      guard let item, let size = Estimate(item.value.itemSize, "item_size"), let store,
         !store.isInProcess
       else { return }
       all.append(
@@ -48,7 +48,7 @@ extension Worksheet {
           size: size / item.compression,
           isWrite: isWrite, canWait: canWait))
     }
-    func rate(_ access: OperationPlan.ItemAccess) -> Figure {
+    func rate(_ access: OperationPlan.ItemAccess) -> Estimate {
       model.runs(of: operation, .peak) * model.rows(access.rows, of: operation)
     }
     // An aggregate, a state test and a partial update move less than the item.
@@ -94,8 +94,9 @@ extension Worksheet {
     let stated = store.run.limits.values.first { $0.of?.value == "bandwidth" }
     let assumed = graph.defaults.nodeBandwidth
     let limit =
-      Figure(stated?.at, "limits")
-      ?? Figure(assumed).assuming("one node transfers at most \(Unit.bytesPerSecond.text(assumed))")
+      Estimate(stated?.at, "limits")
+      ?? Estimate(assumed).assuming(
+        "one node transfers at most \(Unit.bytesPerSecond.text(assumed))")
     add(.bandwidth, store) { _ in
       [true, false].compactMap { isWrite in
         var sum = Sum()
@@ -103,7 +104,7 @@ extension Worksheet {
           transfer.add(shareOfBusiestNode(transfer), to: &sum)
         }
         let (demand, terms) = sum.result(.bytesPerSecond)
-        let needed = Figure.quotient(demand.low, limit.high)
+        let needed = Estimate.quotient(demand.low, limit.high)
         guard stated != nil || needed >= Budget.tightFrom else { return nil }
         return Budget(
           kind: .bandwidth, subject: store, demand: demand, limit: limit, unit: .bytesPerSecond,
@@ -119,7 +120,7 @@ extension Worksheet {
   }
 
   /// The least share of a transfer that one node must take. It is zero if the nodes are unknown.
-  private func shareOfBusiestNode(_ transfer: Transfer) -> Figure {
+  private func shareOfBusiestNode(_ transfer: Transfer) -> Estimate {
     let store = transfer.store
     let isDistributed =
       !store.hasOneWriter || store.isCache || store.provided.has(.partLeaders)
@@ -131,7 +132,7 @@ extension Worksheet {
     let even = 1 / (isDistributed || transfer.isFromAnyReplica ? nodes * shards : shards)
     let hottest =
       (transfer.item.hottestShare ?? .zero) * (transfer.isFromAnyReplica ? 1 / nodes : 1)
-    return Figure(even).raised(to: hottest) * (1 / model.deployments(of: store))
+    return Estimate(even).raised(to: hottest) * (1 / model.deployments(of: store))
   }
 
   // MARK: Links
@@ -141,7 +142,7 @@ extension Worksheet {
       $0.bandwidth != nil
     }
     guard !links.isEmpty else { return }
-    var loads: [[String]: [(transfer: Transfer, share: Figure)]] = [:]
+    var loads: [[String]: [(transfer: Transfer, share: Estimate)]] = [:]
     for transfer in transfers {
       for (ends, share) in crossings(of: transfer) {
         loads[ends, default: []].append((transfer, share))
@@ -151,7 +152,7 @@ extension Worksheet {
     for link in links {
       let ends = [link.between.first.value.region, link.between.second.value.region]
       for ends in [ends, ends.reversed()] {
-        guard let limit = Figure(link.bandwidth, "bandwidth"), let own = loads[ends] else {
+        guard let limit = Estimate(link.bandwidth, "bandwidth"), let own = loads[ends] else {
           continue
         }
         // Each of several alike sites has its own link.
@@ -181,21 +182,21 @@ extension Worksheet {
 
   /// The pairs of regions between which a transfer moves, from the sender to the receiver, each with its
   /// share. Requests are assumed to start evenly in the operation's regions.
-  private func crossings(of transfer: Transfer) -> [(ends: [String], share: Figure)] {
+  private func crossings(of transfer: Transfer) -> [(ends: [String], share: Estimate)] {
     let store = transfer.store
     let copies = unique(store.nodes.holders.map(\.place.region))
     let origins = transfer.operation.regions
     guard let home = store.nodes.leader?.region ?? copies.first else { return [] }
     // What can wait for the end of a peak needs only the average bandwidth.
     let deferred =
-      dailyShare(of: transfer.operation).map { Figure($0) }
+      dailyShare(of: transfer.operation).map { Estimate($0) }
       ?? (model.scale?.peakDuration == nil ? .one : averageShare)
     let isLocal =
       !store.hasOneWriter || store.value.per != nil || transfer.isFromAnyReplica
       || transfer.item.value.home != nil
     return (origins.isEmpty ? [home] : origins).flatMap {
-      origin -> [(ends: [String], share: Figure)] in
-      let share = Figure(1 / Double(max(1, origins.count)))
+      origin -> [(ends: [String], share: Estimate)] in
+      let share = Estimate(1 / Double(max(1, origins.count)))
       let server = isLocal && copies.contains(origin) ? origin : home
       let request = (
         ends: transfer.isWrite ? [origin, server] : [server, origin],

@@ -12,9 +12,9 @@ extension Worksheet {
   /// The connections that one service opens to a store when it is fully scaled out.
   private struct Client {
     let service: ServiceNode
-    let instances: Figure
-    let processes: Figure
-    let pool: Figure
+    let instances: Estimate
+    let processes: Estimate
+    let pool: Estimate
 
     var total: Double { instances.low * processes.low * pool.low }
   }
@@ -63,7 +63,7 @@ extension Worksheet {
   /// Returns the total connections of all clients, the calculation as text, and the changes that
   /// would reduce the total to a given number.
   private func connections(to store: StoreNode, _ scenario: Budget.Scenario)
-    -> (demand: Figure, text: String, shrinking: (Double) -> [String])
+    -> (demand: Estimate, text: String, shrinking: (Double) -> [String])
   {
     let clients = clients(of: store, scenario)
     var sum = Sum()
@@ -104,7 +104,7 @@ extension Worksheet {
         guard let store = graph.store(entry.name),
           let instances = model.instances(of: service, scenario)
         else { return nil }
-        let size = Figure(entry.value.total, "pools", at: entry.span)
+        let size = Estimate(entry.value.total, "pools", at: entry.span)
         let (busy, terms) = busyConnections(to: store, of: users[store.name] ?? [], scenario)
         let processes = instances * model.processes(of: service)
         let limit = processes * size
@@ -152,12 +152,12 @@ extension Worksheet {
   /// Returns the mean number of connections in use, according to Little's law.
   private func busyConnections(
     to store: StoreNode, of operations: [OperationNode], _ scenario: Budget.Scenario
-  ) -> (total: Figure, text: String) {
+  ) -> (total: Estimate, text: String) {
     var sum = Sum()
     for operation in operations {
       let plan = model.plan(of: operation)
       var rate = model.executions(of: operation, scenario)
-      let time: Figure
+      let time: Estimate
       if let lock = model.lock(of: operation), lock.store === store, lock.value.scope != nil {
         // An operation that holds a database lock keeps its connection for the whole run.
         time = plan.duration.mean
@@ -192,14 +192,14 @@ extension Worksheet {
       let instances =
         model.instances(of: service, scenario)
         ?? (range == nil
-          ? Figure(1) + Figure(missing: service.path("instances"))
-          : Figure(
+          ? Estimate(1) + Estimate(missing: service.path("instances"))
+          : Estimate(
             best: Double(range?.min ?? 1), worst: .infinity, nil,
             "the maximum number of \(name) instances", path: service.path("instances.max")))
       // If no pool is specified at all, the store may be used without persistent connections.
       let pool =
-        service.value.pools[store.name].map { Figure($0.value.total, "pools", at: $0.span) }
-        ?? Figure(
+        service.value.pools[store.name].map { Estimate($0.value.total, "pools", at: $0.span) }
+        ?? Estimate(
           best: pooled.isEmpty ? 0 : 1, worst: Self.commonPoolSize, .count,
           "the size of the \(code(store.name)) pool in \(name)", path: service.path("pools"))
       return Client(
@@ -241,7 +241,7 @@ extension Worksheet {
     if product?.value.inputs.isEmpty == false { return product }
     for entry in store.run.limits.values {
       guard ["connections", "max_connections"].contains(entry.of?.value.lowercased()),
-        case .count? = entry.at?.value, let value = Figure(entry.at, "limits")
+        case .count? = entry.at?.value, let value = Estimate(entry.at, "limits")
       else { continue }
       return LoadModel.Limit(value: value, note: "from \(code("limits"))", setting: nil)
     }
@@ -258,8 +258,8 @@ extension Worksheet {
   private struct PoolerLimits {
     let isSessionMode: Bool
     /// The number of connections that the pooler opens to the server.
-    let size: Figure?
-    let clients: Figure
+    let size: Estimate?
+    let clients: Estimate
   }
 
   private func pooler(of store: StoreNode) -> PoolerLimits? {
@@ -272,9 +272,9 @@ extension Worksheet {
     // The default pool size applies to each combination of user and database, so it is only a lower
     // bound on the total.
     let size =
-      Figure(stated?.size, "size")
+      Estimate(stated?.size, "size")
       ?? defaults?.size.map {
-        Figure(
+        Estimate(
           best: .infinity, worst: Double($0), .count, "the size of \(name)",
           path: store.path("pooler.size"))
       }
@@ -283,14 +283,14 @@ extension Worksheet {
       }
       ?? model.limit(.poolerSize, of: store)?.value
     let clients =
-      Figure(stated?.maxClients, "max_clients")
+      Estimate(stated?.maxClients, "max_clients")
       ?? defaults?.maxClients.map {
-        Figure(Double($0)).assuming("\(name) uses its default client limit")
+        Estimate(Double($0)).assuming("\(name) uses its default client limit")
       }
       ?? model.limit(.poolerClients, of: store)?.value
       ?? (defaults != nil
         ? .unlimited
-        : Figure(
+        : Estimate(
           best: .infinity, worst: Self.fewestPoolerClients, .count, "the client limit of \(name)",
           path: store.path("pooler.max_clients")))
     let mode = stated?.mode?.value.rawValue ?? defaults?.mode
@@ -318,7 +318,7 @@ extension Worksheet {
       ]
     }
     guard let size = pooler.size else { return skip(.connections, store, needs: "pooler.size") }
-    if let stated = Figure(store.value.pooler?.value.size, "size"),
+    if let stated = Estimate(store.value.pooler?.value.size, "size"),
       let limit = connectionLimit(of: store)
     {
       // The pooler opens no more server connections than it has clients.

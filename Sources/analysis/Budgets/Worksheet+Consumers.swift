@@ -32,7 +32,7 @@ extension Worksheet {
     let flow = model.flow(.peak)
     var arrivals = flow.rate(of: operation)
     if operation.value.rate != nil, flow.inflow(of: operation).low > arrivals.high {
-      arrivals = Figure(
+      arrivals = Estimate(
         best: arrivals.low, worst: flow.inflow(of: operation).low, .perSecond,
         "the rate of the events that \(code(operation.name)) must process",
         path: operation.path("rate")
@@ -48,7 +48,7 @@ extension Worksheet {
       let demand = arrivals * model.attempts(of: operation, scenario)
       let limit = lanes / time
       let faster =
-        "reduce the mean duration to \(Unit.seconds.text(Figure.quotient(lanes.high, demand.low)))"
+        "reduce the mean duration to \(Unit.seconds.text(Estimate.quotient(lanes.high, demand.low)))"
       var budget = Budget(
         kind: .consumerThroughput, subject: operation, demand: demand, limit: limit,
         unit: .perSecond,
@@ -74,14 +74,14 @@ extension Worksheet {
   /// Returns the number of messages that can be processed concurrently, the calculation as text,
   /// and the changes that would raise it to a given number. Returns `nil` if no limit is known.
   func parallelism(of operation: OperationNode, _ scenario: Budget.Scenario)
-    -> (Figure, String, (Double) -> [String])?
+    -> (Estimate, String, (Double) -> [String])?
   {
-    var workers = Figure.unlimited
+    var workers = Estimate.unlimited
     var workersText = ""
     if let service = operation.service, let instances = model.instances(of: service, scenario) {
       let concurrency =
-        Figure(service.value.concurrency, "concurrency")
-        ?? Figure(
+        Estimate(service.value.concurrency, "concurrency")
+        ?? Estimate(
           best: .infinity, worst: 1, .count, "the concurrency of \(code(service.name))",
           path: service.path("concurrency"))
       workers = instances * model.processes(of: service) * concurrency
@@ -92,7 +92,7 @@ extension Worksheet {
     let orders = operation.consumes.map {
       orderedLanes(of: operation, $0.entry.value, from: $0.store)
     }
-    let lanes = orders.reduce(Figure.zero) { $0 + $1.lanes }
+    let lanes = orders.reduce(Estimate.zero) { $0 + $1.lanes }
     let total = workers.capped(at: lanes)
     guard total.low.isFinite else { return nil }
     let isByOrder = lanes.high <= workers.high
@@ -117,10 +117,12 @@ extension Worksheet {
   /// partition or per key.
   private func orderedLanes(
     of operation: OperationNode, _ consumption: Consumption, from broker: StoreNode?
-  ) -> (lanes: Figure, text: String, change: String) {
+  ) -> (lanes: Estimate, text: String, change: String) {
     let byKey = "order messages by key, and raise the number of keys in progress to"
     if let ordering = consumption.ordering, ordering.value == .total {
-      return (Figure(1, "ordering", at: ordering.span), "1 message at a time (total order)", byKey)
+      return (
+        Estimate(1, "ordering", at: ordering.span), "1 message at a time (total order)", byKey
+      )
     }
     guard let broker else { return (.unlimited, "", byKey) }
     let isPartitioned = operation.effectiveStore(broker).isPartitionedLog
@@ -147,7 +149,7 @@ extension Worksheet {
     let brokers = unique(operation.consumes.compactMap(\.store))
     let bounds = brokers.compactMap { broker in queueBound(of: broker).map { (broker, $0) } }
     guard Budget.exceeds(budget.utilization) else { return false }
-    guard let peak = Figure(model.scale?.peakDuration, "peak_duration") else {
+    guard let peak = Estimate(model.scale?.peakDuration, "peak_duration") else {
       for (broker, _) in bounds where isPeak { skip(.backlog, broker, needs: "peak_duration") }
       return false
     }
@@ -192,9 +194,9 @@ extension Worksheet {
     return overflows
   }
 
-  private func queueBound(of broker: StoreNode) -> Figure? {
+  private func queueBound(of broker: StoreNode) -> Estimate? {
     if let bound = broker.run.queue?.value.bound, case .atMost = bound.value.bound {
-      return Figure(bound, "bound")
+      return Estimate(bound, "bound")
     }
     return model.limit(.queueLength, of: broker).flatMap { $0.value.low.isFinite ? $0.value : nil }
   }
@@ -206,7 +208,7 @@ extension Worksheet {
     of operation: OperationNode, _ consumption: Consumption, _ store: StoreNode
   ) -> LoadModel.Limit? {
     let key = "visibility_timeout"
-    return Figure(consumption.visibilityTimeout, key).map {
+    return Estimate(consumption.visibilityTimeout, key).map {
       LoadModel.Limit(value: $0, note: code(key), setting: key)
     } ?? model.limit(.processingDeadline, of: store, for: operation)
   }
@@ -222,7 +224,7 @@ extension Worksheet {
   /// queues deliver a delayed message immediately, and the worker holds it unacknowledged during
   /// the delay.
   private func delay(
-    of operation: OperationNode, _ consumption: Consumption, _ store: StoreNode, _ delay: Figure
+    of operation: OperationNode, _ consumption: Consumption, _ store: StoreNode, _ delay: Estimate
   ) -> Budget? {
     guard store.delayedMessageDeadline(for: operation) != nil,
       let limit = deadlineLimit(of: operation, consumption, store)
@@ -254,7 +256,7 @@ extension Worksheet {
       batch = .one
     } else if !broker.isPartitionedLog, let concurrency = operation.service?.value.concurrency {
       let subject = "the number of messages in a batch that \(name) processes sequentially"
-      batch = Figure(
+      batch = Estimate(
         best: roundedUp(batch.low / Double(concurrency.value)), worst: batch.high, nil, subject,
         path: operation.path("duration_per")
       ).citing(batch)
@@ -264,7 +266,7 @@ extension Worksheet {
     let others =
       batch.high == 1
       ? duration.mean
-      : Figure(
+      : Estimate(
         best: duration.mean.low, worst: duration.tail.high, .seconds,
         "the mean time per message in the slowest batch of \(name)",
         path: operation.path("duration")

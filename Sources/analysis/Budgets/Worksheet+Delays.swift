@@ -5,7 +5,7 @@ import SystemModel
 extension Worksheet {
   /// One term of a deadline's sum.
   struct Delay {
-    let time: Figure
+    let time: Estimate
     /// A noun phrase.
     let cause: String
     /// An imperative phrase.
@@ -30,11 +30,11 @@ extension Worksheet {
   }
 
   /// The item that expires first among those that a consumer's publishers hand over to it.
-  func expiring(for operation: OperationNode) -> (item: DataNode, time: Figure)? {
+  func expiring(for operation: OperationNode) -> (item: DataNode, time: Estimate)? {
     guard !operation.consumes.isEmpty else { return nil }
     let used = operation.plan.reads + operation.plan.writes.filter { !$0.states.isEmpty }
-    return used.compactMap { access -> (item: DataNode, time: Figure)? in
-      guard let time = Figure(access.item.value.expiresAfter, "expires_after"),
+    return used.compactMap { access -> (item: DataNode, time: Estimate)? in
+      guard let time = Estimate(access.item.value.expiresAfter, "expires_after"),
         access.item.value.derivedFrom.isEmpty,
         access.item.writers.contains(where: { writer in
           writer.publishes.contains { own in operation.consumes.contains { $0.event == own.event } }
@@ -80,7 +80,7 @@ extension Worksheet {
     }
     return links.compactMap { link in
       let (first, second) = (link.between.first.value.region, link.between.second.value.region)
-      guard let time = Figure(link.outage, "outage"),
+      guard let time = Estimate(link.outage, "outage"),
         hops.contains(where: { from, to in
           from.isDisjoint(with: to)
             && (from.contains(first) && to.contains(second)
@@ -100,7 +100,7 @@ extension Worksheet {
       else { return nil }
       let name = code(store.name)
       return Delay(
-        time: Figure(store.value.failover?.value.timeout, "timeout") ?? Figure(time.inSeconds),
+        time: Estimate(store.value.failover?.value.timeout, "timeout") ?? Estimate(time.inSeconds),
         cause: "a failover of \(name)", change: "shorten the failover of \(name)")
     }
   }
@@ -114,7 +114,7 @@ extension Worksheet {
         (lock?.value.lease?.value.timeToLive, "\(lock?.name ?? "").lease"),
       ] + operation.consumes.map { ($0.entry.value.visibilityTimeout, "visibility_timeout") }
     return timers.compactMap { time, key in
-      Figure(time, key).map { Delay(time: $0, cause: code(key), change: "reduce \(code(key))") }
+      Estimate(time, key).map { Delay(time: $0, cause: code(key), change: "reduce \(code(key))") }
     }
   }
 }

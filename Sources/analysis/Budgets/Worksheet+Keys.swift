@@ -7,7 +7,7 @@ struct HotKey {
   let item: DataNode
   let store: StoreNode
   /// The fraction of the data item's traffic that goes to this key.
-  let share: Figure
+  let share: Estimate
   let operations: [OperationNode]
 
   func spreading(_ utilization: Double) -> String {
@@ -17,9 +17,9 @@ struct HotKey {
 
 extension DataNode {
   /// The busiest key's share of the traffic. If the spec omits it, it is at least an even share.
-  package var hottestShare: Figure? {
-    if let stated = Figure(value.hottestKey, "hottest_key") { return stated }
-    guard let count = Figure(value.items, "items"), count.low > 0 else { return nil }
+  package var hottestShare: Estimate? {
+    if let stated = Estimate(value.hottestKey, "hottest_key") { return stated }
+    guard let count = Estimate(value.items, "items"), count.low > 0 else { return nil }
     return count.low == 1
       ? count : (.one / count).assuming("requests are spread evenly over the \(code(name)) items")
   }
@@ -51,10 +51,10 @@ extension Worksheet {
 
   /// Returns the number of times that one run accesses the key.
   func hits(_ access: RequestPlan.Access, of operation: OperationNode, _ key: HotKey)
-    -> Figure
+    -> Estimate
   {
     let batch = model.batchSize(of: operation)
-    guard access.isWrite, let rows = Figure(access.rows.stated, "rows") else {
+    guard access.isWrite, let rows = Estimate(access.rows.stated, "rows") else {
       return batch * key.share
     }
     // The rows of a run are distinct, so an update reaches the key at most once.
@@ -66,10 +66,10 @@ extension Worksheet {
     func limit(_ names: LimitName...) -> LoadModel.Limit? {
       names.lazy.compactMap { self.model.limit($0, of: key.store) }.first
     }
-    let size = Figure(key.item.value.itemSize, "item_size")
+    let size = Estimate(key.item.value.itemSize, "item_size")
     var budgets: [Budget] = []
     func add(
-      _ limit: LoadModel.Limit?, isWrite: Bool, _ unit: Unit, cost: (_ rows: Figure) -> Figure,
+      _ limit: LoadModel.Limit?, isWrite: Bool, _ unit: Unit, cost: (_ rows: Estimate) -> Estimate,
       _ noun: String
     ) {
       guard let limit else { return }
@@ -79,9 +79,9 @@ extension Worksheet {
           kind: .hotKey, subject: key.item, demand: demand, limit: limit.value, unit: unit,
           sum: "\(terms) = \(unit.text(demand.low)) of \(noun) to one key; the limit is "
             + described(limit, unit),
-          fix: sentence([key.spreading(Figure.quotient(demand.low, limit.value.high))])))
+          fix: sentence([key.spreading(Estimate.quotient(demand.low, limit.value.high))])))
     }
-    func units(_ name: LimitName) -> (Figure) -> Figure {
+    func units(_ name: LimitName) -> (Estimate) -> Estimate {
       guard let size, let unit = limit(name)?.value.low else { return { _ in .one } }
       return { rows in (size * rows).map { max(1, roundedUp($0 / unit)) } }
     }
@@ -100,13 +100,13 @@ extension Worksheet {
   /// Returns the rate of reads or writes to the key, in the units that the product uses for its
   /// limits.
   private func requests(
-    _ key: HotKey, _ isWrite: Bool, _ cost: (_ rows: Figure) -> Figure, _ unit: Unit,
+    _ key: HotKey, _ isWrite: Bool, _ cost: (_ rows: Estimate) -> Estimate, _ unit: Unit,
     _ limit: LoadModel.Limit,
     _ scenario: Budget.Scenario
   ) -> Sum {
     var sum = Sum()
     let deployments = model.deployments(of: key.store)
-    func add(_ operation: OperationNode, _ rate: Figure, _ share: Figure, _ cost: Figure) {
+    func add(_ operation: OperationNode, _ rate: Estimate, _ share: Estimate, _ cost: Estimate) {
       let each =
         unit == .bytesPerSecond
         ? " × \(Unit.bytes.text(cost.low))" : cost.low == 1 ? "" : " × \(counted(cost.low, "unit"))"
@@ -129,7 +129,7 @@ extension Worksheet {
           && !(coalesces && access.misses != nil)
         {
           let rate = model.runs(of: operation, scenario) * model.share(access.misses, scenario)
-          let rows = isWrite ? nil : Figure(access.rows.stated, "rows")
+          let rows = isWrite ? nil : Estimate(access.rows.stated, "rows")
           let each = cost((rows ?? .one) / (rows == nil ? .one : model.batchSize(of: operation)))
           let factor = part.transaction == nil ? .one : surcharge ?? .one
           add(
@@ -153,11 +153,11 @@ extension Worksheet {
   func addStreamThroughput(of store: StoreNode) {
     guard !store.writers.isEmpty else { return }
     let shards = model.partitions(of: store)
-    func total(_ name: LimitName) -> Figure? {
+    func total(_ name: LimitName) -> Estimate? {
       shards.flatMap { shards in model.limit(name, of: store).map { $0.value * shards } }
     }
     let fixed = store.provided[.rateLimit].flatMap { Double($0) }.flatMap {
-      $0 > 0 ? Figure($0) : nil
+      $0 > 0 ? Estimate($0) : nil
     }
     let (messages, bytes) = (total(.shardWrites) ?? fixed, total(.shardWriteBytes))
     guard let messages else { return }
@@ -166,11 +166,11 @@ extension Worksheet {
       let written = store.data.flatMap { item in
         item.writers.filter { !$0.publishes.contains { $0.store === store } }
           .map {
-            ($0, model.executions(of: $0, scenario), Figure(item.value.itemSize, "item_size"))
+            ($0, model.executions(of: $0, scenario), Estimate(item.value.itemSize, "item_size"))
           }
       }
       let published = publications(to: store, scenario).map {
-        ($0, $1, Figure(payload(of: $0, in: store)?.value.itemSize, "item_size"))
+        ($0, $1, Estimate(payload(of: $0, in: store)?.value.itemSize, "item_size"))
       }
       for (operation, rate, size) in written + published {
         let (shown, name) = (Unit.perSecond.text(rate.low), code(operation.name))
@@ -182,7 +182,7 @@ extension Worksheet {
         guard let limit = limit.map({ $0 * model.deployments(of: store) }) else { return nil }
         let (demand, terms) = sum.result(unit)
         let perShard = total(.shardWrites) == nil ? nil : shards?.low
-        let needed = perShard.map { withHeadroom($0 * Figure.quotient(demand.low, limit.high)) }
+        let needed = perShard.map { withHeadroom($0 * Estimate.quotient(demand.low, limit.high)) }
         return Budget(
           kind: .hotKey, subject: store, demand: demand, limit: limit, unit: unit,
           sum: "\(terms) = \(unit.text(demand.low)); the limit is \(unit.text(limit.high))"
@@ -195,7 +195,7 @@ extension Worksheet {
 
   /// The messages per second that each operation publishes to a broker.
   private func publications(to store: StoreNode, _ scenario: Budget.Scenario)
-    -> [(OperationNode, Figure)]
+    -> [(OperationNode, Estimate)]
   {
     // Retries do not publish additional events.
     let flow = model.flow(scenario == .retries ? .peak : scenario)

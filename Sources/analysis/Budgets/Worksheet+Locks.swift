@@ -13,7 +13,7 @@ extension Worksheet {
   /// the maximum rate is the reciprocal of the lock time.
   func lockedRow(_ key: HotKey, _ scenario: Budget.Scenario) -> [Budget] {
     var runs = Sum()
-    var locked = Figure.zero
+    var locked = Estimate.zero
     var noun = "write"
     for operation in key.operations {
       let own = model.plan(of: operation).accesses.filter { $0.item === key.item }
@@ -40,7 +40,7 @@ extension Worksheet {
     }
     let longest = locked.high / demand.high
     let time = locked.with(low: demand.low > 0 ? locked.low / demand.low : longest, high: longest)
-    let limit = Figure.one / time
+    let limit = Estimate.one / time
     return [
       Budget(
         kind: .hotKey, subject: key.item, demand: demand, limit: limit, unit: .perSecond,
@@ -50,17 +50,17 @@ extension Worksheet {
           + Unit.perSecond.text(limit.high),
         fix: sentence([
           key.spreading(locked.low),
-          "hold the lock for less than \(Unit.seconds.text(Figure.quotient(1, demand.low)))",
+          "hold the lock for less than \(Unit.seconds.text(Estimate.quotient(1, demand.low)))",
         ]))
     ]
   }
 
   /// The mean time for which one run keeps others from the row.
   private func lockTime(of operation: OperationNode, _ access: RequestPlan.Access, _ key: HotKey)
-    -> Figure?
+    -> Estimate?
   {
-    func guess(_ range: (best: Double, worst: Double), atLeast worst: Double = 0) -> Figure {
-      Figure(
+    func guess(_ range: (best: Double, worst: Double), atLeast worst: Double = 0) -> Estimate {
+      Estimate(
         best: range.best, worst: max(range.worst, worst), .seconds,
         "the time that \(code(operation.name)) locks the row", path: operation.path("duration"))
     }
@@ -114,14 +114,14 @@ extension Worksheet {
   /// Compares the declared leases and visibility timeouts with the longest that the product accepts.
   func addTimerCap(of store: StoreNode) {
     guard let cap = model.limit(.longestLock, of: store) else { return }
-    var timers: [(time: Figure?, key: String)] = graph.coordination.filter { $0.store === store }
+    var timers: [(time: Estimate?, key: String)] = graph.coordination.filter { $0.store === store }
       .map {
-        (Figure($0.value.lease?.value.timeToLive, "ttl"), "\($0.name).lease")
+        (Estimate($0.value.lease?.value.timeToLive, "ttl"), "\($0.name).lease")
       }
     for operation in store.messaging {
       timers += operation.consumes.filter { $0.store === store }.map {
         (
-          Figure($0.entry.value.visibilityTimeout, "visibility_timeout"),
+          Estimate($0.entry.value.visibilityTimeout, "visibility_timeout"),
           "\(operation.name).consumes.\($0.event).visibility_timeout"
         )
       }

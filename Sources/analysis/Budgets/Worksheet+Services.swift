@@ -9,7 +9,7 @@ extension Worksheet {
   private static let fewestPushes = 10_000.0
 
   func addWorkers(of service: ServiceNode) {
-    guard let concurrency = Figure(service.value.concurrency, "concurrency") else {
+    guard let concurrency = Estimate(service.value.concurrency, "concurrency") else {
       if !service.isExternal, service.operations.contains(where: { $0.value.rate != nil }) {
         skip(.workers, service, needs: "concurrency")
       }
@@ -62,7 +62,7 @@ extension Worksheet {
 
   /// Returns the mean number of requests and messages in progress, according to Little's law.
   private func busyWorkers(of service: ServiceNode, _ scenario: Budget.Scenario)
-    -> (total: Figure, text: String)
+    -> (total: Estimate, text: String)
   {
     var sum = Sum()
     let latency = TimeCurve(service.value.latency?.value, path: service.path("latency"))?.time()
@@ -72,13 +72,13 @@ extension Worksheet {
       if operation.isRequest, operation.value.duration == nil, let latency {
         time = latency.raised(to: time)
       }
-      let rate = time.isZero ? Figure.zero : model.executions(of: operation, scenario)
+      let rate = time.isZero ? Estimate.zero : model.executions(of: operation, scenario)
       sum.add(rate * time, littlesLaw(rate, time, operation))
     }
     // If the service has no operations that handle requests, derive its load from its callers.
     let hasRequests = service.operations.contains(where: \.isRequest)
     for caller in hasRequests ? [] : model.callers(of: service) {
-      let time = latency ?? Figure(missing: service.path("latency"))
+      let time = latency ?? Estimate(missing: service.path("latency"))
       let rate =
         model.executions(of: caller, scenario) * model.calls(from: caller, to: service, scenario)
       sum.add(rate * time, littlesLaw(rate, time, caller))
@@ -124,9 +124,9 @@ extension Worksheet {
     let (demand, terms) = sum.result(.perSecond)
     let spread =
       isForTenant
-      ? Figure.one.assuming("the calls for one tenant go to one destination")
+      ? Estimate.one.assuming("the calls for one tenant go to one destination")
       : destinations(of: service)
-    let limit = Figure(quota.value.perSecond, "rate_limit", at: quota.span) * spread
+    let limit = Estimate(quota.value.perSecond, "rate_limit", at: quota.span) * spread
     let written = quota.value.window == 1 ? "" : " (\(quota.value))"
     let scope =
       isForTenant ? " for the largest tenant's destination" : " for all destinations together"
@@ -145,7 +145,7 @@ extension Worksheet {
     of service: ServiceNode, callers: [OperationNode], _ scenario: Budget.Scenario
   ) -> [Budget] {
     guard let stated = service.value.destinations?.value.concurrency, stated.value != .unbounded,
-      let cap = Figure(stated, "concurrency"),
+      let cap = Estimate(stated, "concurrency"),
       let time = TimeCurve(service.value.latency?.value, path: service.path("latency"))?.time().mean
     else { return [] }
     var sum = Sum()
@@ -168,29 +168,29 @@ extension Worksheet {
     ]
   }
 
-  func destinations(of service: ServiceNode) -> Figure {
-    Figure(service.value.destinations?.value.count, "destinations")?.assuming(
+  func destinations(of service: ServiceNode) -> Estimate {
+    Estimate(service.value.destinations?.value.count, "destinations")?.assuming(
       "calls are spread evenly over the \(code(service.name)) destinations") ?? .one
   }
 
   func addPushes(of service: ServiceNode) {
     let pushing = service.operations.filter { $0.value.pushes != nil }
     guard !pushing.isEmpty else { return }
-    let stated = service.run.limits.values.lazy.compactMap { entry -> Figure? in
+    let stated = service.run.limits.values.lazy.compactMap { entry -> Estimate? in
       guard entry.of?.value == "pushes", case .rate? = entry.at?.value else { return nil }
-      return Figure(entry.at, "limits")
+      return Estimate(entry.at, "limits")
     }.first
     let processes = (model.instances(of: service, .peak) ?? .one) * model.processes(of: service)
     // With multicast or a managed gateway, the number of clients sets no limit.
     let limit =
       stated
-      ?? Figure(
+      ?? Estimate(
         best: .infinity, worst: processes.high * Self.fewestPushes, nil,
         "the rate at which \(code(service.name)) can push messages", path: service.path("limits"))
     var sum = Sum()
     for operation in pushing {
       let rate = model.runs(of: operation, .peak)
-      let clients = Figure(operation.value.pushes, "pushes") ?? .one
+      let clients = Estimate(operation.value.pushes, "pushes") ?? .one
       sum.add(
         rate * clients,
         "\(Unit.perSecond.text(rate.low)) × \(counted(clients.low, "client")) (\(code(operation.name)))"
@@ -211,7 +211,7 @@ extension Worksheet {
 
   /// The highest rate of an operation, averaged over a quota's window.
   private func rate(of operation: OperationNode, over window: Double, _ scenario: Budget.Scenario)
-    -> Figure
+    -> Estimate
   {
     let rate = model.flow(scenario).rate(of: operation)
     if operation.value.rate == nil, let every = operation.period?.value.inSeconds {
@@ -221,7 +221,7 @@ extension Worksheet {
       let isTimed = operation.value.duration != nil || model.itemsPerRun(of: operation).high == 1
       let run =
         (isTimed ? model.duration(of: operation)?.mean : nil)
-        ?? Figure(
+        ?? Estimate(
           best: every, worst: min(every, window), nil, "the duration of \(code(operation.name))",
           path: operation.path("duration"))
       return rate.raised(to: .one / run.map { max($0, window) })
@@ -233,10 +233,10 @@ extension Worksheet {
   }
 
   /// The ratio of the average rate to the peak rate.
-  var averageShare: Figure {
+  var averageShare: Estimate {
     let path = "system.scale.average_load"
-    return Figure(model.scale?.averageLoad, "average_load")
-      ?? Figure(
+    return Estimate(model.scale?.averageLoad, "average_load")
+      ?? Estimate(
         best: Self.lowestAverageShare, worst: 1, .fraction,
         "the average load as a share of the peak", path: path)
   }

@@ -21,15 +21,15 @@ extension Worksheet {
   private static let sizeTolerance = 2.0
 
   /// Returns the time for which a row of the item stays in a store.
-  func lifetime(of item: DataNode, in store: StoreNode?) -> Figure {
-    let own = Figure(item.value.deletedAfter, "expires_after")
-    return (own ?? Figure(item.value.keepFor, "keep_for") ?? .unlimited)
+  func lifetime(of item: DataNode, in store: StoreNode?) -> Estimate {
+    let own = Estimate(item.value.deletedAfter, "expires_after")
+    return (own ?? Estimate(item.value.keepFor, "keep_for") ?? .unlimited)
       .capped(at: store.flatMap { model.limit(.retention, of: $0)?.value } ?? .unlimited)
   }
 
   /// Adds the bytes that the item's writers append in a given time, at their average rates.
-  func addAppends(to item: DataNode, for time: Figure, compressed: Bool, _ sum: inout Sum) {
-    guard let size = Figure(item.value.itemSize, "item_size") else { return }
+  func addAppends(to item: DataNode, for time: Estimate, compressed: Bool, _ sum: inout Sum) {
+    guard let size = Estimate(item.value.itemSize, "item_size") else { return }
     let factor = compressed ? item.compression : .one
     for writer in item.writers where writer.appends(to: item) {
       let isAverage =
@@ -37,7 +37,7 @@ extension Worksheet {
       let rows = model.rows(
         writer.plan.writes.first { $0.item === item }?.rows ?? .unknown, of: writer)
       let share =
-        dailyShare(of: writer).map { Figure.one * $0 } ?? (isAverage ? .one : averageShare)
+        dailyShare(of: writer).map { Estimate.one * $0 } ?? (isAverage ? .one : averageShare)
       let rate = model.runs(of: writer, .peak) * rows * share
       sum.add(
         rate * size * time / factor,
@@ -49,7 +49,7 @@ extension Worksheet {
 
   /// Returns the size that the item reaches within its retention period, or `nil` if it has no such
   /// period or rows are deleted earlier.
-  private func retainedBytes(of item: DataNode) -> (total: Figure, text: String)? {
+  private func retainedBytes(of item: DataNode) -> (total: Estimate, text: String)? {
     guard item.value.itemSize != nil, case let time = lifetime(of: item, in: item.home),
       time.high.isFinite,
       !item.writers.contains(where: { writer in
@@ -63,7 +63,7 @@ extension Worksheet {
   }
 
   /// Returns the item's size before compression.
-  func bytes(of item: DataNode) -> Figure {
+  func bytes(of item: DataNode) -> Estimate {
     item.declaredBytes ?? retainedBytes(of: item)?.total ?? .zero
   }
 
@@ -82,15 +82,15 @@ extension Worksheet {
   }
 
   /// Returns the number of shards, or fewer if the largest tenant alone outgrows an even share.
-  func usableShards(of store: StoreNode) -> Figure {
-    let shards = Figure(store.value.shards, "shards") ?? .one
+  func usableShards(of store: StoreNode) -> Estimate {
+    let shards = Estimate(store.value.shards, "shards") ?? .one
     guard shards.low > 1, !store.provided.has(.splitsItself) else { return shards }
     // Items are weighted by size, and count alike if no size is known.
     let sizes = store.data.map { ($0.declaredBytes?.low ?? 0) / $0.compression.low }
     let total = sizes.reduce(0, +)
-    let share = zip(store.data, sizes).reduce(Figure.zero) { share, entry in
+    let share = zip(store.data, sizes).reduce(Estimate.zero) { share, entry in
       let weight = total > 0 ? entry.1 / total : 1 / Double(sizes.count)
-      return share + (Figure(entry.0.value.largestTenant, "largest_tenant") ?? .zero) * weight
+      return share + (Estimate(entry.0.value.largestTenant, "largest_tenant") ?? .zero) * weight
     }
     return share.isZero ? shards : shards.capped(at: .one / share)
   }
@@ -155,14 +155,17 @@ extension Worksheet {
 
 extension DataNode {
   /// The number of items and the size of one, if the spec gives both.
-  fileprivate var factors: (count: Figure, each: Figure)? {
-    guard let count = Figure(value.items, "items"), let each = Figure(value.itemSize, "item_size")
+  fileprivate var factors: (count: Estimate, each: Estimate)? {
+    guard let count = Estimate(value.items, "items"),
+      let each = Estimate(value.itemSize, "item_size")
     else { return nil }
     return (count, each)
   }
 
   /// The size before compression, if the spec gives it or its factors.
-  var declaredBytes: Figure? { Figure(value.size, "size") ?? factors.map { $0.count * $0.each } }
+  var declaredBytes: Estimate? {
+    Estimate(value.size, "size") ?? factors.map { $0.count * $0.each }
+  }
 
-  var compression: Figure { Figure(value.compression, "compression") ?? .one }
+  var compression: Estimate { Estimate(value.compression, "compression") ?? .one }
 }

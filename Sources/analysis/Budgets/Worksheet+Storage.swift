@@ -26,19 +26,21 @@ extension Worksheet {
       return
     }
     let today = storedBytes(in: store)
-    let growth = model.scale?.growth.map { Figure(max(1, $0.value.perYear), "growth", at: $0.span) }
+    let growth = model.scale?.growth.map {
+      Estimate(max(1, $0.value.perYear), "growth", at: $0.span)
+    }
     var sum = Sum()
     sum.add(
       today * (growth ?? .one),
       Unit.bytes.text(today.low) + (growth.map { " × \(Unit.number($0.low)) in a year" } ?? ""))
     // If an append-only item has no specified size, estimate its growth from its write rate.
     for item in store.data where item.value.size == nil && item.value.items == nil {
-      let kept = Figure(Self.year).capped(at: lifetime(of: item, in: store))
+      let kept = Estimate(Self.year).capped(at: lifetime(of: item, in: store))
       addAppends(to: item, for: kept, compressed: true, &sum)
     }
     let (demand, terms) = sum.result(.bytes)
     let shown = Unit.bytes.text(demand.low)
-    let shards = Figure(store.value.shards, "shards") ?? .one
+    let shards = Estimate(store.value.shards, "shards") ?? .one
     var limit = disk ?? (maximum?.value ?? .unlimited) * shards * model.deployments(of: store)
     var note = disk == nil ? maximum?.note ?? "" : code("disk")
     let usable = usableShards(of: store)
@@ -59,7 +61,7 @@ extension Worksheet {
               : disk == nil
                 ? "split \(code(store.name)) into at least "
                   + counted(
-                    roundedUp(shards.low * Figure.quotient(demand.low, limit.high)), "shard")
+                    roundedUp(shards.low * Estimate.quotient(demand.low, limit.high)), "shard")
                 : "add \(excess) of disk space", "archive \(excess) of data",
           ]))
       ]
@@ -67,9 +69,9 @@ extension Worksheet {
   }
 
   /// Returns the disk space that is available for one copy of the data.
-  private func diskSpace(of store: StoreNode) -> Figure? {
-    guard let disk = Figure(store.value.disk, "disk") else { return nil }
-    let shards = Figure(store.value.shards, "shards") ?? .one
+  private func diskSpace(of store: StoreNode) -> Estimate? {
+    guard let disk = Estimate(store.value.disk, "disk") else { return nil }
+    let shards = Estimate(store.value.shards, "shards") ?? .one
     guard store.provided.has(.splitsItself) || store.provided.has(.partLeaders) else {
       return disk * shards * model.deployments(of: store)
     }
@@ -80,27 +82,27 @@ extension Worksheet {
     return disk * max(1, nodes / max(1, copies))
   }
 
-  private func storedBytes(in store: StoreNode) -> Figure {
-    var total = Figure.zero
+  private func storedBytes(in store: StoreNode) -> Estimate {
+    var total = Estimate.zero
     for item in store.data where !store.isCache || item.isOnlyCached {
       total += (item.declaredBytes ?? .zero) / item.compression
     }
     // If the system has a single store for its data, that store holds all the data, including items
     // that have no specified size.
     if model.homeStores == 1, !store.isCache, store.data.contains(where: { !$0.hasSize }),
-      let whole = Figure(model.scale?.dataSize, "data_size"), whole.low > total.high
+      let whole = Estimate(model.scale?.dataSize, "data_size"), whole.low > total.high
     {
       // The system's size is before compression.
       let saved = store.data.reduce(0) { $0 + ($1.declaredBytes?.low ?? 0) } - total.low
       return whole.map { max($0 - saved, total.low) }
     }
     guard total.isZero, let first = store.data.first else { return total }
-    guard let whole = Figure(model.scale?.dataSize, "data_size"), !store.isCache else {
-      return Figure(missing: first.path("size"))
+    guard let whole = Estimate(model.scale?.dataSize, "data_size"), !store.isCache else {
+      return Estimate(missing: first.path("size"))
     }
     guard model.homeStores > 1 else { return whole }
     let subject = "the size of the data in \(code(store.name))"
-    return Figure(best: 0, worst: whole.high, .bytes, subject, path: first.path("size"))
+    return Estimate(best: 0, worst: whole.high, .bytes, subject, path: first.path("size"))
   }
 
   // MARK: Logs
@@ -149,11 +151,11 @@ extension Worksheet {
     guard let free else { return skip(.logRetention, store, needs: "disk") }
     // Skip a disk that is already full, because the storage budget reports it.
     guard !free.isZero else { return }
-    var written = Figure.zero
+    var written = Estimate.zero
     for item in store.data {
       let size =
-        Figure(item.value.itemSize, "item_size")
-        ?? Figure(
+        Estimate(item.value.itemSize, "item_size")
+        ?? Estimate(
           best: Self.recordSize.best, worst: Self.recordSize.worst, .bytes,
           "the size of one \(code(item.name)) item", path: item.path("item_size"))
       for writer in item.writers { written += model.executions(of: writer, .peak) * size }
@@ -179,8 +181,9 @@ extension Worksheet {
     }
   }
 
-  private func assumedStall(_ range: (best: Double, worst: Double), of store: StoreNode) -> Figure {
-    Figure(
+  private func assumedStall(_ range: (best: Double, worst: Double), of store: StoreNode) -> Estimate
+  {
+    Estimate(
       best: range.best, worst: range.worst, nil,
       "the longest time that a consumer of \(code(store.name)) can be down",
       path: "requirements.recovery_time")
@@ -189,19 +192,19 @@ extension Worksheet {
   /// Returns the longest time for which consumers can be stopped according to the spec, and the
   /// reason for that stall.
   private func specifiedStall(of consumers: [OperationNode], from store: StoreNode)
-    -> (Figure, String)
+    -> (Estimate, String)
   {
-    var longest = (Figure.zero, "")
-    func consider(_ time: Figure?, _ reason: @autoclosure () -> String) {
+    var longest = (Estimate.zero, "")
+    func consider(_ time: Estimate?, _ reason: @autoclosure () -> String) {
       if let time, time.low > longest.0.low { longest = (time, reason()) }
     }
     let shared = graph.description.requirements?.value.recoveryTime
-    if consumers.isEmpty { consider(Figure(shared, "recovery_time"), "recovery may take") }
+    if consumers.isEmpty { consider(Estimate(shared, "recovery_time"), "recovery may take") }
     var regions: Set<String> = []
     for consumer in consumers {
-      consider(Figure(consumer.value.every, "every"), "\(code(consumer.name)) runs every")
+      consider(Estimate(consumer.value.every, "every"), "\(code(consumer.name)) runs every")
       let own = consumer.plan.requirements.recoveryTime
-      consider(Figure(own, "recovery_time"), "\(code(consumer.name)) may be down for")
+      consider(Estimate(own, "recovery_time"), "\(code(consumer.name)) may be down for")
       regions.formUnion(consumer.service?.places.map(\.region) ?? [])
     }
     // A network link matters only if its failure can separate a consumer from the log.
@@ -212,7 +215,7 @@ extension Worksheet {
       guard ends.contains(where: remote.contains),
         homes.isEmpty || ends.contains(where: homes.contains)
       else { continue }
-      consider(Figure(link.outage, "outage"), "the link to a consumer can be down for")
+      consider(Estimate(link.outage, "outage"), "the link to a consumer can be down for")
     }
     return longest
   }

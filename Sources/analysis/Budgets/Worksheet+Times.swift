@@ -11,7 +11,7 @@ extension Worksheet {
 
   func addFanOutLatency(of operation: OperationNode) {
     let value = operation.value
-    let readCount = Figure(operation.plan.readFanOut.stated, "fan_out")
+    let readCount = Estimate(operation.plan.readFanOut.stated, "fan_out")
     guard readCount != nil || operation.plan.calls.contains(where: { $0.fanOut.value != nil })
     else { return }
     guard let targets = operation.plan.requirements.latency?.value.entries else {
@@ -33,7 +33,7 @@ extension Worksheet {
     }
     guard !fans.isEmpty else { return skip(.fanOutLatency, operation, needs: "latency") }
     let hasFallback = value.fallback?.value.isPresent == true
-    let cutoff = (hasFallback ? Figure(value.timeout, "timeout") : nil) ?? .unlimited
+    let cutoff = (hasFallback ? Estimate(value.timeout, "timeout") : nil) ?? .unlimited
     add(.fanOutLatency, operation) { _ in
       targets.flatMap { target in
         fans.map { callee, curve, count in
@@ -41,7 +41,7 @@ extension Worksheet {
           let best = curve.quantile(quantile, slowestOf: count.low)
           let worst = curve.quantile(quantile, slowestOf: count.high)
           let demand = best.citing(count).with(low: best.low, high: worst.high).capped(at: cutoff)
-          let limit = Figure(target.duration.value.inSeconds, "latency", at: target.duration.span)
+          let limit = Estimate(target.duration.value.inSeconds, "latency", at: target.duration.span)
           let single = "p" + Self.percent(Elementary.pow(quantile, 1 / count.low))
           let slo = Unit.seconds.text(limit.low)
           return Budget(
@@ -66,15 +66,16 @@ extension Worksheet {
   }
 
   func addRunTime(of operation: OperationNode) {
-    var limits: [(value: Figure, bound: Budget.Bound, name: String, change: String)] = []
+    var limits: [(value: Estimate, bound: Budget.Bound, name: String, change: String)] = []
     // A poll for due rows takes other rows in each run, so its runs may overlap.
-    if let every = Figure(operation.period, "every"), operation.value.polls?.value.dueWithin == nil
+    if let every = Estimate(operation.period, "every"),
+      operation.value.polls?.value.dueWithin == nil
     {
       limits.append(
         (every, .schedule, "the schedule starts a run every", "lengthen the interval to"))
     }
     if let lock = model.lock(of: operation), let lease = lock.value.lease?.value,
-      lease.renewEvery == nil, let ttl = Figure(lease.timeToLive, "ttl")
+      lease.renewEvery == nil, let ttl = Estimate(lease.timeToLive, "ttl")
     {
       let name = code(lock.name)
       limits.append(
@@ -84,14 +85,14 @@ extension Worksheet {
         ))
     }
     let platforms =
-      [Figure(operation.service?.value.maxRunTime, "max_run_time")]
+      [Estimate(operation.service?.value.maxRunTime, "max_run_time")]
       + operation.consumes.map { $0.store.flatMap { model.limit(.runTime, of: $0)?.value } }
     for case let most? in platforms {
       limits.append((most, .platform, "the platform stops it after", "use a platform that allows"))
     }
     // The shutdown grace period does not limit a durable workflow, which resumes after a restart.
     // With a `shutdown_delay`, the service's shutdown margin covers the comparison.
-    if let grace = Figure(operation.service?.value.shutdownGrace, "shutdown_grace"),
+    if let grace = Estimate(operation.service?.value.shutdownGrace, "shutdown_grace"),
       operation.value.progress?.value != .durable,
       (operation.service?.value.shutdownDelay?.value ?? .zero) == .zero
         || operation.value.duration == nil
@@ -129,14 +130,14 @@ extension Worksheet {
     let hasKey =
       operation.plan.idempotencyKey.value != nil
       || operation.plan.steps.contains { $0.idempotencyKey.value != nil }
-    var windows: [(owner: Node, value: Figure, bound: Budget.Bound)] = []
+    var windows: [(owner: Node, value: Estimate, bound: Budget.Bound)] = []
     var isUnspecified = false
     for step in operation.plan.steps {
-      guard let window = Figure(step.key?.window, "window") else { continue }
+      guard let window = Estimate(step.key?.window, "window") else { continue }
       windows.append((operation, window, .ownKeys))
     }
     for service in unique(operation.plan.steps.flatMap(\.effectCalls)) {
-      if let window = Figure(service.value.idempotencyWindow, "idempotency_window") {
+      if let window = Estimate(service.value.idempotencyWindow, "idempotency_window") {
         windows.append((service, window, .callee))
       } else if hasKey, service.value.idempotencyKeys?.value == true {
         isUnspecified = true
@@ -147,7 +148,7 @@ extension Worksheet {
         guard let text = operation.effectiveStore(broker).provided[.dedupWindow],
           let window = SettingType.duration(text)?.inSeconds, window > 0
         else { continue }
-        windows.append((broker, Figure(window), .broker))
+        windows.append((broker, Estimate(window), .broker))
       }
     }
     guard !windows.isEmpty else {
@@ -169,19 +170,19 @@ extension Worksheet {
   }
 
   /// Returns the time from the first attempt to the last possible attempt.
-  func retrySpan(of operation: OperationNode, _ retries: Retries) -> (Figure, String) {
-    if let stated = Figure(retries.maxElapsed, "max_elapsed") {
+  func retrySpan(of operation: OperationNode, _ retries: Retries) -> (Estimate, String) {
+    if let stated = Estimate(retries.maxElapsed, "max_elapsed") {
       return (stated, "retries continue for \(Unit.seconds.text(stated.low))")
     }
     let path = operation.path("retries.max_elapsed")
-    guard let attempts = Figure(retries.attempts, "retries") else {
-      return (Figure(missing: path), "")
+    guard let attempts = Estimate(retries.attempts, "retries") else {
+      return (Estimate(missing: path), "")
     }
     guard retries.attempts?.value != .unbounded else {
       return (attempts.map { _ in .infinity }, "retries never stop")
     }
     let repeats = attempts.map { $0 - 1 }
-    let timeout = Figure(operation.value.timeout, "timeout") ?? .zero
+    let timeout = Estimate(operation.value.timeout, "timeout") ?? .zero
     let longest =
       switch retries.backoff?.value {
       case .immediate?: 0.0
@@ -189,7 +190,7 @@ extension Worksheet {
       default: Self.backoff.firstExponential * (Elementary.pow(2, min(repeats.low, 25)) - 1)
       }
     let subject = "the total backoff between the attempts of \(code(operation.name))"
-    let span = repeats * timeout + Figure(best: 0, worst: longest, .seconds, subject, path: path)
+    let span = repeats * timeout + Estimate(best: 0, worst: longest, .seconds, subject, path: path)
     return (
       span,
       "\(counted(repeats.low, "timeout")) × \(Unit.seconds.text(timeout.low)) = "

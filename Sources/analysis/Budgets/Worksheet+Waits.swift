@@ -7,7 +7,7 @@ import SystemModel
 extension Worksheet {
   /// A limit on the items per second that an operation can process.
   private struct Bottleneck {
-    let throughput: Figure
+    let throughput: Estimate
     /// The origin of the limit, as a phrase to show in parentheses.
     let note: String
     /// The items that pass at once, before the limit applies.
@@ -19,8 +19,8 @@ extension Worksheet {
   }
 
   func addDeadline(of operation: OperationNode) {
-    var limits: [(value: Figure, bound: Budget.Bound, name: String)] = []
-    if let deadline = Figure(operation.plan.requirements.deadline, "deadline") {
+    var limits: [(value: Estimate, bound: Budget.Bound, name: String)] = []
+    if let deadline = Estimate(operation.plan.requirements.deadline, "deadline") {
       limits.append((deadline, .capacity, "the deadline is"))
     }
     if let (item, time) = expiring(for: operation) {
@@ -41,12 +41,12 @@ extension Worksheet {
       + [operation.isQueued ? operation.interval : nil, operation.batchWait].compactMap(\.self)
     let rate = operation.countsRuns ? .zero : model.flow(.peak).rate(of: operation)
     let arrivals = rate.isZero ? .zero : rate
-    var run = model.duration(of: operation)?.tail ?? Figure(missing: operation.path("duration"))
+    var run = model.duration(of: operation)?.tail ?? Estimate(missing: operation.path("duration"))
     // Without a burst or a rate, the amount of work is unknown.
     if burst == nil { run = run.citing(rate) }
     // The declared duration of a scheduled run includes the work of all of its items.
     let isWholeRun = operation.period != nil && operation.value.duration != nil
-    let peak = Figure(model.scale?.peakDuration, "peak_duration") ?? .unlimited
+    let peak = Estimate(model.scale?.peakDuration, "peak_duration") ?? .unlimited
 
     func budget(_ bottleneck: Bottleneck?, after delay: Delay?) -> Budget {
       var (demand, terms) = sum(of: waits)
@@ -118,8 +118,8 @@ extension Worksheet {
   }
 
   /// The calls of one item, including those that its callees make for it.
-  private func calls(of operation: OperationNode, hops: Int = 3) -> [(RequestPlan.Call, Figure)] {
-    model.plan(of: operation).calls.flatMap { call -> [(RequestPlan.Call, Figure)] in
+  private func calls(of operation: OperationNode, hops: Int = 3) -> [(RequestPlan.Call, Estimate)] {
+    model.plan(of: operation).calls.flatMap { call -> [(RequestPlan.Call, Estimate)] in
       let handlers = hops > 0 ? call.handlers.awaited.prefix(LoadModel.sourceLimit) : []
       return [(call, model.calls(from: operation, to: call.service, .peak))]
         + handlers.flatMap { handler in
@@ -144,8 +144,8 @@ extension Worksheet {
           note: "\(counted(workers.high, "worker")) / \(Unit.seconds.text(time.low))"
         ) { "process \(withHeadroom($0 * time.low)) items at a time" })
     }
-    if let every = Figure(operation.period, "every"),
-      let size = Figure(operation.value.batch?.value.size, "batch")
+    if let every = Estimate(operation.period, "every"),
+      let size = Estimate(operation.value.batch?.value.size, "batch")
     {
       all.append(
         Bottleneck(
@@ -160,7 +160,7 @@ extension Worksheet {
       let spread = usable.low
       for quota in callee.value.rateLimit?.value.quotas ?? [] {
         let throughput =
-          Figure(quota.value.perSecond, "rate_limit", at: quota.span) * usable / calls
+          Estimate(quota.value.perSecond, "rate_limit", at: quota.span) * usable / calls
         all.append(
           Bottleneck(
             throughput: throughput, note: "the \(code(callee.name)) quota",
@@ -173,7 +173,7 @@ extension Worksheet {
       }
       let held = model.responseTime(of: call).mean * calls
       guard let cap = callee.value.destinations?.value.concurrency, cap.value != .unbounded,
-        let each = Figure(cap, "concurrency"), !held.isZero
+        let each = Estimate(cap, "concurrency"), !held.isZero
       else { continue }
       all.append(
         Bottleneck(
@@ -185,13 +185,13 @@ extension Worksheet {
   }
 
   /// Returns the number of items that the operation can process at a time.
-  private func workers(of operation: OperationNode) -> Figure {
+  private func workers(of operation: OperationNode) -> Estimate {
     if !operation.consumes.isEmpty, let lanes = parallelism(of: operation, .peak) { return lanes.0 }
     let subject = "the number of items that \(code(operation.name)) processes at a time"
     let path = operation.service?.path("concurrency") ?? operation.path("service")
-    let unknown = Figure(best: .infinity, worst: 1, .count, subject, path: path)
+    let unknown = Estimate(best: .infinity, worst: 1, .count, subject, path: path)
     guard let service = operation.service,
-      let each = Figure(service.value.concurrency, "concurrency")
+      let each = Estimate(service.value.concurrency, "concurrency")
     else { return unknown }
     if operation.value.firesOn?.value == .oneInstance || model.lock(of: operation) != nil {
       return each
@@ -203,7 +203,7 @@ extension Worksheet {
     guard let bound = operation.plan.requirements.staleness, bound.value != .any,
       let (item, waits) = operation.laggingRead
     else { return }
-    let limit = Figure(bound.value.duration.inSeconds, "staleness", at: bound.span)
+    let limit = Estimate(bound.value.duration.inSeconds, "staleness", at: bound.span)
     let (demand, terms) = sum(of: waits)
     add(.staleness, operation) { _ in
       [
@@ -233,7 +233,7 @@ extension Worksheet {
       operation.isRequest || operation.consumes.contains { $0.ack.value == .beforeProcessing }
     let waits = [acknowledgesFirst ? operation.deferral : nil].compactMap(\.self) + (buffered ?? [])
     guard !waits.isEmpty else { return }
-    let limit = Figure(objective.value.duration.inSeconds, "data_loss", at: objective.span)
+    let limit = Estimate(objective.value.duration.inSeconds, "data_loss", at: objective.span)
     let (demand, terms) = sum(of: waits)
     add(.dataLoss, operation) { _ in
       [
@@ -246,15 +246,15 @@ extension Worksheet {
     }
   }
 
-  private func sum(of waits: [Wait]) -> (total: Figure, terms: [String]) {
+  private func sum(of waits: [Wait]) -> (total: Estimate, terms: [String]) {
     (
-      waits.reduce(.zero) { $0 + (Figure($1.time, $1.key) ?? .zero) },
+      waits.reduce(.zero) { $0 + (Estimate($1.time, $1.key) ?? .zero) },
       waits.map { "\(Unit.seconds.text($0.time.value.inSeconds)) (\(name(of: $0)))" }
     )
   }
 
   /// Formats a sum. A single time needs no total.
-  private func total(_ terms: [String], _ total: Figure) -> String {
+  private func total(_ terms: [String], _ total: Estimate) -> String {
     let (text, result) = (terms.joined(separator: " + "), Unit.seconds.text(total.low))
     return terms.count == 1 && text.hasPrefix(result) ? text : "\(text) = \(result)"
   }
@@ -266,7 +266,7 @@ extension Worksheet {
   }
 
   /// Returns the fix that shortens the longest wait until the sum is within the limit.
-  private func fitting(_ waits: [Wait], into limit: Figure, _ key: String) -> String {
+  private func fitting(_ waits: [Wait], into limit: Estimate, _ key: String) -> String {
     let longest = waits.map(\.time.value.inSeconds).max() ?? 0
     let spare = limit.low - (waits.seconds - longest)
     // A job that is meant to run rarely can be too heavy to run that often.

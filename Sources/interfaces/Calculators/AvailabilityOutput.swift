@@ -52,7 +52,7 @@ struct AvailabilityOutput {
         "largest contributor", "costliest",
         .text(contributions.first.map { parts.names[$0.component] }),
         contributions.first.map {
-          Figure.minutesPerMonth($0.unavailability * Downtime.minutesPerMonth).text
+          CalculatedValue.minutesPerMonth($0.unavailability * Downtime.minutesPerMonth).text
             + " less downtime if it never failed"
         }),
       .init(
@@ -123,7 +123,7 @@ struct AvailabilityOutput {
   private var series: Calculation.Table? {
     get throws(QuantityError) {
       guard parts.notation.series.count > 1 else { return nil }
-      var rows: [[Figure]] = []
+      var rows: [[CalculatedValue]] = []
       for part in parts.notation.series.prefix(40) {
         let down = try AvailabilityCalculation(parts.withCauses(part.structure))
           .unavailability(unavailabilities)
@@ -168,7 +168,7 @@ struct AvailabilityOutput {
     let cuts = small.isEmpty ? [exact.smallestCut()].compactMap(\.self) : small
     guard !cuts.isEmpty else { return nil }
     let limit = 40
-    let rows = cuts.prefix(limit).map { cut -> [Figure] in
+    let rows = cuts.prefix(limit).map { cut -> [CalculatedValue] in
       let likelihood = cut.reduce(1.0) { $0 * unavailabilities[$1] }
       return [
         .text(cut.map { parts.names[$0] }.joined(separator: ", ")), .count(cut.count),

@@ -120,7 +120,7 @@ struct CalcRetries: ParsableCommand {
     _ chain: RetryAmplification, _ schedule: BackoffSchedule, _ timeout: Double
   ) -> Calculation.Table {
     var wait = timeout
-    var rows: [[Figure]] = []
+    var rows: [[CalculatedValue]] = []
     for layer in (1...chain.layers.count).reversed() {
       wait = schedule.longestCallMilliseconds(timeoutMilliseconds: wait)
       var outer = chain

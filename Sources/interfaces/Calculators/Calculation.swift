@@ -7,11 +7,12 @@ package struct Calculation {
     let label: String
     /// The JSON key without its unit suffix. The suffix comes from `figure`.
     package let key: String
-    let figure: Figure
+    let figure: CalculatedValue
     /// A short note shown after the value.
     var remark: String?
 
-    package init(_ label: String, _ key: String, _ figure: Figure, _ remark: String? = nil) {
+    package init(_ label: String, _ key: String, _ figure: CalculatedValue, _ remark: String? = nil)
+    {
       self.label = label
       self.key = key
       self.figure = figure
@@ -25,7 +26,7 @@ package struct Calculation {
     /// The displayed title, and the JSON key without its unit suffix.
     let columns: [(title: String, key: String)]
     /// Each row has one figure per column. All figures in a column have the same unit.
-    package var rows: [[Figure]]
+    package var rows: [[CalculatedValue]]
   }
 
   /// A formula and its sources.

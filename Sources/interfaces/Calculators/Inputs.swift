@@ -100,13 +100,15 @@ struct Inputs {
   }
 
   /// Records an input that was parsed elsewhere.
-  mutating func note(_ option: String, _ label: String, _ figure: Figure, _ remark: String? = nil) {
+  mutating func note(
+    _ option: String, _ label: String, _ figure: CalculatedValue, _ remark: String? = nil
+  ) {
     rows.append(.init(label, Self.key(option), figure, remark))
   }
 
   private mutating func read<Value>(
     _ option: String, _ text: String?, _ label: String, _ fallback: Default?,
-    _ parse: (String, String) throws(DiagnosticError) -> Value, show: (Value) -> Figure
+    _ parse: (String, String) throws(DiagnosticError) -> Value, show: (Value) -> CalculatedValue
   ) throws(DiagnosticError) -> Value {
     guard let text else {
       guard let fallback else {

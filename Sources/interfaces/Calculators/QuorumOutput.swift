@@ -191,7 +191,7 @@ struct QuorumOutput {
   /// strategy within the limits.
   private func row(
     _ name: String, _ system: QuorumSystem, _ strategy: QuorumStrategy?
-  ) throws(QuantityError) -> [Figure] {
+  ) throws(QuantityError) -> [CalculatedValue] {
     let workload = question.workload
     return [
       .text(name), .number(strategy?.load(workload)), .perSecond(strategy?.capacity(workload)),

@@ -23,7 +23,7 @@ package struct Review: Sendable {
   package let summary: Summary
   package let context: Context
   /// The target design; `nil` if the spec is too large for one.
-  package let design: Design?
+  package let design: TargetSummary?
   /// Whether the spec has no architecture, so that the review is of its proposal.
   package let isProposal: Bool
   /// The values for the partials that describe the target design.

@@ -23,7 +23,7 @@ extension Review {
     summary = SummarySection(builder: builder, checklistGaps: checklist?.unownedGaps ?? 0).summary
     context = ContextSection(builder: builder).context
     let sections = builder.design?.sections
-    design = sections.map { Design($0, findings: builder.presented) }
+    design = sections.map { TargetSummary($0, findings: builder.presented) }
     isProposal = report.isProposal
     target = sections?.view.templateValue
     decisionTable =

@@ -47,7 +47,7 @@ struct NumberChange: Hashable {
 
 /// Finds the numbers that differ.
 struct NumberComparison {
-  private struct Figure {
+  private struct ComparedNumber {
     let path: [String]
     let title: String
     let unit: NumberChange.Unit
@@ -56,58 +56,62 @@ struct NumberComparison {
   }
 
   private static let figures = [
-    Figure(path: ["latency", "budget_ms"], title: "p99 SLO", unit: .milliseconds),
-    Figure(path: ["latency", "floor_ms"], title: "latency floor", unit: .milliseconds),
-    Figure(path: ["latency", "p50_ms"], title: "p50", unit: .milliseconds),
-    Figure(
+    ComparedNumber(path: ["latency", "budget_ms"], title: "p99 SLO", unit: .milliseconds),
+    ComparedNumber(path: ["latency", "floor_ms"], title: "latency floor", unit: .milliseconds),
+    ComparedNumber(path: ["latency", "p50_ms"], title: "p50", unit: .milliseconds),
+    ComparedNumber(
       path: ["latency", "p99_ms"], title: "p99", unit: .milliseconds,
       target: (["latency", "budget_ms"], false)),
-    Figure(path: ["latency", "p999_ms"], title: "p99.9", unit: .milliseconds),
-    Figure(path: ["availability", "target"], title: "availability SLO", unit: .share),
-    Figure(
+    ComparedNumber(path: ["latency", "p999_ms"], title: "p99.9", unit: .milliseconds),
+    ComparedNumber(path: ["availability", "target"], title: "availability SLO", unit: .share),
+    ComparedNumber(
       path: ["availability", "estimate"], title: "availability", unit: .share,
       target: (["availability", "target"], true)),
-    Figure(path: ["staleness", "bound_ms"], title: "staleness bound", unit: .milliseconds),
-    Figure(
+    ComparedNumber(path: ["staleness", "bound_ms"], title: "staleness bound", unit: .milliseconds),
+    ComparedNumber(
       path: ["staleness", "fresh_at_once"], title: "reads that are immediately fresh", unit: .share),
-    Figure(
+    ComparedNumber(
       path: ["staleness", "fresh_after_ms"], title: "99.9% of reads fresh after",
       unit: .milliseconds),
   ]
 
   /// The lists under `numbers`, each with the key that identifies an entry and the figures to
   /// compare.
-  private static let lists: [(list: String, name: String, figures: [Figure])] = [
+  private static let lists: [(list: String, name: String, figures: [ComparedNumber])] = [
     (
       "leases", "name",
       [
-        Figure(path: ["holder_stops_after_ms"], title: "holder stops after", unit: .milliseconds),
-        Figure(path: ["worst_outage_ms"], title: "worst-case outage", unit: .milliseconds),
+        ComparedNumber(
+          path: ["holder_stops_after_ms"], title: "holder stops after", unit: .milliseconds),
+        ComparedNumber(path: ["worst_outage_ms"], title: "worst-case outage", unit: .milliseconds),
       ]
     ),
     (
       "detectors", "name",
       [
-        Figure(
+        ComparedNumber(
           path: ["worst_detection_ms"], title: "worst-case detection time", unit: .milliseconds),
-        Figure(
+        ComparedNumber(
           path: ["false_suspicions_per_month"], title: "false suspicions per month", unit: .number),
       ]
     ),
     (
       "elections", "store",
-      [Figure(path: ["mean_election_ms"], title: "mean election time", unit: .milliseconds)]
+      [ComparedNumber(path: ["mean_election_ms"], title: "mean election time", unit: .milliseconds)]
     ),
     (
       "dropped_writes", "data",
       [
-        Figure(
+        ComparedNumber(
           path: ["lost_per_day_at_most"], title: "maximum lost writes per day", unit: .number)
       ]
     ),
     (
       "retries", "operation",
-      [Figure(path: ["worst_factor"], title: "worst-case retry amplification", unit: .number)]
+      [
+        ComparedNumber(
+          path: ["worst_factor"], title: "worst-case retry amplification", unit: .number)
+      ]
     ),
   ]
 
@@ -141,7 +145,7 @@ struct NumberComparison {
   }
 
   private mutating func compare(
-    _ subject: String, _ old: JSONValue, _ new: JSONValue, _ figures: [Figure]
+    _ subject: String, _ old: JSONValue, _ new: JSONValue, _ figures: [ComparedNumber]
   ) {
     for figure in figures {
       let (before, after) = (Self.number(old, figure.path), Self.number(new, figure.path))

@@ -114,7 +114,7 @@ struct BudgetFacts {
     return record
   }
 
-  private func basis(_ figure: Figure) -> String {
+  private func basis(_ figure: Estimate) -> String {
     var sentences: [String] = []
     if !figure.assumptions.isEmpty {
       sentences.append("This assumes that \(ValueText.joined(figure.assumptions)).")

@@ -6,7 +6,7 @@ import Benchmarks
 /// Names in its sentences are delimited by `ValueText.nameMarks`.
 package struct Comparison: Sendable {
   /// One measured value.
-  package struct Figure: Sendable {
+  package struct MeasuredValue: Sendable {
     /// The metric's ID in JSON.
     package var id: String
     package var value: Double
@@ -27,7 +27,7 @@ package struct Comparison: Sendable {
     /// The locations of nodes that the option needs in addition to those in the spec.
     package var added: [String] = []
     /// One figure for each column, or `nil` where the option has none.
-    package var figures: [Figure?]
+    package var figures: [MeasuredValue?]
     /// The operation benchmark that times the algorithm.
     package var work: Work?
   }
@@ -76,7 +76,7 @@ package struct Comparison: Sendable {
   /// Adds a column with each row's CPU time, at the smallest recorded size that is at least the row's
   /// size. Nothing is added if no row has a time.
   func adding(_ timings: OperationReport) -> Comparison {
-    let times = rows.map { row -> Figure? in
+    let times = rows.map { row -> MeasuredValue? in
       guard let work = row.work,
         let result = timings.results.first(where: { $0.id == work.benchmark }),
         let measured = result.sizes.first(where: { $0.size >= work.size }) ?? result.sizes.last,
@@ -84,7 +84,7 @@ package struct Comparison: Sendable {
       else { return nil }
       var text = "\(BenchmarkNumber.decimal(time.median)) ns"
       if result.sizes.count > 1 { text += " (\(time.name), \(measured.size) \(result.parameter))" }
-      return Figure(id: "cpu", value: time.median / 1e6, unit: "ms", text: text)
+      return MeasuredValue(id: "cpu", value: time.median / 1e6, unit: "ms", text: text)
     }
     guard times.contains(where: { $0 != nil }) else { return self }
     var comparison = self
@@ -98,7 +98,7 @@ extension Comparison.Row {
   package var cells: [String] { figures.map { $0?.text ?? "–" } }
 }
 
-extension Comparison.Figure {
+extension Comparison.MeasuredValue {
   /// Returns `nil` if the trial has no value for the metric.
   init?(_ metric: Metric, _ trial: Trial, _ results: TrialResults) {
     let measured = MetricValue(metric, trial, results)

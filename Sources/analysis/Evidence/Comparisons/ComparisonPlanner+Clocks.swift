@@ -47,14 +47,16 @@ extension ComparisonPlanner {
       nodes: nodes, uncertainty: nanoseconds((offset ?? 0) / 2), gap: 1_000_000, seed: seed)
     let usesIDs = inputs.operation(name)?.orderingSource == .timeOrderedID
     return PlannedComparison(topic: .clock, subject: name) {
-      func row(_ kind: ClockKind, _ title: String, wait: Comparison.Figure?) -> Comparison.Row {
+      func row(_ kind: ClockKind, _ title: String, wait: Comparison.MeasuredValue?)
+        -> Comparison.Row
+      {
         Comparison.Row(
           title: title.prefix(1).uppercased() + title.dropFirst(), algorithm: kind.rawValue,
           isChosen: kind == chosen, isInUse: kind == inUse,
           figures: [.init(metadataBytes: trial.run(kind).metadataBytes), wait],
           work: .init(benchmark: kind.rawValue, operations: ["receive", "merge"], size: nodes))
       }
-      func wait(_ kind: ClockKind) -> Comparison.Figure {
+      func wait(_ kind: ClockKind) -> Comparison.MeasuredValue {
         let time = Double(trial.run(kind).wait / 1_000) / 1_000
         let origin = analysis.numbers.isClockStated ? "" : " (assumed skew)"
         return .init(

@@ -54,13 +54,13 @@ extension ComparisonPlanner {
   }
 
   private func detection(_ option: ProtocolOption) -> (
-    figures: [Comparison.Figure], suspectsPause: Bool
+    figures: [Comparison.MeasuredValue], suspectsPause: Bool
   )? {
     let crash = Trial(option.target, [.leaderCrash], seed: seed, seeds: depth.seeds)
     let pause = Trial(option.target, [.leaderPause], seed: seed)
     let results = TrialRunner(option.builder).run([crash, pause])
-    guard let time = Comparison.Figure(.noticedByMajority, crash, results),
-      let messages = Comparison.Figure(.messages, crash, results)
+    guard let time = Comparison.MeasuredValue(.noticedByMajority, crash, results),
+      let messages = Comparison.MeasuredValue(.messages, crash, results)
     else { return nil }
     return ([time, messages], results.result(pause)?.harm(.falseSuspicions)?.count ?? 0 > 0)
   }

@@ -63,7 +63,7 @@ struct LatencyWording {
 }
 
 extension ComparisonPlanner {
-  func row(_ option: ProtocolOption, isChosen: Bool, _ figures: [Comparison.Figure])
+  func row(_ option: ProtocolOption, isChosen: Bool, _ figures: [Comparison.MeasuredValue])
     -> Comparison.Row
   {
     Comparison.Row(
@@ -94,7 +94,7 @@ extension ComparisonPlanner {
       let figures = options.map { option in
         let trial = Trial(option.target, seed: seed, seeds: depth.seeds)
         let results = TrialRunner(option.builder).run([trial])
-        return metrics.compactMap { Comparison.Figure($0, trial, results) }
+        return metrics.compactMap { Comparison.MeasuredValue($0, trial, results) }
       }
       guard figures.allSatisfy({ $0.count == metrics.count }) else { return nil }
       let target = latencyTarget(of: operation)
@@ -138,7 +138,8 @@ extension ComparisonPlanner {
   /// Says how much of the latency target the difference uses. It never says that the target is met,
   /// because an operation does more than the benchmark runs.
   private static func conclusion(
-    _ rival: [Comparison.Figure], _ chosen: [Comparison.Figure], _ target: LatencyTarget?,
+    _ rival: [Comparison.MeasuredValue], _ chosen: [Comparison.MeasuredValue],
+    _ target: LatencyTarget?,
     of operation: String, _ wording: LatencyWording
   ) -> String {
     let change = chosen[0].value - rival[0].value

@@ -47,7 +47,7 @@ package struct EvidenceJSON {
   }
 
   private func figure(
-    _ figure: Comparison.Figure, of row: Comparison.Row, in evidence: EvidenceReport
+    _ figure: Comparison.MeasuredValue, of row: Comparison.Row, in evidence: EvidenceReport
   ) -> JSONValue {
     var object: JSONObject = [:]
     object["id"] = .string(figure.id)

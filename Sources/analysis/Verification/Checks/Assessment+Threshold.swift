@@ -81,7 +81,7 @@ extension Assessment {
 
   /// Returns whether a periodic operation may start only once per period. Even if it has several
   /// instances, a single scheduler often starts it.
-  private func mayFireOnce(_ operation: Design.Operation) -> Bool {
+  private func mayFireOnce(_ operation: AbstractDesign.Operation) -> Bool {
     operation.isPeriodic && operation.firesOn == nil && operation.lock == nil
       && !operation.outlastsPeriod
   }
@@ -116,10 +116,10 @@ extension Assessment {
 
   /// Whether the operations declare a protection of the right kind, which may also cover this case.
   private var namesProtection: Bool {
-    func isGuarded(_ operation: Design.Operation) -> Bool {
+    func isGuarded(_ operation: AbstractDesign.Operation) -> Bool {
       operation.steps.contains(where: \.isGuarded)
     }
-    func expectsRepeats(_ operation: Design.Operation) -> Bool {
+    func expectsRepeats(_ operation: AbstractDesign.Operation) -> Bool {
       operation.hasKey || operation.isIdempotent == true
         || operation.steps.contains { $0.hasKey || $0.isIdempotent == true }
     }

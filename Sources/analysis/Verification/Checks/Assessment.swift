@@ -3,7 +3,7 @@ import SystemModel
 
 /// Ranks a violation by its impact and its likelihood.
 struct Assessment {
-  let design: Design
+  let design: AbstractDesign
   let check: PlannedCheck
   let witness: Witness
   let weights: FindingWeights
@@ -30,7 +30,7 @@ struct Assessment {
   private var rule: FindingRule? { labels[kind] }
 
   /// The operation to blame, followed by the others in the trace.
-  var actors: [Design.Operation] {
+  var actors: [AbstractDesign.Operation] {
     let others = property.subjectKind == .operation ? [] : witness.participants
     return ((witness.culprit.map { [$0] } ?? []) + others).uniqued().map { design.operations[$0] }
   }
@@ -156,7 +156,7 @@ struct Assessment {
   }
 
   /// Whether the operation is a sweep of old rows, or an infrequent request that nothing prompts.
-  private func startsAtRandom(_ operation: Design.Operation) -> Bool {
+  private func startsAtRandom(_ operation: AbstractDesign.Operation) -> Bool {
     guard operation.trigger == .request else { return operation.olderThan != nil }
     let promptsWebhook = operation.steps.flatMap(\.calls).contains { callee in
       witness.participants.contains { design.operations[$0].trigger == .webhook(sender: callee) }

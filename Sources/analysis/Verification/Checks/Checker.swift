@@ -13,7 +13,7 @@ struct Checker: Sendable {
   /// The rule that reports each kind of violation.
   let labels: [ViolationKind: FindingRule]
 
-  var design: Design { planner.design }
+  var design: AbstractDesign { planner.design }
 
   /// Runs all checks, and returns them ordered by property and then by their order in the spec.
   func checks() -> [Check] {
@@ -174,7 +174,7 @@ struct Checker: Sendable {
       let copy = group.cells[1]
       linker.copyIsRefreshed = design.isRebuilt(copy, from: source)
       if let timeToLive = design.timeToLive(of: copy) {
-        let limit = design.staleness(of: copy) ?? Design.defaultStaleness
+        let limit = design.staleness(of: copy) ?? AbstractDesign.defaultStaleness
         if design.isCache(copy), timeToLive <= limit { linker.copyIsRefreshed = true }
       } else if design.isCache(copy), !linker.copyIsRefreshed {
         let expiry = Protection.expiry(store: design.cells[copy].store)

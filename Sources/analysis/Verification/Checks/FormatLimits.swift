@@ -4,7 +4,7 @@ import TextFormatting
 /// where a result depends on that.
 extension Witness {
   /// A sentence for each guess about the spec, and one for what the format cannot express.
-  func assumptions(in design: Design) -> [String] {
+  func assumptions(in design: AbstractDesign) -> [String] {
     let limits = [branch(in: design), amount(in: design), sharedRow(in: design)].compactMap(\.self)
     let sentence =
       "This assumes that \(limits.joined(separator: ", and that ")). A spec cannot say otherwise, but `dsdesign test` can run the real statements."
@@ -13,7 +13,7 @@ extension Witness {
   }
 
   /// Says why a safeguard that the spec declares does not prevent the violation.
-  private func uncovered(in design: Design) -> [String] {
+  private func uncovered(in design: AbstractDesign) -> [String] {
     var sentences: [String] = []
     let guarded = group.operations.flatMap { design.operations[$0].guardedCells }
     if group.hasSeparateGuard,
@@ -30,11 +30,11 @@ extension Witness {
     return sentences
   }
 
-  private func names(_ operations: [Int], in design: Design) -> String {
+  private func names(_ operations: [Int], in design: AbstractDesign) -> String {
     English.list(operations.map { code(design.operations[$0].name) })
   }
 
-  private func branch(in design: Design) -> String? {
+  private func branch(in design: AbstractDesign) -> String? {
     let participants = participants
     let alternatives = participants.filter { index in
       participants.contains { $0 != index && design.sharesTrigger(index, $0) }
@@ -56,7 +56,7 @@ extension Witness {
     }
   }
 
-  private func amount(in design: Design) -> String? {
+  private func amount(in design: AbstractDesign) -> String? {
     guard let cell = group.cells.first, case let item = design.item(of: cell) else { return nil }
     if group.property == .invariant, item.isBounded,
       kind == .uncheckedBound || plans[culpritRole].write(of: cell)?.kind == .insert
@@ -67,7 +67,7 @@ extension Witness {
     return isRepeatedPayment ? "the second run is not for a remaining amount" : nil
   }
 
-  private func sharedRow(in design: Design) -> String? {
+  private func sharedRow(in design: AbstractDesign) -> String? {
     guard [.noLostUpdate, .invariant].contains(group.property), !group.isApproval,
       case let cell = group.cells[0],
       case let writers = participants.filter({
@@ -79,7 +79,7 @@ extension Witness {
   }
 }
 
-extension Design {
+extension AbstractDesign {
   /// Whether the same webhook or event starts both operations, and both test the state of one item.
   /// That is how a spec describes the branches of a handler.
   fileprivate func sharesTrigger(_ first: Int, _ second: Int) -> Bool {

@@ -229,7 +229,7 @@ extension Planner {
   }
 }
 
-extension Design {
+extension AbstractDesign {
   /// How stale a copy may be if no operation states a `staleness`.
   static let defaultStaleness = Duration.seconds(300)
 

@@ -123,7 +123,7 @@ extension Planner {
   }
 
   /// Returns the groups in which two requests each set a part of the item aside.
-  private func reservationGroups(of item: Design.Item) -> [Group] {
+  private func reservationGroups(of item: AbstractDesign.Item) -> [Group] {
     let cells = item.reservations.map { design.items[$0].cell }
     let creators = cells.flatMap { cell in
       design.cells[cell].writers.filter {

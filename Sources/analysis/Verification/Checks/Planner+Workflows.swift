@@ -2,7 +2,7 @@ import SystemModel
 
 /// Builds the groups that follow an entity through all the operations of its workflow.
 extension Planner {
-  static func performers(of plans: [Plan], in design: Design) -> [Effect.Identity: [Int]] {
+  static func performers(of plans: [Plan], in design: AbstractDesign) -> [Effect.Identity: [Int]] {
     var performers: [Effect.Identity: [Int]] = [:]
     for (index, operation) in design.operations.enumerated() where operation.isInWorkflow {
       for effect in plans[index].effects(of: operation, in: design) {
@@ -91,7 +91,8 @@ extension Planner {
     return plans[operation].effectCount > 1 ? soloGroups(.oncePerEntity, operation: operation) : []
   }
 
-  private func writers(of cell: Int, where matches: (Design.WriteDetails) -> Bool) -> [Int] {
+  private func writers(of cell: Int, where matches: (AbstractDesign.WriteDetails) -> Bool) -> [Int]
+  {
     design.cells[cell].writers.filter { writer in
       design.operations[writer].steps.contains {
         $0.writes.contains(cell) && matches($0.details(of: cell))
@@ -176,7 +177,7 @@ extension Planner {
   }
 }
 
-extension Design.Operation {
+extension AbstractDesign.Operation {
   /// The cells that the operation locks or validates with a declared guard.
   var guardedCells: [Int] {
     let kinds: [GuardKind?] = [.rowLock, .version, .compareAndSet, .serializable]

@@ -8,7 +8,7 @@ struct Planner: Sendable {
   /// the groups within the limit has a violation.
   static let maximumGroups = 500
 
-  let design: Design
+  let design: AbstractDesign
   /// Every operation, compiled with all unspecified protections absent.
   let plans: [Plan]
   /// `plans` has each consumer's first event. These are its other events that are delivered differently.
@@ -20,7 +20,7 @@ struct Planner: Sendable {
   /// The operations of workflows that have each effect.
   let performers: [Effect.Identity: [Int]]
 
-  init(_ design: Design) {
+  init(_ design: AbstractDesign) {
     self.design = design
     plans = Chunks.map(Array(design.operations.indices)) { indices in
       indices.map { Compiler.compile($0, in: design, assuming: .allAbsent) }

@@ -3,7 +3,7 @@ import SystemModel
 /// Classifies a counterexample. Each kind belongs to one rule, so this selects the finding's rule.
 extension Witness {
   /// The kinds that describe the violation, most specific first.
-  func classify(in design: Design) -> [ViolationKind] {
+  func classify(in design: AbstractDesign) -> [ViolationKind] {
     let shape = shape(in: design)
     guard let operation = culprit.map({ design.operations[$0] }), group.concern == nil
     else { return [shape] }
@@ -30,9 +30,11 @@ extension Witness {
   }
 
   /// The explanations for an effect that is applied twice, and whether each one holds.
-  private func repeats(by operation: Design.Operation, in design: Design) -> KeyValuePairs<
-    ViolationKind, Bool
-  > {
+  private func repeats(by operation: AbstractDesign.Operation, in design: AbstractDesign)
+    -> KeyValuePairs<
+      ViolationKind, Bool
+    >
+  {
     guard let last = counterexample.decisive else { return [:] }
     let action = action(last)
     let cause = counterexample.cause
@@ -86,7 +88,7 @@ extension Witness {
   }
 
   /// The non-idempotent operation that the violating call reaches a second time.
-  func repeatTarget(in design: Design) -> (operation: Int, isCertain: Bool)? {
+  func repeatTarget(in design: AbstractDesign) -> (operation: Int, isCertain: Bool)? {
     guard [.atMostOnce, .oncePerEntity].contains(group.property),
       let last = counterexample.decisive, let caller = group.roles[last.program].operation,
       let step = action(last).step, let service = action(last).service
@@ -111,9 +113,11 @@ extension Witness {
   }
 
   /// The explanations for work that is left unfinished, and whether each one holds.
-  private func unfinishedWork(of operation: Design.Operation, in design: Design) -> KeyValuePairs<
-    ViolationKind, Bool
-  > {
+  private func unfinishedWork(of operation: AbstractDesign.Operation, in design: AbstractDesign)
+    -> KeyValuePairs<
+      ViolationKind, Bool
+    >
+  {
     guard let failure else { return [:] }
     let isCrash = failure.kind == .crashed
     let ignoresEveryError = operation.ignoresErrors && !operation.handlesErrors
@@ -147,7 +151,7 @@ extension Witness {
   }
 
   /// The kind of the violation, regardless of the fault that leads to it.
-  func shape(in design: Design) -> ViolationKind {
+  func shape(in design: AbstractDesign) -> ViolationKind {
     let trace = counterexample
     let item = group.cells.first.map(design.item(of:))
     let hasReplicas = item?.hasConcurrentWriters == true
@@ -198,7 +202,7 @@ extension Witness {
   }
 
   /// Tells a duplicate from an exceeded bound, and a check that races from a missing check.
-  private func shapeOfUnprotectedWrite(of item: Design.Item?) -> ViolationKind {
+  private func shapeOfUnprotectedWrite(of item: AbstractDesign.Item?) -> ViolationKind {
     let plan = plans[culpritRole]
     let cell = group.cells[0]
     let inserts = plan.write(of: cell)?.kind == .insert

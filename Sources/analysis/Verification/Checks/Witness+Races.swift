@@ -6,7 +6,7 @@ extension Witness {
     let operation: Int
     let write: Write
     let change: RowChange
-    let checked: Design.StateTest
+    let checked: AbstractDesign.StateTest
     /// Whether the run makes no call before the write, so that its window is milliseconds wide.
     let isNarrow: Bool
   }
@@ -37,12 +37,14 @@ extension Witness {
   }
 
   /// The test that the culprit's read passed, and that the row would have failed at the write.
-  var outdatedTest: Design.StateTest? {
+  var outdatedTest: AbstractDesign.StateTest? {
     guard let commit = counterexample.decisive, let transition else { return nil }
     return outdatedTest(of: transition, in: commit)
   }
 
-  private func outdatedTest(of change: RowChange, in commit: Occurrence) -> Design.StateTest? {
+  private func outdatedTest(of change: RowChange, in commit: Occurrence) -> AbstractDesign
+    .StateTest?
+  {
     let cell = group.cells[change.cell]
     let earlier = plans[commit.program].actions[..<commit.position].last {
       $0.tests.contains { $0.cell == cell }
@@ -75,7 +77,7 @@ extension Witness {
   }
 
   /// The guess that a move to a later state is a defect, and not just missing from the spec.
-  func undeclaredTransition(in design: Design) -> Inference? {
+  func undeclaredTransition(in design: AbstractDesign) -> Inference? {
     guard group.property == .legalTransition, let move = transition, outdatedTest == nil,
       raceStart == nil, !hasRivalChange, case let cell = group.cells[0],
       design.item(of: cell).successors(skippingFrom: move.old).has(move.new),

@@ -40,7 +40,7 @@ struct Witness: Sendable {
   }
 
   /// Returns the store in process memory from which a role takes its messages, if it does.
-  func queueInMemory(of role: Int, in design: Design) -> Design.Store? {
+  func queueInMemory(of role: Int, in design: AbstractDesign) -> AbstractDesign.Store? {
     guard case .operation(let index, let position) = group.roles[role],
       design.operations[index].trigger == .message
     else { return nil }

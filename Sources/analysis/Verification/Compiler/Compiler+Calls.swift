@@ -48,12 +48,12 @@ extension Compiler {
     plan.actions.append(action)
   }
 
-  private mutating func retriesCall(_ step: Design.Step, isSafe: Bool) -> Bool {
+  private mutating func retriesCall(_ step: AbstractDesign.Step, isSafe: Bool) -> Bool {
     if step.isRetriable == true || operation.progress == .durable { return true }
     return operation.retriesCalls ?? (isSafe || !has(.callerRetries(operation: index)))
   }
 
-  private mutating func isDeduplicated(by service: Int, step: Design.Step) -> Bool {
+  private mutating func isDeduplicated(by service: Int, step: AbstractDesign.Step) -> Bool {
     // Nothing that the caller declares can stop its callee from acting again.
     if step.repeatTargets[service]?.isCertain == true { return false }
     if step.isIdempotent == true { return true }
@@ -66,7 +66,7 @@ extension Compiler {
       stated: design.services[service].deduplicates ?? (isAssured ? true : nil))
   }
 
-  mutating func isIdempotent(_ step: Design.Step) -> Bool {
+  mutating func isIdempotent(_ step: AbstractDesign.Step) -> Bool {
     has(
       .idempotency(operation: index),
       stated: step.isIdempotent ?? operation.isIdempotent

@@ -163,7 +163,7 @@ extension Compiler {
     }
   }
 
-  mutating func isolation(at store: Int, step: Int) -> Design.Access.Isolation {
+  mutating func isolation(at store: Int, step: Int) -> AbstractDesign.Access.Isolation {
     switch design.stores[store].transactions {
     case .unsupported?: return .readCommitted
     case .always?: break

@@ -137,7 +137,7 @@ extension Compiler {
   }
 }
 
-extension Design.Operation {
+extension AbstractDesign.Operation {
   /// Returns the conditions of the error steps that cover an action. Only a call is rejected or
   /// times out.
   func handlers(of action: PlannedAction) -> [StepCondition] {

@@ -43,7 +43,7 @@ extension Compiler {
           || (operation.isIdempotent == false || operation.isRepeatedByUsers == true)
             && operation.trigger == .request,
         !operation.hasKey, !operation.testsState, !operation.tolerates.contains(.duplicate),
-        !isIdempotent(Design.Step())
+        !isIdempotent(AbstractDesign.Step())
       {
         action.instruction.onRepeat = .doubles
       }

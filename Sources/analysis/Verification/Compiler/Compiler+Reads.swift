@@ -4,7 +4,7 @@ import SystemModel
 extension Compiler {
   /// Returns whether a write implies a read that the spec does not list. Such a read either checks
   /// an invariant, or fetches the regional value that last-writer-wins replication will overwrite.
-  func hasUnlistedRead(of cell: Int, step: Design.Step) -> Bool {
+  func hasUnlistedRead(of cell: Int, step: AbstractDesign.Step) -> Bool {
     guard !operation.reads(cell), design.cells[cell].sources.isEmpty, !isReserved(cell) else {
       return false
     }
@@ -36,7 +36,7 @@ extension Compiler {
   }
 
   /// Whether the step replaces an item that the operation has read only from a copy of it.
-  func isWrittenBack(_ cell: Int, step: Design.Step) -> Bool {
+  func isWrittenBack(_ cell: Int, step: AbstractDesign.Step) -> Bool {
     let details = step.details(of: cell)
     return details.update == .overwrite && (details.fields.isEmpty || details.writesAllFields)
       && !details.writesOnlyState && !operation.reads(cell)

@@ -158,7 +158,9 @@ extension Compiler {
 
   /// Returns whether a worker holds a delayed message for so long that the broker redelivers the
   /// message to another worker.
-  private func isDelayedPastTimeout(_ consumption: Design.Consumption, by broker: Design.Store?)
+  private func isDelayedPastTimeout(
+    _ consumption: AbstractDesign.Consumption, by broker: AbstractDesign.Store?
+  )
     -> Bool
   {
     guard let usual = broker?.holdsDelayedFor else { return false }
@@ -170,7 +172,7 @@ extension Compiler {
     }
   }
 
-  private mutating func isOrdered(_ position: Int, by broker: Design.Store?) -> Bool {
+  private mutating func isOrdered(_ position: Int, by broker: AbstractDesign.Store?) -> Bool {
     let consumption = operation.consumes[position]
     if broker?.ordering == .unordered { return false }
     if let declared = consumption.ordering.stated { return declared.value != .unordered }

@@ -30,7 +30,7 @@ extension Compiler {
       }
   }
 
-  func isInsert(_ cell: Int, step: Design.Step) -> Bool {
+  func isInsert(_ cell: Int, step: AbstractDesign.Step) -> Bool {
     let item = design.item(of: cell)
     let details = step.details(of: cell)
     if let update = details.update { return update == .append }
@@ -61,7 +61,7 @@ extension Compiler {
 
   /// Whether last-writer-wins replication turns an in-place change into a
   /// read-modify-write on one replica.
-  func losesConcurrentWrites(_ cell: Int, step: Design.Step) -> Bool {
+  func losesConcurrentWrites(_ cell: Int, step: AbstractDesign.Step) -> Bool {
     let item = design.item(of: cell)
     let diverges =
       item.isWrittenInSeveralRegions || item.isSplit
@@ -147,7 +147,7 @@ extension Compiler {
       writes: [write])
   }
 
-  mutating func write(of cell: Int, step: Design.Step) -> Write {
+  mutating func write(of cell: Int, step: AbstractDesign.Step) -> Write {
     let item = design.item(of: cell)
     let details = step.details(of: cell)
     let accumulates =
@@ -198,7 +198,7 @@ extension Compiler {
 
   /// Whether a unique index can be what protects the write. It rejects a duplicate row, but does
   /// nothing for an amount that is read and written back.
-  private mutating func isIndexed(_ cell: Int, _ details: Design.WriteDetails) -> Bool {
+  private mutating func isIndexed(_ cell: Int, _ details: AbstractDesign.WriteDetails) -> Bool {
     let item = design.item(of: cell)
     let isForOtherItem =
       !details.hasOwnGuard

@@ -6,9 +6,9 @@ import SystemModel
 /// production. For example, an idempotency key becomes a unique insert in a commit, and an outbox
 /// becomes a send in a commit.
 struct Compiler {
-  let design: Design
+  let design: AbstractDesign
   let index: Int
-  let operation: Design.Operation
+  let operation: AbstractDesign.Operation
   /// Which of the operation's events triggers it.
   let consumption: Int
   private let assumption: Assumption
@@ -34,7 +34,7 @@ struct Compiler {
   }
 
   static func compile(
-    _ index: Int, consumption: Int = 0, in design: Design, assuming assumption: Assumption,
+    _ index: Int, consumption: Int = 0, in design: AbstractDesign, assuming assumption: Assumption,
     mixedLevels: [Int] = []
   ) -> Plan {
     var compiler = Compiler(
@@ -48,7 +48,7 @@ struct Compiler {
     return compiler.plan
   }
 
-  private init(design: Design, index: Int, consumption: Int, assumption: Assumption) {
+  private init(design: AbstractDesign, index: Int, consumption: Int, assumption: Assumption) {
     self.consumption = consumption
     self.design = design
     self.index = index
@@ -184,7 +184,7 @@ struct Compiler {
     }
   }
 
-  func isolation(of store: Int) -> Design.Access.Isolation? {
+  func isolation(of store: Int) -> AbstractDesign.Access.Isolation? {
     mixedLevels.contains(store) ? .snapshot : operation.access(to: store).isolation
   }
 

@@ -47,9 +47,9 @@ struct Effect: Sendable {
   }
 }
 
-extension Design.WriteDetails {
+extension AbstractDesign.WriteDetails {
   /// An entry in a log can itself be a reversal, so only the insert of an entity has a direction.
-  fileprivate func direction(in item: Design.Item) -> Int {
+  fileprivate func direction(in item: AbstractDesign.Item) -> Int {
     switch update {
     case .increment?: 1
     case .decrement?, .delete?: -1
@@ -59,7 +59,7 @@ extension Design.WriteDetails {
 }
 
 extension Plan {
-  func effects(of operation: Design.Operation, in design: Design) -> [Effect] {
+  func effects(of operation: AbstractDesign.Operation, in design: AbstractDesign) -> [Effect] {
     var effects: [Effect] = []
     for (position, action) in actions.enumerated()
     where action.instruction.isEffect && !action.isImplicit {
@@ -144,7 +144,8 @@ extension Plan {
   /// Whether a request's next action is a call, and a later state of the row records its success. If
   /// the call fails, the row's state is still true.
   private func recordsOutcomeLater(
-    of cell: Int, after position: Int, _ operation: Design.Operation, _ design: Design
+    of cell: Int, after position: Int, _ operation: AbstractDesign.Operation,
+    _ design: AbstractDesign
   ) -> Bool {
     let later = actions[(position + 1)...].filter(\.instruction.isRequired)
     guard operation.trigger == .request, operation.atomicity != .allOrNothing,

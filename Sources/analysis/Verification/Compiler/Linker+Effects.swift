@@ -12,7 +12,7 @@ extension Linker {
     }
   }
 
-  func operation(_ role: Int) -> Design.Operation? {
+  func operation(_ role: Int) -> AbstractDesign.Operation? {
     group.roles[role].operation.map { design.operations[$0] }
   }
 
@@ -94,7 +94,7 @@ extension Linker {
     instruction.performs |= statuses(replacedBy: effect, among: watched)
   }
 
-  private func onlyMarksRows(_ operation: Design.Operation) -> Bool {
+  private func onlyMarksRows(_ operation: AbstractDesign.Operation) -> Bool {
     operation.olderThan != nil && !operation.steps.contains { !$0.calls.isEmpty }
       && operation.steps.flatMap(\.reads).allSatisfy { $0 == operation.selection?.cell }
   }

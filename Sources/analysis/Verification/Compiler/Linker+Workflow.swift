@@ -80,7 +80,8 @@ extension Linker {
   }
 
   private func linkConcern(
-    _ action: PlannedAction, of operation: Design.Operation, into instruction: inout Instruction,
+    _ action: PlannedAction, of operation: AbstractDesign.Operation,
+    into instruction: inout Instruction,
     _ accesses: inout [RowAccess]
   ) {
     if group.concern == .failureMarkedDone, instruction.opcode == .commit {
@@ -98,7 +99,9 @@ extension Linker {
     }
   }
 
-  private func accesses(of action: PlannedAction, in plan: Plan, of operation: Design.Operation)
+  private func accesses(
+    of action: PlannedAction, in plan: Plan, of operation: AbstractDesign.Operation
+  )
     -> [RowAccess]
   {
     if let undone = action.compensates {
@@ -171,7 +174,9 @@ extension Linker {
 
   /// Whether the steps leave the row past every state that the webhook accepts. A call after them,
   /// such as a refund, is not the one that the webhook answers.
-  private func isTooLate(_ steps: ArraySlice<Design.Step>, for webhook: Design.Operation) -> Bool {
+  private func isTooLate(
+    _ steps: ArraySlice<AbstractDesign.Step>, for webhook: AbstractDesign.Operation
+  ) -> Bool {
     guard let first = webhook.steps.first(where: { !$0.testedCells.isEmpty }) else { return false }
     let cell = first.testedCells[0]
     let item = design.item(of: cell)

@@ -62,7 +62,7 @@ struct Plan: Sendable {
 struct PlannedAction: Sendable {
   /// The instruction. The linker fills in its cell masks and `sends`.
   var instruction: Instruction
-  /// The index of the action's step in `Design.Operation.steps`.
+  /// The index of the action's step in `AbstractDesign.Operation.steps`.
   var step: Int?
   /// The cell that a read accesses. `cache` is the cache in front of that cell.
   var cell: Int?
@@ -79,12 +79,12 @@ struct PlannedAction: Sendable {
   var keys: [Int] = []
   var validated: [Int] = []
   /// The state tests of a read, or of the writes for which rows are locked.
-  var tests: [(cell: Int, test: Design.StateTest)] = []
+  var tests: [(cell: Int, test: AbstractDesign.StateTest)] = []
   /// For a call, the bounded cells that the operation has checked but takes from only afterward.
   var reliesOn: [Int] = []
   /// The callee of a call, or of a read from a service.
   var service: Int?
-  /// If the action publishes an event directly, its index in `Design.Operation.publishes`.
+  /// If the action publishes an event directly, its index in `AbstractDesign.Operation.publishes`.
   var publication: Int?
   var events: [String] = []
   /// The copies whose change streams this action feeds.
@@ -128,7 +128,7 @@ struct Write: Sendable {
   var isReserved = false
   /// The states that the latest earlier read of the row accepts, if it tests the state.
   var acceptedStates: StateSet = []
-  var details = Design.WriteDetails()
+  var details = AbstractDesign.WriteDetails()
   var step: Int?
 
   func sharesFields(with other: Write) -> Bool {
@@ -146,13 +146,13 @@ struct Write: Sendable {
   }
 
   /// Whether the write takes a unit that the operation has seen to be free.
-  func allocates(_ item: Design.Item) -> Bool {
+  func allocates(_ item: AbstractDesign.Item) -> Bool {
     item.isAllocatedByState && details.to != 0 && acceptedStates.has(1)
       && !acceptedStates.has(details.to)
   }
 
   /// Whether the write must rely on a check to preserve the item's invariants.
-  func canViolate(_ item: Design.Item) -> Bool {
+  func canViolate(_ item: AbstractDesign.Item) -> Bool {
     if isReserved { return false }
     if kind == .insert { return details.from != .absent || item.isBounded }
     if details.isExclusive { return false }

@@ -14,7 +14,7 @@ struct Candidate: Hashable, Sendable {
 ///
 /// A candidate must be possible with the products in use. The search determines whether it works.
 struct Candidates {
-  let design: Design
+  let design: AbstractDesign
   let witness: Witness
   /// The facts that the model is built from.
   let facts: any SpecFacts

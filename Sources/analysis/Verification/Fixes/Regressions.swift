@@ -1,5 +1,5 @@
 /// What a fix must not take away from a design, or add to it, even if no check gets worse.
-extension Design {
+extension AbstractDesign {
   /// Whether an operation that could reach its end no longer can. One that has left every workflow is not
   /// searched, so nothing is known about it.
   func losesSuccess(from earlier: [Check], to checks: [Check]) -> Bool {
@@ -48,7 +48,7 @@ extension Design {
   }
 
   /// The operations that are no longer known to act once for each row, with the name of that item.
-  func lostEntities(of original: Design) -> [(operation: Int, item: String)] {
+  func lostEntities(of original: AbstractDesign) -> [(operation: Int, item: String)] {
     let positions = Dictionary(zip(operations.map(\.name), operations.indices)) { $1 }
     return original.operations.compactMap { old in
       guard let item = old.inferredEntity, let index = positions[old.name],
@@ -192,7 +192,7 @@ extension Planner {
   }
 }
 
-extension Design.Operation {
+extension AbstractDesign.Operation {
   /// Within a step, the reads come first, then the calls, and then the writes.
   fileprivate var callsInTransaction: Bool {
     guard !mayCommitEachStep else { return false }

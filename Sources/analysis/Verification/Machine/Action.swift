@@ -1,5 +1,5 @@
 /// The next event that can happen to a run.
-enum Move: UInt8, Sendable {
+enum RunEvent: UInt8, Sendable {
   case start, advance
   /// A read is served by the cache, or by a replica that is one or two writes behind.
   case hitCache, lagByOne, lagByTwo
@@ -48,7 +48,7 @@ struct Action {
   var job: Int
   var slot = 0
   var position = 0
-  let move: Move
+  let move: RunEvent
   var isFault = false
   /// Whether the move is an error that the operation expects. It uses none of the fault budget, but
   /// a trace without it is still preferred.
@@ -64,7 +64,7 @@ struct Action {
 
 extension Action {
   init(encoded: UInt32) {
-    guard let move = Move(rawValue: UInt8(encoded & 127)) else {
+    guard let move = RunEvent(rawValue: UInt8(encoded & 127)) else {
       preconditionFailure("\(encoded) is not an action")
     }
     self.init(

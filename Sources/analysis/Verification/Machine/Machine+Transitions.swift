@@ -68,7 +68,7 @@ extension Machine {
     let slot = Int(run[RunField.id] &- 1) & 1
     let instruction = job.pointee.code + position
     let hasFaults = job.pointee.delivery.hasFaults && state[Global.faults] < faultBudget
-    func offer(_ move: Move, isFault: Bool = false) {
+    func offer(_ move: RunEvent, isFault: Bool = false) {
       guard hasFaults || !isFault else { return }
       let isExpected = !isFault && move.isFailedStep && instruction.pointee.expectsError
       body(
@@ -76,7 +76,7 @@ extension Machine {
           job: job.pointee.index, slot: slot, position: position, move: move, isFault: isFault,
           isExpected: isExpected))
     }
-    func offerHazard(_ move: Move, _ likelihood: Likelihood) {
+    func offerHazard(_ move: RunEvent, _ likelihood: Likelihood) {
       guard likelihood != .never, faults & move.hazard != 0 else { return }
       offer(move, isFault: likelihood == .fault || state[Global.hazards] & move.hazard != 0)
     }

@@ -1,6 +1,6 @@
 extension Inference {
   /// Describes the guess, and how the spec can confirm or correct it.
-  func text(in design: Design) -> String {
+  func text(in design: AbstractDesign) -> String {
     func operation(_ index: Int) -> String { code(design.operations[index].name) }
     func item(_ index: Int) -> String { code(design.items[index].name) }
     switch self {
@@ -28,7 +28,7 @@ extension Inference {
         + "default consistency; use `settings` to override that default."
     case .defaultStaleness(let copy):
       return "Readers of \(item(design.cells[copy].item)) are assumed to accept "
-        + "\(Design.defaultStaleness.notation) of staleness; set `requirements.staleness` to change the limit."
+        + "\(AbstractDesign.defaultStaleness.notation) of staleness; set `requirements.staleness` to change the limit."
     case .constrainedFields(let index):
       return
         "The invariants of \(item(index)) are assumed to cover every field; declare a constrained column as its own item."

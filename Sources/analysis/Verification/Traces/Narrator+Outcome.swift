@@ -481,7 +481,7 @@ extension Narrator {
     return (others + (writes.writes.isEmpty ? [] : [writes])).map(effect).uniqued()
   }
 
-  private var subjectOperation: Design.Operation? {
+  private var subjectOperation: AbstractDesign.Operation? {
     witness.culprit.map { design.operations[$0] }
   }
 

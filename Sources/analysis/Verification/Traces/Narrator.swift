@@ -3,7 +3,7 @@ import TextFormatting
 
 /// Describes a counterexample, using the names from the spec.
 struct Narrator {
-  let design: Design
+  let design: AbstractDesign
   let witness: Witness
   private var participants: [Trace.Participant] = []
   var events: [Trace.Event] = []
@@ -13,7 +13,7 @@ struct Narrator {
   var group: Group { witness.group }
   var occurrences: [Occurrence] { witness.counterexample.occurrences }
 
-  static func trace(of witness: Witness, in design: Design) -> Trace {
+  static func trace(of witness: Witness, in design: AbstractDesign) -> Trace {
     var narrator = Narrator(design: design, witness: witness)
     for occurrence in narrator.occurrences {
       if narrator.isWorthTelling(occurrence) { narrator.describe(occurrence) }
@@ -32,17 +32,17 @@ struct Narrator {
       participants: narrator.participants, events: narrator.events, outcome: narrator.outcome)
   }
 
-  static func message(of violation: PropertyViolation, in design: Design) -> String {
+  static func message(of violation: PropertyViolation, in design: AbstractDesign) -> String {
     let narrator = Narrator(design: design, witness: violation.witness)
     return violation.blamed.map(narrator.message) ?? narrator.message
   }
 
-  static func goal(of violation: PropertyViolation, in design: Design) -> String {
+  static func goal(of violation: PropertyViolation, in design: AbstractDesign) -> String {
     let narrator = Narrator(design: design, witness: violation.witness)
     return violation.blamed.map(narrator.goal) ?? narrator.goal(of: violation.check)
   }
 
-  init(design: Design, witness: Witness) {
+  init(design: AbstractDesign, witness: Witness) {
     self.design = design
     self.witness = witness
   }
@@ -51,7 +51,7 @@ struct Narrator {
 
   func letter(_ intent: UInt8) -> String { ["A", "B", "C"][Int(intent) - 1] }
 
-  func operation(of occurrence: Occurrence) -> Design.Operation? {
+  func operation(of occurrence: Occurrence) -> AbstractDesign.Operation? {
     group.roles[occurrence.program].operation.map { design.operations[$0] }
   }
 
@@ -138,7 +138,7 @@ struct Narrator {
     }
   }
 
-  func consumption(_ occurrence: Occurrence) -> Design.Consumption? {
+  func consumption(_ occurrence: Occurrence) -> AbstractDesign.Consumption? {
     guard case .operation(let index, let position) = group.roles[occurrence.program],
       design.operations[index].trigger == .message
     else { return nil }

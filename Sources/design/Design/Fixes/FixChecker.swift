@@ -5,7 +5,7 @@ import SystemModel
 import Verification
 
 /// Decides whether a fix may be shown or applied. In a full analysis of the edited spec, its finding
-/// must be closed, no new finding may be as severe, and there may be no `Loss`.
+/// must be closed, no new finding may be as severe, and there may be no `FixSideEffect`.
 package struct FixChecker: Sendable {
   /// The limit on the bytes of spec text that one call of `check` processes. A fix counts the spec
   /// once, and an analysis counts it `analysisCost` times.
@@ -203,7 +203,7 @@ package struct FixChecker: Sendable {
   /// Returns whether edits that belong to no finding can be made without any loss.
   package func isHarmless(_ edits: [SpecEdit]) -> Bool {
     analyze(editor.value.applying(edits), fixing: []).map {
-      Loss.all(from: (analysis, score.value), to: ($0, Score($0))).isEmpty
+      FixSideEffect.all(from: (analysis, score.value), to: ($0, Score($0))).isEmpty
     } ?? false
   }
 
@@ -216,8 +216,9 @@ package struct FixChecker: Sendable {
   }
 
   /// Analyzes the edited spec. Returns `nil` if the edits cannot be made or give an invalid spec.
-  private func effect(of fixes: [SpecFix]) -> (closed: [Finding], added: [Finding], losses: [Loss])?
-  {
+  private func effect(of fixes: [SpecFix]) -> (
+    closed: [Finding], added: [Finding], losses: [FixSideEffect]
+  )? {
     guard let edited = analyze(applying(fixes), fixing: fixes.map(\.finding)) else { return nil }
     // Suppressed findings count, so that a fix cannot introduce one unnoticed.
     let after = edited.findings + edited.suppressed
@@ -244,7 +245,9 @@ package struct FixChecker: Sendable {
         && unfinished.isDisjoint(with: old.violation?.checks ?? [])
         && old.violation.map { violations.contains($0.key) } != true
     }
-    return (closed, added, Loss.all(from: (analysis, score.value), to: (edited, Score(edited))))
+    return (
+      closed, added, FixSideEffect.all(from: (analysis, score.value), to: (edited, Score(edited)))
+    )
   }
 }
 

@@ -91,7 +91,7 @@ extension TargetDesign {
     }
     guard let edited = SpecEditor(analysis.facts.file).applying(fixes.edits),
       next.replaceSpec(edited, comments: comments),
-      Loss.all(from: (analysis, score), to: (next.analysis, next.score)).isEmpty
+      FixSideEffect.all(from: (analysis, score), to: (next.analysis, next.score)).isEmpty
     else { return nil }
     return next
   }

@@ -139,7 +139,7 @@ struct Search {
   }
 
   /// The untried selections that differ from a candidate by one move. Remedies come first.
-  private func neighbors(of candidate: Candidate, by moves: [Move]) -> [Selection] {
+  private func neighbors(of candidate: Candidate, by moves: [Variation]) -> [Selection] {
     let troubled = candidate.score.troubled
     let ordered =
       moves.filter { $0.remedies?.contains(where: troubled.contains) == true }

@@ -7,7 +7,7 @@ import YAMLDocument
 typealias Selection = [String: String]
 
 /// A way to get another candidate from one that has been built.
-struct Move: Sendable {
+struct Variation: Sendable {
   let changes: Selection
   /// If set, the move is worth a try only if one of these subjects has a flaw or misses a requirement.
   var remedies: [String]?
@@ -22,9 +22,9 @@ struct Sketch: Sendable {
   var placements: [(name: String, placement: Placement)] = []
   /// The regions that the data of a store must not leave. The list is empty if there is no such limit.
   var permittedRegions: [String: [String]] = [:]
-  var moves: [Move] = []
+  var moves: [Variation] = []
   /// The moves that replace several stores with a new one.
-  var merges: [Move] = []
+  var merges: [Variation] = []
   /// The constraints that the sketch ignores, to find out what they cost.
   var broken: [String] = []
   /// Why the sketch cannot be completed.
@@ -59,7 +59,7 @@ struct Sketch: Sendable {
   {
     let chosen = selection[question].flatMap(alternatives.firstIndex) ?? 0
     for other in alternatives.indices where other != chosen {
-      moves.append(Move(changes: [question: alternatives[other]], remedies: remedies))
+      moves.append(Variation(changes: [question: alternatives[other]], remedies: remedies))
     }
     return chosen
   }

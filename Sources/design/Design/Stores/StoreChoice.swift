@@ -299,9 +299,9 @@ struct StoreChoice {
     }
   }
 
-  private func move(_ indices: [Int], to target: String, remedies: [String]?) -> Move {
+  private func move(_ indices: [Int], to target: String, remedies: [String]?) -> Variation {
     let changes = indices.map { ("store \(groups[$0].name)", target) }
-    return Move(changes: Dictionary(uniqueKeysWithValues: changes), remedies: remedies)
+    return Variation(changes: Dictionary(uniqueKeysWithValues: changes), remedies: remedies)
   }
 
   /// The names of everything whose problems another store for the groups could solve.

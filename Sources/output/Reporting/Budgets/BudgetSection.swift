@@ -50,7 +50,7 @@ struct BudgetSection {
   }
 
   private func row(_ budget: Budget) -> TemplateParts {
-    func range(_ figure: Figure) -> String {
+    func range(_ figure: Estimate) -> String {
       let (low, high) = (budget.unit.text(figure.low), budget.unit.text(figure.high))
       return low == high ? low : figure.high.isFinite ? "\(low) to \(high)" : "\(low) or more"
     }

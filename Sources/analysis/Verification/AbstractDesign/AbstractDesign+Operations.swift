@@ -2,7 +2,7 @@ import SystemGraph
 import SystemModel
 
 /// An operation, with its trigger, steps and events.
-extension Design {
+extension AbstractDesign {
   struct Step: Sendable {
     /// The index of the step in the spec's `steps`. `name` is its name in that list.
     var position: Int?

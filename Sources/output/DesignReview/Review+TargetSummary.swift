@@ -4,7 +4,7 @@ import Reporting
 
 extension Review {
   /// The target design.
-  package struct Design: Sendable {
+  package struct TargetSummary: Sendable {
     /// The design in a sentence or two.
     package let summary: String
     /// The requirements that the design gives up or puts at risk.

@@ -1,7 +1,7 @@
 import SystemModel
 
 /// Finds the operations that can acknowledge work that they have not done.
-extension Design {
+extension AbstractDesign {
   /// A state test that an event can fail only because it has come too early.
   struct AwaitedState {
     let cell: Int

@@ -1,7 +1,7 @@
 import SystemModel
 
 /// Resolves how the parts of a design depend on each other.
-extension Design {
+extension AbstractDesign {
   /// Adds an item with one cell in each store. The cells after the first are copies of the first,
   /// unless the item merges concurrent writes.
   mutating func add(_ item: Item, in stores: [Int]) {

@@ -1,6 +1,6 @@
 import SystemModel
 
-extension Design {
+extension AbstractDesign {
   struct StateTest: Sendable {
     var states: StateSet
     var otherwise = MismatchHandling.stop
@@ -169,7 +169,7 @@ extension Design {
   }
 }
 
-extension Design.Item {
+extension AbstractDesign.Item {
   /// Returns the state and all states that legal transitions lead to from it.
   ///
   /// - Parameter avoided: A state that no path may enter.
@@ -224,12 +224,12 @@ extension Design.Item {
   }
 }
 
-extension Design.Step {
-  func details(of cell: Int) -> Design.WriteDetails {
-    writeDetails[cell] ?? Design.WriteDetails(update: update, guardKind: guardKind)
+extension AbstractDesign.Step {
+  func details(of cell: Int) -> AbstractDesign.WriteDetails {
+    writeDetails[cell] ?? AbstractDesign.WriteDetails(update: update, guardKind: guardKind)
   }
 
-  func tests(of cell: Int) -> [Design.StateTest] {
+  func tests(of cell: Int) -> [AbstractDesign.StateTest] {
     [readTests[cell], writeDetails[cell]?.test].compactMap(\.self)
   }
 
@@ -251,7 +251,7 @@ extension Design.Step {
   }
 }
 
-extension Design.Operation {
+extension AbstractDesign.Operation {
   var testsState: Bool { steps.contains { !$0.testedCells.isEmpty } }
   var handlesErrors: Bool { steps.last?.isErrorHandler == true }
   var statesOneTransaction: Bool { coordination?.isOneTransaction == true }
@@ -263,7 +263,7 @@ extension Design.Operation {
   }
 
   /// Whether the operation reads or writes the item, or names it as its entity.
-  func isAbout(_ item: Design.Item, at index: Int) -> Bool {
+  func isAbout(_ item: AbstractDesign.Item, at index: Int) -> Bool {
     reads(item.cell) || writes(item.cell) || steps.contains { $0.oncePer == index }
   }
 }

@@ -19,7 +19,7 @@ struct KeyFields: Sendable {
 }
 
 /// Decides what a safeguard on one item does for another.
-extension Design {
+extension AbstractDesign {
   /// Whether two requests for the same row of one cell can use different rows of the other, because
   /// the declared keys differ and nothing links the items.
   func areSeparate(_ first: Int, _ second: Int) -> Bool {

@@ -5,7 +5,7 @@ import SystemModel
 ///
 /// The parts of a design refer to each other by index. An optional property is `nil` if neither the
 /// spec nor the catalog determines its value.
-struct Design: Sendable {
+struct AbstractDesign: Sendable {
   var stores: [Store] = []
   var services: [Service] = []
   var items: [Item] = []

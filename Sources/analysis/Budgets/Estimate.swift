@@ -6,7 +6,7 @@ import SystemModel
 ///
 /// The range is a single value if the spec gives every input. Quantities are in base units:
 /// seconds, bytes, or a count per second.
-package struct Figure: Sendable {
+package struct Estimate: Sendable {
   package private(set) var low: Double
   package private(set) var high: Double
   /// The values from the spec that the figure was computed from.
@@ -41,9 +41,9 @@ package struct Figure: Sendable {
   /// over thousands of operations takes linear time.
   private static let listLimit = 12
 
-  static let zero = Figure(0)
-  static let one = Figure(1)
-  static let unlimited = Figure(.infinity)
+  static let zero = Estimate(0)
+  static let one = Estimate(1)
+  static let unlimited = Estimate(.infinity)
 
   init(_ value: Double) { (low, high) = (value, value) }
 
@@ -73,14 +73,14 @@ package struct Figure: Sendable {
   package var isExact: Bool { low == high }
   var isZero: Bool { high == 0 }
 
-  func assuming(_ assumption: String) -> Figure {
+  func assuming(_ assumption: String) -> Estimate {
     var figure = self
     Self.merge([assumption], into: &figure.assumptions)
     return figure
   }
 
   /// Returns a figure with the same range that also records the inputs of `other`.
-  func citing(_ other: Figure) -> Figure {
+  func citing(_ other: Estimate) -> Estimate {
     var figure = self
     Self.merge(other.inputs, into: &figure.inputs)
     Self.merge(other.guesses, into: &figure.guesses)
@@ -90,37 +90,37 @@ package struct Figure: Sendable {
   }
 
   /// Applies a non-decreasing function to both ends of the range.
-  func map(_ transform: (Double) -> Double) -> Figure {
+  func map(_ transform: (Double) -> Double) -> Estimate {
     with(low: transform(low), high: transform(high))
   }
 
-  func with(low: Double, high: Double) -> Figure {
+  func with(low: Double, high: Double) -> Estimate {
     var figure = self
     (figure.low, figure.high) = (low, max(low, high))
     if figure.isExact { figure.guesses = [] }
     return figure
   }
 
-  static func + (left: Figure, right: Figure) -> Figure {
+  static func + (left: Estimate, right: Estimate) -> Estimate {
     left.citing(right).with(low: left.low + right.low, high: left.high + right.high)
   }
 
-  static func += (left: inout Figure, right: Figure) { left = left + right }
+  static func += (left: inout Estimate, right: Estimate) { left = left + right }
 
-  static func * (left: Figure, right: Figure) -> Figure {
+  static func * (left: Estimate, right: Estimate) -> Estimate {
     left.citing(right).with(low: product(left.low, right.low), high: product(left.high, right.high))
   }
 
-  static func * (left: Figure, right: Double) -> Figure { left.map { product($0, right) } }
+  static func * (left: Estimate, right: Double) -> Estimate { left.map { product($0, right) } }
 
-  static func / (left: Figure, right: Figure) -> Figure {
+  static func / (left: Estimate, right: Estimate) -> Estimate {
     left.citing(right)
       .with(low: quotient(left.low, right.high), high: quotient(left.high, right.low))
   }
 
   /// Returns the minimum of two figures. If one figure can never be smaller than the other, its
   /// inputs are omitted from the result.
-  func capped(at other: Figure) -> Figure {
+  func capped(at other: Estimate) -> Estimate {
     if high <= other.low { return self }
     if other.high <= low { return other }
     return citing(other).with(low: min(low, other.low), high: min(high, other.high))
@@ -128,7 +128,7 @@ package struct Figure: Sendable {
 
   /// Returns the maximum of two figures. If one figure can never be larger than the other, its
   /// inputs are omitted from the result.
-  func raised(to other: Figure) -> Figure {
+  func raised(to other: Estimate) -> Estimate {
     if low >= other.high { return self }
     if other.low >= high { return other }
     return citing(other).with(low: max(low, other.low), high: max(high, other.high))

@@ -5,16 +5,17 @@ import Knowledge
 import Parallel
 import SystemModel
 
-/// Builds a `Design` from the plans and facts of a spec, so that the compiler and the search need neither.
+/// Builds a `AbstractDesign` from the plans and facts of a spec, so that the compiler and the search need neither.
 struct DesignReader: Sendable {
   let graph: Graph
   let spec: SystemDescription
   let facts: any SpecFacts
-  var design = Design()
+  var design = AbstractDesign()
   /// How each store behaves for an operation without settings of its own.
   var storeFacts: [StoreFacts] = []
 
-  static func read(_ graph: Graph, facts: any SpecFacts, knowledge: KnowledgeBase) -> Design {
+  static func read(_ graph: Graph, facts: any SpecFacts, knowledge: KnowledgeBase) -> AbstractDesign
+  {
     var reader = DesignReader(graph: graph, facts: facts)
     reader.readStores(knowledge)
     reader.readServices()
@@ -26,7 +27,7 @@ struct DesignReader: Sendable {
   }
 
   /// Returns whether the edit can change a computed fact that this reader uses.
-  static func changesFacts(_ edit: SpecEdit, of design: Design) -> Bool {
+  static func changesFacts(_ edit: SpecEdit, of design: AbstractDesign) -> Bool {
     let keys = edit.components
     if keys.count == 2 || keys[0] == .key("data") || keys.contains(.key("settings"))
       || keys.last == .key("isolation")
@@ -51,7 +52,7 @@ struct DesignReader: Sendable {
         spec.blueprints.owner(of: spec.operations[$0].name, in: "operations") != nil
       })
     guard let stated = spec.practices?.value else { return }
-    design.practices = Design.Practices(
+    design.practices = AbstractDesign.Practices(
       idempotency: stated.idempotency?.value, guardedWrites: stated.guardedWrites?.value,
       outbox: stated.outbox?.value, finishing: stated.finishing?.value,
       fencing: stated.fencing?.value, cacheClearing: stated.cacheClearing?.value,
@@ -69,7 +70,7 @@ struct DesignReader: Sendable {
   private mutating func readServices() {
     design.services = graph.services.map { entry in
       let stated = entry.value
-      return Design.Service(
+      return AbstractDesign.Service(
         name: entry.name, isExternal: stated.external?.value == true,
         hasSeveralProcesses: stated.hasSeveralProcesses,
         concurrency: stated.concurrency?.value, deduplicates: entry.deduplicates.value,
@@ -86,13 +87,13 @@ struct DesignReader: Sendable {
       var stores = stated.allStores.compactMap { spec.stores.position(of: $0.value.text) }
       if stores.isEmpty {
         stores = [unknownStore ?? design.stores.count]
-        if unknownStore == nil { design.stores.append(Design.Store(name: "database")) }
+        if unknownStore == nil { design.stores.append(AbstractDesign.Store(name: "database")) }
         unknownStore = stores[0]
       }
       if let primary = stores.firstIndex(where: { design.stores[$0].holdsOriginals }) {
         stores.swapAt(0, primary)
       }
-      var item = Design.Item(
+      var item = AbstractDesign.Item(
         name: entry.name, dataClass: stated.dataClass?.value, type: stated.type?.value,
         invariants: stated.invariants.values)
       item.key = KeyFields(stated.key.map { [$0.value] } ?? [])
@@ -149,7 +150,9 @@ struct DesignReader: Sendable {
 
   /// Whether several sites each check the item's invariant against their own store. Other data in such
   /// a store is usually partitioned by site.
-  private func isCheckedPerSite(_ item: Design.Item, _ stated: DataItem, in store: Int) -> Bool {
+  private func isCheckedPerSite(_ item: AbstractDesign.Item, _ stated: DataItem, in store: Int)
+    -> Bool
+  {
     guard store < spec.stores.count, let per = spec.stores.entries[store].value.per?.value,
       item.isBounded || item.isUnique, Set(stated.writtenIn.values.map(\.region)).count != 1
     else { return false }
@@ -161,7 +164,7 @@ struct DesignReader: Sendable {
     let pause = design.longestPause
     design.locks = graph.coordination.map { entry in
       let stated = entry.value
-      return Design.Lock(
+      return AbstractDesign.Lock(
         name: entry.name, store: stated.store.flatMap { spec.stores.position(of: $0.value.text) },
         scope: stated.scope?.value,
         isForCorrectness: entry.isForCorrectness,

@@ -20,11 +20,11 @@ extension DesignReader {
     }
   }
 
-  private func operation(at index: Int) -> Design.Operation {
+  private func operation(at index: Int) -> AbstractDesign.Operation {
     let node = graph.operations[index]
     let stated = node.value
     let plan = node.plan
-    var operation = Design.Operation(name: node.name)
+    var operation = AbstractDesign.Operation(name: node.name)
     operation.service = stated.service.flatMap { spec.services.position(of: $0.value.text) }
     operation.trigger = trigger(plan.trigger)
     let steps = (plan.steps + plan.errorSteps).filter {
@@ -69,7 +69,7 @@ extension DesignReader {
     }
     operation.publishes = (atSteps + atEnd.map { ($0, Int?.none) }).map { publication, step in
       let entry = publication.entry
-      return Design.Publication(
+      return AbstractDesign.Publication(
         event: entry.name, broker: publication.store.map(position),
         via: publication.via.value == .outbox && node.lacksOutbox(for: publication)
           ? .dualWrite : publication.via.value,
@@ -83,7 +83,7 @@ extension DesignReader {
       let isAutomatic =
         consumption.store.map(node.effectiveStore)?.provided.has(.acknowledgesOnDelivery) == true
       let isSentOnce = node.lacksRedelivery(of: consumption)
-      return Design.Consumption(
+      return AbstractDesign.Consumption(
         event: entry.name, broker: broker,
         delivery: isSentOnce ? .atMostOnce : entry.value.delivery?.value,
         ordering: consumption.ordering,
@@ -133,7 +133,7 @@ extension DesignReader {
     return operation
   }
 
-  private func readRetries(of node: OperationNode, into operation: inout Design.Operation) {
+  private func readRetries(of node: OperationNode, into operation: inout AbstractDesign.Operation) {
     let attempts = node.value.retries.map { $0.value.attempts?.value.count ?? 2 }
     let owner = node.retryOwner
     let retries = (attempts ?? 1) > 1
@@ -144,7 +144,7 @@ extension DesignReader {
       retries ? owner.map { $0 == .operation } ?? (node.isRequest ? nil : true) : false
   }
 
-  private func readTiming(of node: OperationNode, into operation: inout Design.Operation) {
+  private func readTiming(of node: OperationNode, into operation: inout AbstractDesign.Operation) {
     func links(_ times: NamedMap<Duration>) -> [(Int, Duration)] {
       times.compactMap { entry in spec.operations.position(of: entry.name).map { ($0, entry.value) }
       }
@@ -164,7 +164,7 @@ extension DesignReader {
   func position(_ service: ServiceNode) -> Int { spec.services.position(of: service.name)! }
   func position(_ operation: OperationNode) -> Int { spec.operations.position(of: operation.name)! }
 
-  private func trigger(_ trigger: OperationPlan.Trigger) -> Design.Trigger {
+  private func trigger(_ trigger: OperationPlan.Trigger) -> AbstractDesign.Trigger {
     switch trigger {
     case .request: .request
     case .message: .message
@@ -174,7 +174,7 @@ extension DesignReader {
     }
   }
 
-  private func step(_ planned: OperationPlan.Step, holdsLock: Bool) -> Design.Step {
+  private func step(_ planned: OperationPlan.Step, holdsLock: Bool) -> AbstractDesign.Step {
     func cells(_ access: OperationPlan.ItemAccess) -> [Int] {
       let item = design.items[position(access.item)]
       guard access.isCopy, !item.merges else { return [item.cell] }
@@ -183,7 +183,7 @@ extension DesignReader {
       }
     }
     let listed = planned.listed
-    var step = Design.Step(
+    var step = AbstractDesign.Step(
       position: planned.position, name: listed?.name.value, reads: planned.reads.flatMap(cells),
       calls: planned.calls.map { position($0.service) }, writes: planned.writes.flatMap(cells),
       transaction: planned.transaction.value.flatMap { $0.isEmpty ? nil : $0 },
@@ -196,7 +196,7 @@ extension DesignReader {
       let item = design.items[position(read.item)]
       // A test of a cache entry only tells a hit from a miss.
       guard !design.isCache(item.cell) else { continue }
-      step.readTests[item.cell] = Design.StateTest(
+      step.readTests[item.cell] = AbstractDesign.StateTest(
         states: item.stateSet(named: read.states), otherwise: read.otherwise)
     }
     for write in planned.writes where write.isDetailed || write.update.value != step.update {
@@ -205,7 +205,7 @@ extension DesignReader {
       let guardKind = write.guardKind.value.map {
         write.primary?.lacks($0) == true && !write.isCopy ? GuardKind.unguarded : $0
       }
-      let details = Design.WriteDetails(
+      let details = AbstractDesign.WriteDetails(
         update: write.update.value, guardKind: guardKind,
         hasOwnGuard: write.hasOwnGuard, isDetailed: write.isDetailed,
         from: write.states.isEmpty ? nil : item.stateSet(named: write.states),
@@ -238,7 +238,9 @@ extension DesignReader {
   }
 
   /// Reads what a call causes downstream. The callee's operations are not part of the caller's model.
-  private func read(_ call: OperationPlan.Call, holdsLock: Bool, into step: inout Design.Step) {
+  private func read(
+    _ call: OperationPlan.Call, holdsLock: Bool, into step: inout AbstractDesign.Step
+  ) {
     let service = position(call.service)
     step.sideEffects[service] = call.hasSideEffect.value
     step.repeatTargets[service] = call.nonIdempotentOperation.value.map {

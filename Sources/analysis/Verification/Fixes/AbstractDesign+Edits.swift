@@ -2,7 +2,7 @@ import SystemModel
 import YAMLDocument
 
 /// Builds edits from the indices of a design.
-extension Design {
+extension AbstractDesign {
   func edit(operation: Int, _ keys: String..., to value: String?) -> SpecEdit {
     edit(["operations", operations[operation].name] + keys, to: value)
   }

@@ -4,29 +4,29 @@ import TextFormatting
 import Verification
 
 /// Something that a spec has before an edit and lacks after it. No fix may cause one.
-struct Loss {
+struct FixSideEffect {
   /// The path of the part that is affected; empty for the whole system.
   let path: String
   let failure: CheckedFix.Failure
 
   typealias Scored = (analysis: Analysis, score: Score)
 
-  static func all(from before: Scored, to after: Scored) -> [Loss] {
+  static func all(from before: Scored, to after: Scored) -> [FixSideEffect] {
     let regressions = after.analysis.verification.regressions(since: before.analysis.verification)
     return brokenConstraints(from: before, to: after) + missedRequirements(from: before, to: after)
       + after.analysis.weakened(since: before.analysis).map {
-        Loss(path: $0.path, failure: .weakens($0.name))
+        FixSideEffect(path: $0.path, failure: .weakens($0.name))
       }
       + regressions.map {
         let text = CodeSpans.converting($0.text, names: MarkdownText.code) {
           MarkdownText.inline($0, trimmed: false)
         }
-        return Loss(path: $0.path, failure: .harms(text))
+        return FixSideEffect(path: $0.path, failure: .harms(text))
       }
   }
 
   /// The constraints that are newly broken, and what the products do not offer.
-  private static func brokenConstraints(from before: Scored, to after: Scored) -> [Loss] {
+  private static func brokenConstraints(from before: Scored, to after: Scored) -> [FixSideEffect] {
     let old = before.analysis
     let new = after.analysis
     let known = Set((old.findings + old.suppressed).map(\.fingerprint))
@@ -38,16 +38,16 @@ struct Loss {
     let selfHosted = after.score.cost.selfHosted.filter {
       isManagedOnly && !before.score.cost.selfHosted.contains($0)
     }
-    return forbidden.map { Loss(path: $0.subject.path, failure: .adds($0.label)) }
+    return forbidden.map { FixSideEffect(path: $0.subject.path, failure: .adds($0.label)) }
       + selfHosted.map {
-        Loss(
+        FixSideEffect(
           path: "stores.\($0)",
           failure: .harms("break `managed_only`, because \(code($0)) would be self-hosted"))
       }
   }
 
   /// The stated requirements that are newly missed, or missed by more.
-  private static func missedRequirements(from before: Scored, to after: Scored) -> [Loss] {
+  private static func missedRequirements(from before: Scored, to after: Scored) -> [FixSideEffect] {
     let sizes = Dictionary(
       before.score.misses.map { ([$0.subject, $0.requirement], $0.size) }, uniquingKeysWith: max)
     return after.score.misses.filter {
@@ -56,7 +56,7 @@ struct Loss {
     }.map { miss in
       let isOperation = after.analysis.description.operations[miss.subject] != nil
       let subject = miss.subject.isEmpty ? "" : " for \(code(miss.subject))"
-      return Loss(
+      return FixSideEffect(
         path: miss.subject.isEmpty
           ? "" : "\(isOperation ? "operations" : "stores").\(miss.subject)",
         failure: .harms(

@@ -4,7 +4,7 @@ import JSONDocument
 /// key.
 ///
 /// `nil` means that there is no such value, for example because it is unbounded or unachievable.
-package enum Figure {
+package enum CalculatedValue {
   case milliseconds(Double?)
   /// An upper bound, which is rounded down for display.
   case millisecondsAtMost(Double?)
@@ -20,7 +20,7 @@ package enum Figure {
   case number(Double?)
   case flag(Bool?)
   case text(String?)
-  case list([Figure])
+  case list([CalculatedValue])
 
   var keySuffix: String {
     switch self {

@@ -9,8 +9,8 @@ import SystemModel
 extension DesignReader {
   /// The facts of a store that an operation's settings can change.
   struct StoreFacts: Sendable {
-    let isolation: Design.Access.Isolation?
-    let isolationLimit: Design.Access.Isolation?
+    let isolation: AbstractDesign.Access.Isolation?
+    let isolationLimit: AbstractDesign.Access.Isolation?
     let hasLevels: Bool
     let isKnown: Bool
     let hasLaggingReplicas: Bool
@@ -37,7 +37,7 @@ extension DesignReader {
         record.flag("multi_writer") == true && record.flag("compare_and_set") != false
     }
 
-    static func isolation(_ name: String) -> Design.Access.Isolation {
+    static func isolation(_ name: String) -> AbstractDesign.Access.Isolation {
       let models = ModelSet(ProvidedFact.models(name) ?? [])
       if models.implies(.updateSerializable) { return .serializable }
       if models.implies(.updateAtomic) { return .snapshot }
@@ -51,7 +51,7 @@ extension DesignReader {
       let record = facts.record(.store, at: index)
       let product = record.text("product").flatMap(knowledge.product(id:))
       let own = StoreFacts(record)
-      var store = Design.Store(name: entry.name, product: product?.id, isDeclared: true)
+      var store = AbstractDesign.Store(name: entry.name, product: product?.id, isDeclared: true)
       store.role = record.text("role").flatMap(StoreRole.init) ?? .sourceOfTruth
       store.isRelational = product?.family == .relational
       let node = facts.graph.stores[index]
@@ -105,16 +105,16 @@ extension DesignReader {
 
   func access(
     to index: Int, of node: OperationNode, record: Expressions.Record
-  ) -> Design.Access {
+  ) -> AbstractDesign.Access {
     let operation = node.value
     let store = design.stores[index]
-    guard index < storeFacts.count else { return Design.Access(store: index) }
+    guard index < storeFacts.count else { return AbstractDesign.Access(store: index) }
     var own = storeFacts[index]
     for case .record(let seen) in record.list("stores")
     where seen !== facts.record(.store, at: index) && seen.text("name") == store.name {
       own = StoreFacts(seen)
     }
-    var access = Design.Access(store: index, isolation: own.isolation)
+    var access = AbstractDesign.Access(store: index, isolation: own.isolation)
     access.hasReplicas = own.hasLaggingReplicas
     access.hasGlobalCompareAndSet = own.hasGlobalCompareAndSet
     // If the product has isolation levels, the facts already reflect the level that the operation
