@@ -38,10 +38,10 @@ extension AgentTool {
       return ToolResult(
         guide: "Join the parts of a script with blank lines. Add the user's own columns, and keep "
           + "every condition, lock and transaction boundary.",
-        data: ["stores": .array(stores), "notes": .string(design.notes)])
+        data: ["stores": .array(stores), "notes": .string(design.notes.markdown)])
     }
     var data = JSONObject(design.sections.json.members.map { (key: $0.key, value: $0.value) })
-    data["comparison"] = .string(design.requestNotes)
+    data["comparison"] = .string(design.notes.request)
     return ToolResult(
       guide: "The target declares safeguards that must still be built. Tell the user about each "
         + "relaxed requirement and assumption. Capacity figures are planning figures.",

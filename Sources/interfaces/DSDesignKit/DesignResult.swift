@@ -9,16 +9,13 @@ import Reporting
 public struct DesignResult: Sendable {
   package let target: TargetDesign
   package let sections: TargetSections
-  /// The reasons why the design does not follow a request for products, as Markdown.
-  var unmet: [String] = []
-  /// The other remarks on a request for products, as Markdown.
-  var remarks: [String] = []
+  package var notes: DesignNotes
 
   /// If products were required or excluded, the comparison of the unconstrained design, as the old
   /// one, with this design. It is `nil` if either design is impossible or the request is unmet.
-  public internal(set) var comparison: DesignComparison?
+  public var comparison: DesignComparison? { notes.comparison.map(DesignComparison.init) }
   /// Why the design does not use a required product, or still uses an excluded one.
-  public var unmetRequests: [String] { unmet.map(MarkdownText.plain) }
+  public var unmetRequests: [String] { notes.unmet.map { MarkdownText.plain($0.markdown) } }
   /// The files of the target spec, in their original order. They keep the original comments.
   public var files: [SourceFile] { target.files }
   /// The analysis of the target spec.
@@ -45,39 +42,6 @@ public struct DesignResult: Sendable {
   public var obstacles: [String] { target.obstacles.map(MarkdownText.plain) }
   /// The target's findings of medium or higher severity.
   public var openFindings: [Finding] { target.openFindings }
-
-  /// What a user must know before using the target, as Markdown.
-  package var notes: String {
-    if let reason = target.undeployedReason {
-      let lead = "**The deployment is not designed, so do not build this target.** \(reason)\n"
-      let rows = target.placements.map {
-        "- \($0.items.map(MarkdownText.code).joined(separator: ", ")): \($0.decision). \($0.kind).\n"
-      }
-      return (unmet.map { $0 + "\n" } + [lead, rows.joined()] + answer).joined(separator: "\n")
-    }
-    let open = (target.verdict?.findings ?? []).prefix(10).map {
-      "Open (\($0.rule.severity.rawValue)): \($0.label.phrase)"
-    }
-    let departures = target.stores.compactMap { store in
-      store.departure.map { "Why \(store.product) for \(MarkdownText.code(store.name)): \($0)" }
-    }
-    let lines =
-      departures + sections.relaxations + (target.isProposal ? [] : sections.atRisk) + open
-    let headline =
-      target.isProposal
-      ? "\(sections.verdict(withPrice: true)) \(sections.summary)" : sections.summary
-    let list = lines.isEmpty ? [] : [lines.map { "- \($0)\n" }.joined()]
-    return ((unmet + [headline]).map { $0 + "\n" } + list + answer).joined(separator: "\n")
-  }
-
-  /// What became of a request for products, as Markdown. It is empty if there was none.
-  package var requestNotes: String { (unmet.map { $0 + "\n" } + answer).joined(separator: "\n") }
-
-  /// The remarks and the comparison. A remark explains why two designs are the same.
-  private var answer: [String] {
-    let shown = comparison.flatMap { $0.scores.isChanged || remarks.isEmpty ? [$0.markdown] : nil }
-    return remarks.map { $0 + "\n" } + (shown ?? [])
-  }
 }
 
 extension AnalysisResult {
@@ -91,7 +55,7 @@ extension AnalysisResult {
         "a design needs a spec of at most \(Designer.sizeLimit / 1000) kB",
         help: "design one part of the system at a time, or run 'dsdesign fix --all'")
     }
-    return DesignResult(target: sections.target, sections: sections)
+    return DesignResult(target: sections.target, sections: sections, notes: DesignNotes(sections))
   }
 
   /// Builds the target design with products added to `constraints.required` and
@@ -106,18 +70,17 @@ extension AnalysisResult {
     let request = try ProductRequest(with: required, without: excluded, for: analysis)
     let constrained = try request.analysis()
     var result = try AnalysisResult(analysis: constrained, warnings: []).design()
-    result.unmet = request.unmet(by: result.analysis, of: constrained)
-    guard result.unmet.isEmpty, result.target.obstacles.isEmpty else { return result }
+    result.notes.unmet = request.unmet(by: result.analysis, of: constrained)
+    guard result.notes.unmet.isEmpty, result.target.obstacles.isEmpty else { return result }
     let free = try design().target
     guard free.obstacles.isEmpty else {
-      result.remarks = ["There is no unconstrained design to compare it with."]
+      result.notes.lacksRival = true
       return result
     }
-    result.remarks = request.alreadyMet(by: free.analysis)
-    result.comparison = DesignComparison(
-      scores: ScoreComparison(
-        from: ScoredDesign(free, of: analysis), to: ScoredDesign(result.target, of: constrained),
-        titles: ("the unconstrained design", "the design \(request.phrase)"), isSameSpec: true))
+    result.notes.alreadyMet = request.alreadyMet(by: free.analysis)
+    result.notes.comparison = ScoreComparison(
+      from: ScoredDesign(free, of: analysis), to: ScoredDesign(result.target, of: constrained),
+      titles: ("the unconstrained design", "the design \(request.phrase)"), isSameSpec: true)
     return result
   }
 }

@@ -1,5 +1,6 @@
 import Blueprints
 import Diagnostics
+import HandbookPages
 
 extension Session {
   /// The page for `blueprint:NAME`, or the list for `blueprints`; `nil` for any other topic.

@@ -3,6 +3,7 @@ import JSONDocument
 import Markup
 import Reporting
 import SystemGraph
+import TextFormatting
 
 extension ScoreComparison {
   private typealias Row = (title: String, old: String, new: String)
@@ -11,6 +12,38 @@ extension ScoreComparison {
   package var isChanged: Bool {
     preferred != nil || rows(limit: .max).contains { $0.old != $0.new }
   }
+
+  /// The preference and its reason.
+  package var verdict: String {
+    switch ranking {
+    case .tie: return "**The score prefers neither design.**"
+    case .differentPriorities:
+      return
+        "**The score cannot rank the designs.** Both miss a requirement, and their `priorities` differ."
+    case .omitsServers(let side):
+      return "**The score cannot rank the designs.** Declare the `services` of \(title(of: side))."
+    case .prefers(let side, let objection):
+      let worse = English.capitalized(title(of: side == .old ? .new : .old))
+      let reason =
+        objection.hasPrefix("It ")
+        ? " \(worse) \(objection.dropFirst(3))"
+        : objection.isEmpty ? "" : " \(worse) ranks lower. \(objection)"
+      return "**The score prefers \(title(of: side)).**" + reason
+    }
+  }
+
+  /// What makes the comparison unequal.
+  package var caveats: [String] {
+    let keys = differingDemands
+    let demands =
+      "The specs differ in \(Phrasing.subjects(keys, limit: 5, style: MarkdownText.code)), so each design is scored against its own requirements and load."
+    let servers = unequalServers.map {
+      "Only \(title(of: $0.side)) declares its `services`, which add about \(dollarText($0.dollars)) a month to its cost."
+    }
+    return [keys.isEmpty ? nil : demands, servers].compactMap(\.self)
+  }
+
+  private func title(of side: Side) -> String { side == .old ? titles.old : titles.new }
 
   /// The verdict, a table with a column for each design, and the caveats.
   ///
@@ -119,8 +152,10 @@ extension ScoredDesign {
       return own.isEmpty
         ? "not missed" : own.allSatisfy { $0.status == .met } ? "met" : "unconfirmed"
     }
-    let names = Phrasing.subjects(missed.filter { !$0.isEmpty }, limit: 3, style: MarkdownText.code)
-    return names.isEmpty ? "**missed**" : "**missed** for \(names)"
+    let names = missed.filter { !$0.isEmpty }
+    return names.isEmpty
+      ? "**missed**"
+      : "**missed** for \(Phrasing.subjects(names, limit: 3, style: MarkdownText.code))"
   }
 
   fileprivate var json: JSONValue {

@@ -196,7 +196,12 @@ package struct Report: Sendable {
 
   /// What the blueprints of an existing system miss. A proposal has these in its table of needs.
   package var blueprintMisses: [String] {
-    analysis.description.uses.entries.isEmpty ? [] : target?.blueprintMisses ?? []
+    guard !analysis.description.uses.entries.isEmpty, let target, !target.isProposal else {
+      return []
+    }
+    return target.missedUseNeeds.map {
+      "**It misses** \(MarkdownText.code($0.need.key)) for \(MarkdownText.code($0.need.path[1])). \($0.answer.how)"
+    }
   }
 
   package var verdict: Verdict {

@@ -224,16 +224,6 @@ enum Sample {
     #expect(!Self.table.text(width: 20).contains("█"))
   }
 
-  @Test func `Markdown has no bars and escapes cells`() {
-    var table = Self.table
-    table.rows[0][0] = "a|b"
-    let markdown = table.markdown(level: 2)
-    #expect(
-      markdown.hasPrefix("## clock\n\nWhat it costs.\n\n| nodes | merge ns |\n| --: | --: |\n"))
-    #expect(markdown.contains("| a\\|b | 12.5 |"))
-    #expect(!markdown.contains("█"))
-  }
-
   @Test func `a report survives a JSON round trip`() throws {
     let report = Sample.report([Sample.result(Sample.steady)])
     let read = try #require(OperationJSON.report(OperationJSON.value(report)))

@@ -1,6 +1,6 @@
 import TextFormatting
 
-/// A table in a benchmark report, rendered as terminal text or Markdown.
+/// A table in a benchmark report.
 package struct BenchmarkTable: Sendable, Hashable {
   package struct Column: Sendable, Hashable {
     package var title: String
@@ -44,23 +44,6 @@ package struct BenchmarkTable: Sendable, Hashable {
     let head = [title] + (remark.isEmpty ? [] : remark.wrapped(to: width))
     let footer = notes.flatMap { ("  " + $0).wrapped(to: width, indent: 2) }
     return (head + lines(shown) + footer).joined(separator: "\n") + "\n"
-  }
-
-  /// Renders the table as Markdown, without the optional columns.
-  ///
-  /// - Parameter level: The heading level.
-  package func markdown(level: Int) -> String {
-    let shown = columns.indices.filter { !columns[$0].isOptional }
-    func row(_ cells: [String]) -> String {
-      "| " + cells.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ") + " |"
-    }
-    var lines = [String(repeating: "#", count: level) + " " + title, ""]
-    if !remark.isEmpty { lines += [remark, ""] }
-    lines.append(row(shown.map { columns[$0].title }))
-    lines.append(row(shown.map { columns[$0].isNumber ? "--:" : "---" }))
-    lines += rows.map { cells in row(shown.map { cells[$0] }) }
-    for note in notes { lines += ["", note] }
-    return lines.joined(separator: "\n") + "\n"
   }
 
   private func lines(_ shown: [Int]) -> [String] {

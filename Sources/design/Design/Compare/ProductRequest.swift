@@ -84,28 +84,29 @@ package struct ProductRequest {
     return Analyzer(following: source).analyze(spec, in: file, options: source.options)
   }
 
-  /// A sentence for each product that the design of the unchanged spec already uses or avoids.
-  package func alreadyMet(by design: Analysis) -> [String] {
-    required.filter { !design.stores(using: $0).isEmpty }.map {
-      "The unconstrained design already uses \(code($0))."
-    }
-      + forbidden.filter { design.stores(using: $0).isEmpty }.map {
-        "The unconstrained design does not use \(code($0)) either."
-      }
+  /// What a design does about one product of the request.
+  package enum Outcome: Sendable {
+    case alreadyUsed(String)
+    case alreadyAvoided(String)
+    case unusable(String, obstacle: String)
+    case stillUsed(String, stores: [String])
   }
 
-  /// The reasons why a design does not use a required product, or still uses a forbidden one.
+  /// The products that the design of the unchanged spec already uses or avoids.
+  package func alreadyMet(by design: Analysis) -> [Outcome] {
+    required.filter { !design.stores(using: $0).isEmpty }.map(Outcome.alreadyUsed)
+      + forbidden.filter { design.stores(using: $0).isEmpty }.map(Outcome.alreadyAvoided)
+  }
+
+  /// The required products that a design does not use, and the forbidden ones that it still uses.
   ///
   /// - Parameter constrained: The result of `analysis()`, from which the design was built.
-  package func unmet(by design: Analysis, of constrained: Analysis) -> [String] {
+  package func unmet(by design: Analysis, of constrained: Analysis) -> [Outcome] {
     required.filter { design.stores(using: $0).isEmpty }.map {
-      "**The design cannot use \(code($0)).** \(obstacle(to: $0, in: constrained, design))"
+      Outcome.unusable($0, obstacle: obstacle(to: $0, in: constrained, design))
     }
-      + forbidden.compactMap { name in
-        codes(design.stores(using: name)).map {
-          "**The design still uses \(code(name))** for \($0). Remove the store from the spec to have "
-            + "another one chosen."
-        }
+      + forbidden.filter { !design.stores(using: $0).isEmpty }.map {
+        Outcome.stillUsed($0, stores: design.stores(using: $0))
       }
   }
 

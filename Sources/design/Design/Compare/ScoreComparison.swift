@@ -1,14 +1,23 @@
 import Analysis
 import Knowledge
-import Markup
 import SystemGraph
 import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// Two designs side by side, and the one that the score prefers. All texts are Markdown.
+/// Two designs side by side, and the one that the score prefers.
 package struct ScoreComparison: Sendable {
   package enum Side: String, Sendable { case old, new }
+
+  package enum Ranking: Sendable {
+    case tie
+    /// The objection is the reason why the other design ranks lower.
+    case prefers(Side, objection: String)
+    /// Both designs miss a requirement, and their priorities differ.
+    case differentPriorities
+    /// One design is cheaper only because it omits its servers.
+    case omitsServers(Side)
+  }
 
   package let old: ScoredDesign
   package let new: ScoredDesign
@@ -16,12 +25,6 @@ package struct ScoreComparison: Sendable {
   package let titles: (old: String, new: String)
   /// Whether both are targets of one spec, and so share its requirements.
   package let isSameSpec: Bool
-  /// `nil` if neither design is better, or if they cannot be ranked.
-  package private(set) var preferred: Side?
-  /// The preference and its reason.
-  package private(set) var verdict = "**The score prefers neither design.**"
-  /// What makes the comparison unequal.
-  package private(set) var caveats: [String] = []
 
   package init(
     from old: ScoredDesign, to new: ScoredDesign,
@@ -32,58 +35,51 @@ package struct ScoreComparison: Sendable {
     self.new = new
     self.titles = titles
     self.isSameSpec = isSameSpec
-    rank()
-    if !isSameSpec, let keys = codes(differingDemands) {
-      caveats.append(
-        "The specs differ in \(keys), so each design is scored against its own requirements and load."
-      )
-    }
-    let servers = [old.serverCost, new.serverCost]
-    if servers.count(where: { $0 != nil }) == 1, let dollars = servers[0] ?? servers[1] {
-      caveats.append(
-        "Only \(servers[0] == nil ? titles.new : titles.old) declares its `services`, which add "
-          + "about \(dollarText(dollars)) a month to its cost.")
+  }
+
+  /// `nil` if neither design is better, or if they cannot be ranked.
+  package var preferred: Side? {
+    if case .prefers(let side, _) = ranking { side } else { nil }
+  }
+
+  /// The only design that declares its servers, with their monthly cost in dollars.
+  package var unequalServers: (side: Side, dollars: Double)? {
+    switch (old.serverCost, new.serverCost) {
+    case (let dollars?, nil): (.old, dollars)
+    case (nil, let dollars?): (.new, dollars)
+    default: nil
     }
   }
 
-  private mutating func rank() {
+  package var ranking: Ranking {
     let flaws = [old, new].map { $0.score.levels.prefix(FindingCategory.Flaw.allCases.count) }
     let goals = [old, new].map { PriorityOrder($0.analysis.description).goals }
     let bothMiss = [old, new].allSatisfy { $0.score.misses.contains { $0.size > 0 } }
-    if flaws[0] == flaws[1], goals[0] != goals[1], bothMiss {
-      verdict =
-        "**The score cannot rank the designs.** Both miss a requirement, and their `priorities` differ."
-      return
-    }
+    if flaws[0] == flaws[1], goals[0] != goals[1], bothMiss { return .differentPriorities }
     // The earlier of two equal scores ranks first, so a better one must win from second place.
     func beats(_ one: ScoredDesign, _ other: ScoredDesign) -> Bool {
       Score.ranking([other.score, one.score])[0] == 1
     }
-    guard let side: Side = beats(new, old) ? .new : beats(old, new) ? .old : nil else { return }
+    guard let side: Side = beats(new, old) ? .new : beats(old, new) ? .old : nil else {
+      return .tie
+    }
     let (winner, loser) = side == .new ? (new, old) : (old, new)
-    let (better, worse) = side == .new ? (titles.new, titles.old) : (titles.old, titles.new)
     let objection = loser.score.objection(preferring: winner.score)
-    guard objection != CostEstimate.tie else { return }
+    guard objection != CostEstimate.tie else { return .tie }
     // A design must not win by leaving out its servers.
     if winner.score.levels == loser.score.levels, winner.serverCost == nil,
       let servers = loser.serverCost, winner.score.cost.burden >= loser.score.cost.burden,
       winner.score.cost.ownership + servers >= loser.score.cost.ownership - 0.5
     {
-      verdict = "**The score cannot rank the designs.** Declare the `services` of \(better)."
-      return
+      return .omitsServers(side)
     }
-    preferred = side
-    verdict = "**The score prefers \(better).**"
-    if objection.hasPrefix("It ") {
-      verdict += " \(English.capitalized(worse)) \(objection.dropFirst(3))"
-    } else if !objection.isEmpty {
-      verdict += " \(English.capitalized(worse)) has a problem that ranks it lower. \(objection)"
-    }
+    return .prefers(side, objection: objection)
   }
 
   /// The keys in which the specs ask for different things. A design with looser requirements or a
   /// smaller load can have a better score without being better.
-  private var differingDemands: [String] {
+  package var differingDemands: [String] {
+    guard !isSameSpec else { return [] }
     // A proposal also agrees with a spec that was copied from it.
     let before = old.demands
     let after = new.demands

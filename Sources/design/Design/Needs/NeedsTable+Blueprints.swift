@@ -47,18 +47,10 @@ extension NeedsTable {
 
 extension TargetDesign {
   /// The needs under `uses` that are missed. Neither a rule nor the score knows these.
-  var missedUseNeeds: [ProposalVerdict.Row] {
+  package var missedUseNeeds: [ProposalVerdict.Row] {
     guard !blueprints.isEmpty else { return [] }
     return NeedsTable(target: self, findings: []).rows.filter {
       $0.answer.status == .missed && $0.need.path[0] == "uses"
-    }
-  }
-
-  /// Those needs as Markdown, for an existing system.
-  package var blueprintMisses: [String] {
-    guard !isProposal else { return [] }
-    return missedUseNeeds.map {
-      "**It misses** \(code($0.need.key)) for \(code($0.need.path[1])). \($0.answer.how)"
     }
   }
 }

@@ -83,7 +83,7 @@ struct DesignCommand: ParsableCommand {
     } else if design.obstacles.isEmpty {
       try write(design.files)
     }
-    Terminal.printError(Terminal.formattedForTerminal(design.notes))
+    Terminal.printError(Terminal.formattedForTerminal(design.notes.markdown))
     let isSerious =
       design.target.undeployedReason != nil
       || design.target.unexplainedFindings.contains {

@@ -1,5 +1,6 @@
 import Benchmarks
 import Markup
+import Reporting
 import SystemIO
 import TextFormatting
 

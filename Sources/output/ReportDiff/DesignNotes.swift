@@ -1,0 +1,72 @@
+import Analysis
+import Design
+import Markup
+import Reporting
+
+/// The Markdown that accompanies a target spec, including what became of a request for products.
+package struct DesignNotes: Sendable {
+  private let sections: TargetSections
+  package var unmet: [ProductRequest.Outcome] = []
+  package var alreadyMet: [ProductRequest.Outcome] = []
+  /// Whether the spec has no design without the request.
+  package var lacksRival = false
+  package var comparison: ScoreComparison?
+
+  private var target: TargetDesign { sections.target }
+
+  package init(_ sections: TargetSections) { self.sections = sections }
+
+  /// What a user must know before using the target.
+  package var markdown: String {
+    if let reason = target.undeployedReason {
+      let lead = "**The deployment is not designed, so do not build this target.** \(reason)\n"
+      let rows = target.placements.map {
+        "- \($0.items.map(MarkdownText.code).joined(separator: ", ")): \($0.decision). \($0.kind).\n"
+      }
+      return (unmet.map { $0.markdown + "\n" } + [lead, rows.joined()] + answer).joined(
+        separator: "\n")
+    }
+    let open = (target.verdict?.findings ?? []).prefix(10).map {
+      "Open (\($0.rule.severity.rawValue)): \($0.label.phrase)"
+    }
+    let departures = target.stores.compactMap { store in
+      store.departure.map { "Why \(store.product) for \(MarkdownText.code(store.name)): \($0)" }
+    }
+    let lines =
+      departures + sections.relaxations + (target.isProposal ? [] : sections.atRisk) + open
+    let headline =
+      target.isProposal
+      ? "\(sections.verdict(withPrice: true)) \(sections.summary)" : sections.summary
+    let list = lines.isEmpty ? [] : [lines.map { "- \($0)\n" }.joined()]
+    return ((unmet.map(\.markdown) + [headline]).map { $0 + "\n" } + list + answer).joined(
+      separator: "\n")
+  }
+
+  /// What became of a request for products. It is empty if there was none.
+  package var request: String {
+    (unmet.map { $0.markdown + "\n" } + answer).joined(separator: "\n")
+  }
+
+  /// The remarks and the comparison. A remark explains why two designs are the same.
+  private var answer: [String] {
+    let remarks =
+      lacksRival
+      ? ["There is no unconstrained design to compare it with."] : alreadyMet.map(\.markdown)
+    let shown = comparison.flatMap { $0.isChanged || remarks.isEmpty ? [$0.markdown()] : nil }
+    return remarks.map { $0 + "\n" } + (shown ?? [])
+  }
+}
+
+extension ProductRequest.Outcome {
+  package var markdown: String {
+    switch self {
+    case .alreadyUsed(let name): "The unconstrained design already uses \(MarkdownText.code(name))."
+    case .alreadyAvoided(let name):
+      "The unconstrained design does not use \(MarkdownText.code(name)) either."
+    case .unusable(let name, let obstacle):
+      "**The design cannot use \(MarkdownText.code(name)).** \(obstacle)"
+    case .stillUsed(let name, let stores):
+      "**The design still uses \(MarkdownText.code(name))** for \(Phrasing.subjects(stores, limit: 5, style: MarkdownText.code)). Remove the store from the spec to have another one chosen."
+    }
+  }
+}
