@@ -1,7 +1,7 @@
 # CONTRIBUTING.md describes the main targets.
 
 SWIFT ?= swift
-EXAMPLE ?= knowledge/blueprints/booking/examples/clinic.yaml
+EXAMPLE ?= Examples/tickets.yaml
 PREFIX ?= /usr/local
 
 DEBUG := .build/debug/dsdesign
@@ -192,7 +192,7 @@ speed:
 man: debug
 	scripts/man.sh $(DEBUG)
 
-# Regenerates the README's picture of the HTML report.
+# Regenerates the manual's picture of the HTML report.
 screenshot: debug
 	bash -c 'source scripts/test-tools.sh && scripts/screenshot.py $(DEBUG)'
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Regenerates docs/report.png, the README's picture of the HTML report.
+"""Regenerates docs/report.png, the manual's picture of the HTML report.
 
 Usage: scripts/screenshot.py DSDESIGN
 """

@@ -60,37 +60,26 @@ import TestScale
     return text
   }
 
-  /// Each example in the README is followed by an excerpt of its report, between two markers.
-  @Test func `the README shows the recorded reports of its examples`() throws {
+  /// The README has the spec of `make demo`, and an excerpt of its report between two markers.
+  @Test func `the README shows the recorded report of its example`() throws {
     let file = Tool.root.appending(path: "README.md")
     let readme = try String(contentsOf: file, encoding: .utf8)
-    let specs = readme.matches(of: /```yaml\n([^`]+)```/).map { String($0.output.1) }
-    let excerpts = [
-      (
-        "design",
-        [
-          #/Analysis\n\n(.*)/#, #/(?s)\n(\*\*It promises.*?)\n\n[#]/#,
-          #/(?s)\n(\| you asked.*?)\n\n/#,
-        ]
-      ),
-      ("finding", [#/(?s)\n[#]{3} 1\. (.*?)\n[#]{2,3} /#]),
+    let example = "Examples/tickets.yaml"
+    let spec = try String(contentsOf: Tool.root.appending(path: example), encoding: .utf8)
+    #expect(readme.contains("```yaml\n\(spec)```"))
+    let report = try Tool.run("analyze", example, "--evidence", "quick").output
+    let patterns = [
+      #/Analysis\n\n(.*)/#, #/(?s)\n(\*\*A\. .*?)\n\nThe rest/#, #/(?s)\n(\| decision.*?)\n\n/#,
+      #/(?s)\n(\*\*What .*?)\n\nThe figures/#,
     ]
-    try #require(specs.count == excerpts.count)
+    let excerpt = try patterns.map { try #require(report.firstMatch(of: $0)).output.1 }
+    let quoted = excerpt.joined(separator: "\n\n")
+      .split(separator: "\n", omittingEmptySubsequences: false)
+      .map { $0.isEmpty ? ">\n" : "> \($0)\n" }
     var expected = readme
-    for (spec, (name, patterns)) in zip(specs, excerpts) {
-      let folder = try TemporaryFolder()
-      _ = try folder.file("system.yaml", spec)
-      let outcome = try Tool.run(["analyze", "system.yaml"], in: folder.url)
-      try #require(outcome.errors.isEmpty, "\(outcome.errors)")
-      let excerpt = try patterns.map { try #require(outcome.output.firstMatch(of: $0)).output.1 }
-        .joined(separator: "\n\n").replacing(#/(?s)```sql.*?```\n/#, with: "")
-        .replacing(/\n{3,}/, with: "\n\n").trimmingCharacters(in: .newlines)
-      let quoted = excerpt.split(separator: "\n", omittingEmptySubsequences: false)
-        .map { $0.isEmpty ? ">\n" : "> \($0)\n" }
-      let start = try #require(expected.range(of: "<!-- BEGIN \(name) -->\n")).upperBound
-      let end = try #require(expected.range(of: "<!-- END \(name) -->")).lowerBound
-      expected.replaceSubrange(start..<end, with: quoted.joined())
-    }
+    let start = try #require(expected.range(of: "<!-- BEGIN report -->\n")).upperBound
+    let end = try #require(expected.range(of: "<!-- END report -->")).lowerBound
+    expected.replaceSubrange(start..<end, with: quoted.joined())
     if ProcessInfo.processInfo.environment["UPDATE_GOLDEN"] == nil {
       #expect(readme == expected, "run 'make golden' to update it")
     } else {
