@@ -96,7 +96,9 @@
       answers: []
       open: The spec does not say how many nodes {store.name} has, or where they run (`replicas`).
       expects: "{store.name} keeps serving, and keeps its acknowledged writes, if one of its nodes or zones fails."
-      verify: Add the `replicas` of {store.name} to the spec to get an exercise for this item.
+      verify: >-
+        Add the `replicas` of {store.name} to the spec to get an exercise for this item. If its provider hides them,
+        list only the region.
   otherwise: The spec has no lock, leader election or store with a leader, other than caches and blob stores.
   sources: [{cite: ongaro14, at: ch. 3}, {cite: klep16}, {cite: sre16, at: ch. 23}]
   examples:

@@ -150,9 +150,9 @@ causes:
         cost: An unknown outcome waits for the lookup.
       - if: service.takes_no_keys
         do: >-
-          {service.name} cannot recognize a repeated call, so an unknown outcome means a possible duplicate or a possible
-          omission. If a duplicate is harmless, declare `tolerates: [duplicate]`. Otherwise, have {operation.name} claim
-          each {unit} durably before the call, and retry only after a definite rejection.
+          Unless a duplicate is harmless, have {operation.name} claim each {unit} durably before the call, and retry only
+          after a definite rejection. {service.name} cannot recognize a repeated call, so an unknown outcome means a
+          possible duplicate or a possible omission. To accept duplicates, declare `tolerates: [duplicate]`.
         cost: With a claim, a call whose outcome is unknown is dropped or waits for a person.
         ask: *lookup
       - do: >-

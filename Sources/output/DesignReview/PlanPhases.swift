@@ -2,7 +2,7 @@ import Knowledge
 import Markup
 import Reporting
 
-/// The steps of the report, in the same order, divided where the severity drops.
+/// The steps of the report, each after its prerequisites, divided where the severity drops.
 struct PlanPhases {
   let builder: ReviewBuilder
 
@@ -10,20 +10,34 @@ struct PlanPhases {
 
   var phases: [Review.Plan.Phase] {
     let steps = findings.indices.filter { findings[$0].severity >= .low }
-    let serious = steps.prefix { findings[$0].severity >= .high }
-    let decisions = builder.numbering.proposals.isEmpty ? [] : [decisions(after: steps.count)]
+    let serious = withPrerequisites(Array(steps.prefix { findings[$0].severity >= .high }))
+    let ordered = withPrerequisites(steps)
+    let decisions = builder.numbering.proposals.isEmpty ? [] : [decisions(after: ordered.count)]
     let parts = [
-      ("Serious findings", Array(serious), []),
-      ("Hardening", Array(steps.dropFirst(serious.count)), decisions),
+      ("Serious findings", serious, []),
+      ("Hardening", Array(ordered.dropFirst(serious.count)), decisions),
     ].filter { !$0.1.isEmpty || !$0.2.isEmpty }
     return parts.enumerated().map { place, part in
       let (title, own, more) = part
       return .init(
         number: place + 1, title: title,
-        steps: own.map { .init(number: $0 + 1, text: text(of: $0)) } + more,
+        steps: zip((place == 0 ? 1 : serious.count + 1)..., own).map {
+          .init(number: $0, text: text(of: $1))
+        } + more,
         exit: own.isEmpty
-          ? nil : "\(Numbering.list("F", own)) \(own.count == 1 ? "is" : "are") closed.")
+          ? nil : "\(Numbering.list("F", own.sorted())) \(own.count == 1 ? "is" : "are") closed.")
     }
+  }
+
+  private func withPrerequisites(_ steps: [Int]) -> [Int] {
+    var (seen, ordered): (Set<Int>, [Int]) = ([], [])
+    func add(_ step: Int) {
+      guard findings.indices.contains(step), seen.insert(step).inserted else { return }
+      findings[step].earlierSteps.forEach(add)
+      ordered.append(step)
+    }
+    steps.forEach(add)
+    return ordered
   }
 
   /// The fix, followed by the finding's ID and by any subjects that the fix does not mention.

@@ -44,11 +44,9 @@ extension MarkdownReport {
     if report.isProposal || !sections.target.stores.isEmpty || !sections.target.blueprints.isEmpty {
       return sections.command
     }
-    let patched = steps.filter { $0.patch != nil }
-    guard patched.contains(where: { !$0.first.isPresumed }) else { return nil }
-    let exception = patched.contains(where: \.first.isPresumed) ? ", except those to verify" : ""
-    return
-      "\(MarkdownText.code("dsdesign fix --all \(sections.fileName)")) applies the patches to the spec\(exception)."
+    guard steps.contains(where: { $0.patch != nil }) else { return nil }
+    let command = MarkdownText.code("dsdesign fix --all \(sections.fileName)")
+    return "\(command) patches the spec, and lists the patches that it applies only on request."
   }
 
   // MARK: Questions

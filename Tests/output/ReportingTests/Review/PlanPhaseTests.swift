@@ -1,10 +1,11 @@
+import Diagnostics
 import Foundation
 import Testing
 
 @testable import DesignReview
 @testable import Reporting
 
-/// The review's plan covers every finding, in the order of the report.
+/// The review's plan covers every finding, each after its prerequisites.
 @Suite struct PlanPhaseTests {
   private static func steps(_ review: Review) -> [String] {
     review.plan.phases.flatMap(\.steps).map(\.text)
@@ -44,9 +45,6 @@ import Testing
     let steps = review.plan.phases.flatMap(\.steps)
     #expect((1...3).contains(review.plan.phases.count))
     #expect(steps.map(\.number) == Array(1...steps.count))
-    for step in steps.prefix(review.findings.items.count { $0.severity != "note" }) {
-      #expect(step.text.contains("(F\(step.number)"), "\(step.text)")
-    }
     let closed = review.plan.phases.compactMap(\.exit).flatMap { exit in
       exit.prefix { $0 != "." }.matches(of: /F([0-9]+)(?: to F([0-9]+))?/).flatMap { match in
         (Int(match.1)!...Int(match.2 ?? match.1)!).map { "F\($0)" }
@@ -54,6 +52,25 @@ import Testing
     }
     let open = review.findings.items.filter { $0.severity != "note" }.map(\.id)
     #expect(closed.sorted() == open.sorted())
+  }
+
+  @Test func `a less severe prerequisite moves ahead of the step that needs it`() throws {
+    let report = try Sample.verified(
+      SourceFile(
+        name: "system.yaml",
+        text: """
+          dsdesign: 1
+          system: {name: Parcels}
+          services: {texts: {external: true, idempotency_keys: false}}
+          stores: {db: {product: postgresql}, queue: {product: sqs}}
+          data: {scans: {store: db, class: order}}
+          operations:
+            scan: {writes: {scans: {update: insert}}, publishes: {Scanned: {to: queue, via: dual-write}}}
+            notify: {consumes: {Scanned: queue}, calls: texts, idempotent: false}
+          """))
+    let steps = Review(report).plan.phases[0].steps.map(\.text)
+    let outbox = try #require(steps.firstIndex { $0.contains("outbox") }, "\(steps)")
+    #expect(steps[..<outbox].contains { $0.contains("have `notify` claim") }, "\(steps)")
   }
 
   @Test func `a fix that closes several findings is one step`() throws {
