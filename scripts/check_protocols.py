@@ -122,9 +122,17 @@ def check_agent_tool(example: str) -> None:
     require("Passed: 4 invariants" in answer, f"the MCP tool fails: {answer}")
 
 
+def check_stored() -> None:
+    stored = Path(__file__).resolve().parents[1] / "Tests/Fixtures/stored/8207c9f4"
+    for arguments in ([f"{stored}/protocol.yaml"], [f"{stored}/uses.yaml", "--knowledge", f"{stored}/knowledge"]):
+        done = run("test", *arguments, "--schedules", "0")
+        require(done.returncode == 0 and "Passed" in done.stdout, f"a stored protocol fails: {done}")
+
+
 def main() -> None:
     example = run("init", "protocol").stdout
     check_results(example)
+    check_stored()
     if Path("/proc/self/cwd").exists():
         signal.signal(signal.SIGINT, signal.default_int_handler)
         check_signal(signal.SIGINT)

@@ -36,6 +36,8 @@ import Testing
       covers: [recommended, harm, trace, reason]),
     StoredReport(
       spec: "4594b5ab/system.yaml", report: "4594b5ab/baseline.json", covers: [harm, reason]),
+    StoredReport(
+      spec: "8207c9f4/system.yaml", report: "8207c9f4/baseline.json", covers: [harm, trace]),
   ]
 
   @Test(arguments: reports)
