@@ -241,7 +241,11 @@
         operations: {apply: {consumes: {Changed: {from: q, ordering: per-key}}}}
       - stores: {q: {product: eventbridge}}
         operations: {apply: {consumes: {Changed: {from: q}}, requirements: {ordering: per-key}}}
+      - stores: {q: {product: sqs}}
+        operations: {send: &in_order {publishes: {Changed: q}, requirements: {ordering: per-key}}, apply: {consumes: {Changed: q}}}
     allowed:
+      - stores: {q: {product: sqs}}
+        operations: {send: *in_order, mail: {consumes: {Changed: q}, requirements: {ordering: none}}}
       - stores: {q: {product: sqs, settings: {FifoQueue: true}}}
         operations: {apply: {consumes: {Changed: {from: q, ordering: per-key}}}}
       - stores: {q: {product: azure-service-bus, settings: {requiresSession: true}}}

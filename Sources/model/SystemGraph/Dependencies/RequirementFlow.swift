@@ -11,6 +11,7 @@ struct RequirementFlow {
   private var demands: [ObjectIdentifier: Requirements] = [:]
 
   static func resolve(_ graph: Graph) {
+    passOrderingDownstream(in: graph)
     passOrderingUpstream(in: graph)
     passDataLossDownstream(in: graph)
     var flow = RequirementFlow()
@@ -23,6 +24,28 @@ struct RequirementFlow {
         where flow.pass(from: caller, to: callee, through: call.service, failsWithIt: failsWithIt) {
           queue.append(callee)
         }
+      }
+    }
+  }
+
+  /// The effects of a publisher include those of its messages, which must keep at least their per-key
+  /// order. A stronger order says nothing about a consumer's other messages.
+  private static func passOrderingDownstream(in graph: Graph) {
+    var queue = graph.operations.filter {
+      !$0.publishes.isEmpty && ![nil, .unordered].contains($0.plan.requirements.ordering?.value)
+    }[...]
+    guard !queue.isEmpty else { return }
+    var consumers: [String: [OperationNode]] = [:]
+    for operation in graph.operations where operation.value.commutative?.value != true {
+      for received in operation.consumes {
+        consumers[received.event, default: []].append(operation)
+      }
+    }
+    while let sender = queue.popFirst(), let order = sender.plan.requirements.ordering {
+      for consumer in sender.publishes.flatMap({ consumers.removeValue(forKey: $0.event) ?? [] })
+      where consumer.plan.requirements.ordering == nil {
+        consumer.plan.requirements.ordering = Stated(.perKey, at: order.span, key: order.keySpan)
+        if consumer.writes.isEmpty { queue.append(consumer) }
       }
     }
   }
