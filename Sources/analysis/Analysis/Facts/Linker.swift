@@ -12,8 +12,12 @@ struct Linker: Sendable {
   func link(product: (String) -> Product?) {
     let description = graph.description
     graph.data = nodes(description.data) { DataNode($0, FactTypes.data.type) }
-    graph.stores = description.stores.map { StoreNode($0, FactTypes.store.type) }
-    for store in graph.stores { store.product = (store.value.product?.value).flatMap(product) }
+    graph.stores = description.stores.map { entry in
+      let product = (entry.value.product?.value).flatMap(product)
+      let store = StoreNode(Self.placedByProvider(entry, product), FactTypes.store.type)
+      store.product = product
+      return store
+    }
     graph.services = description.services.map { ServiceNode($0, FactTypes.service.type) }
     graph.operations = nodes(description.operations) {
       OperationNode($0, FactTypes.operation.type)
@@ -39,6 +43,22 @@ struct Linker: Sendable {
     for node in graph.operations { register(node) }
     linkGuards()
     PlanResolver.resolve(graph)
+  }
+
+  /// The provider of a regional service chooses its zones, so a listed zone stands for its region.
+  private static func placedByProvider(_ entry: Named<Store>, _ product: Product?) -> Named<Store> {
+    var store = entry.value
+    guard store.per == nil, let span = store.replicas.span,
+      store.replicas.values.contains(where: { $0.place.zone != nil }), product?.isRegional == true
+    else { return entry }
+    let regions = store.replicas.items.groups(by: \.value.place.value.region).map { listed in
+      var replica = listed[0].value
+      replica.place = Stated(Place(region: replica.place.region), at: replica.place.span)
+      replica.count = nil
+      return Stated(replica, at: listed[0].span)
+    }
+    store.replicas = StatedList(regions, at: span, key: store.replicas.keySpan)
+    return Named(entry.name, at: entry.nameSpan, store, at: entry.span)
   }
 
   /// Creates a node for each entry of a section, in parallel because there can be thousands.

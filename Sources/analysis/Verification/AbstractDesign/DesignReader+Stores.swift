@@ -19,7 +19,7 @@ extension DesignReader {
     let seesWritesInRegion: Bool
     let hasGlobalCompareAndSet: Bool
 
-    init(_ record: Expressions.Record) {
+    init(_ record: Expressions.Record, product: Product?) {
       isolation = record.text("isolation").map(Self.isolation)
       isolationLimit = record.text("isolation_limit").map(Self.isolation)
       hasLevels = !record.list("isolation_levels").isEmpty
@@ -27,7 +27,8 @@ extension DesignReader {
 
       let areFresh = record.flag("fresh_copies") == true
       let isCurrent = record.text("reads").map(DesignReader.seesLatestWrite) ?? true
-      hasLaggingReplicas = !areFresh && record["nodes"] != .int(1)
+      // One location of a regional service stands for several replicas.
+      hasLaggingReplicas = !areFresh && (record["nodes"] != .int(1) || product?.isRegional == true)
       showsWritesLate = (record.duration("shows_after") ?? .zero) > .zero && !isCurrent
       seesWritesInRegion = record.text("region_reads").map(DesignReader.seesLatestWrite) ?? false
       readsLagByDefault =
@@ -50,7 +51,7 @@ extension DesignReader {
       let stated = entry.value
       let record = facts.record(.store, at: index)
       let product = record.text("product").flatMap(knowledge.product(id:))
-      let own = StoreFacts(record)
+      let own = StoreFacts(record, product: product)
       var store = AbstractDesign.Store(name: entry.name, product: product?.id, isDeclared: true)
       store.role = record.text("role").flatMap(StoreRole.init) ?? .sourceOfTruth
       store.isRelational = product?.family == .relational
@@ -112,7 +113,7 @@ extension DesignReader {
     var own = storeFacts[index]
     for case .record(let seen) in record.list("stores")
     where seen !== facts.record(.store, at: index) && seen.text("name") == store.name {
-      own = StoreFacts(seen)
+      own = StoreFacts(seen, product: facts.graph.stores[index].product)
     }
     var access = AbstractDesign.Access(store: index, isolation: own.isolation)
     access.hasReplicas = own.hasLaggingReplicas
