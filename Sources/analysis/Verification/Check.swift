@@ -1,4 +1,5 @@
 import Knowledge
+import SystemModel
 import TextFormatting
 
 /// A correctness property that is derived from the spec. Users do not write properties.
@@ -72,6 +73,15 @@ package enum Property: String, CaseIterable, Sendable {
     case .oncePerEntity: "the effects of \(subjects) happen at most once for one row"
     case .noOrphan: "no row or object of \(subjects) is orphaned or missing"
     case .reconciliation: "a lost webhook leaves no row of \(subjects) stuck"
+    }
+  }
+
+  /// The tolerance that exempts an effect of an operation from this property.
+  var waivedBy: Tolerance? {
+    switch self {
+    case .atMostOnce, .oncePerEntity: .duplicate
+    case .atomicity, .noLostMessage: .loss
+    default: nil
     }
   }
 

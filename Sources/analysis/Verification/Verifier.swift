@@ -145,6 +145,12 @@ package final class VerificationReport: Sendable {
     {
       return []
     }
+    // A check skips the effects that may be repeated or lost, so it shows nothing about them.
+    if let waived = check.property.waivedBy,
+      names.first(where: { $0.name == check.subject })?.tolerances.joined().contains(waived) == true
+    {
+      return []
+    }
     // A workflow says nothing about an operation that never gets to do its work.
     let passing = Set(parts.flatMap(\.operations)).filter { check.completes[$0] != false }
       .sorted().map { names[$0].name }

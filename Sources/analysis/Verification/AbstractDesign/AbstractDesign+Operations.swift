@@ -170,14 +170,17 @@ extension AbstractDesign {
 
     var retries: Bool { (attempts ?? 1) > 1 }
 
-    /// Whether every effect of the operation may be lost.
-    var toleratesLoss: Bool {
+    /// What each write, call and event tolerates.
+    var tolerances: [[Tolerance]] {
       let effects =
         steps.filter { !$0.isErrorHandler && !($0.writes.isEmpty && $0.calls.isEmpty) }.map(
           \.tolerates)
         + publishes.map { $0.step.map { steps[$0].tolerates } ?? tolerates }
-      return (effects.isEmpty ? [tolerates] : effects).allSatisfy { $0.contains(.loss) }
+      return effects.isEmpty ? [tolerates] : effects
     }
+
+    /// Whether every effect of the operation may be lost.
+    var toleratesLoss: Bool { tolerances.allSatisfy { $0.contains(.loss) } }
 
     var isSaga: Bool {
       [.sagaOrchestration, .sagaChoreography, .tryConfirmCancel].contains(coordination)

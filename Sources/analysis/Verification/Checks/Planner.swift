@@ -151,6 +151,7 @@ struct Planner: Sendable {
 
   private func duplicateGroups(operation: Int) -> [Group] {
     let plan = plans[operation]
+    if design.operations[operation].tolerances.allSatisfy({ $0.contains(.duplicate) }) { return [] }
     guard
       plan.actions.contains(where: {
         $0.instruction.isEffect && $0.instruction.opcode != .publish && !$0.isImplicit
