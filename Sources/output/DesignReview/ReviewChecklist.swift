@@ -14,8 +14,8 @@ extension Review.Checklist {
     self.init(
       state: isWalked ? ChecklistLabels.summary(state) : Self.shown(state, plan),
       items: state.entries.map { Self.item($0, in: state, ids, plan) })
-    unownedGaps = state.entries.compactMap(\.given).count {
-      ($0.answer == .no || $0.answer == .partly) && $0.owner == nil
+    unownedGaps = state.entries.count {
+      ($0.answer == .no || $0.answer == .partly || $0.isContradicted) && $0.given?.owner == nil
     }
   }
 

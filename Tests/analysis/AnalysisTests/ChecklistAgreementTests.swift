@@ -3,6 +3,7 @@ import Knowledge
 import Testing
 
 @testable import Analysis
+@testable import SystemModel
 
 /// The checklist never reassures against a finding, a margin or an unknown fact.
 @Suite struct ChecklistAgreementTests {
@@ -82,5 +83,21 @@ import Testing
     for word in ["SIGSTOP", "fsfreeze", "cut power", "overwrite one block", "their disks"] {
       #expect(drills.filter { $0.contains(word) } == [])
     }
+  }
+
+  @Test func `a question points only at keys that a spec can have`() throws {
+    let keys = Set(Schema.records.flatMap { $0.fields.filter { !$0.isDerived }.map(\.key) })
+    let analysis = try analyze(
+      """
+      services: {api: {}, sms: {external: true}}
+      stores: {db: {product: postgresql}, cache: {product: redis, role: cache}, bus: {product: kafka}}
+      data: {order: {stores: [db, cache], class: order}}
+      operations:
+        buy: {service: api, reads: [order], writes: [order], publishes: {Bought: bus}}
+        notify: {consumes: {Bought: bus}, calls: sms}
+      """, with: ProjectKnowledge.base)
+    let paths = analysis.preparedChecklist().flatMap(\.unsaid).flatMap(\.paths)
+    #expect(paths.contains("operations.buy.idempotent"))
+    #expect(paths.filter { !keys.contains(String($0.split(separator: ".").last!)) } == [])
   }
 }

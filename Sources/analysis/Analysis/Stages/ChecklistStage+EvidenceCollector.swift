@@ -20,17 +20,16 @@ extension ChecklistStage {
 
     /// An unspecified field, with each subject that lacks it.
     struct UnspecifiedField {
-      let fact: FactReference
+      var facts: [FactReference] = []
       var names: [String] = []
-      var paths: [String] = []
 
       /// - Parameter subject: The subject for which the condition that read the fact was evaluated.
       ///   The fact may belong to another subject.
-      mutating func add(_ path: String, readFor subject: Subject) {
+      mutating func add(_ fact: FactReference, at path: String, readFor subject: Subject) {
         let isOwn = path.hasPrefix(subject.record.path + ".")
         let parts = path.split(separator: ".", maxSplits: 2)
         names.append(isOwn || parts.count < 3 ? subject.name : String(parts[1]))
-        paths.append(path)
+        facts.append(fact)
       }
     }
 
@@ -106,9 +105,9 @@ extension ChecklistStage {
       let position = openIndices[field] ?? open.count
       if position == open.count {
         openIndices[field] = position
-        open.append(UnspecifiedField(fact: fact))
+        open.append(UnspecifiedField())
       }
-      open[position].add(path, readFor: subject)
+      open[position].add(fact, at: path, readFor: subject)
     }
 
     mutating func addUnanswerable(_ look: Int, of subject: Subject) {

@@ -102,10 +102,11 @@ struct ChecklistStage {
     let questions = QuestionStage(facts: facts, knowledge: analysis.knowledge, decisions: [])
     let fields = collected.open.map { open in
       // A computed fact has no spec field, so the question names the facts that it is derived from.
-      let isField = facts.origin(of: open.fact) == .unknown
+      let fact = open.facts[0]
       return UnspecifiedFact(
-        paths: isField ? open.paths : [], words: questions.words(for: open.fact),
-        meaning: "What is \(open.paths[0])? \(open.fact.declaration.meaning)", subjects: open.names)
+        paths: facts.origin(of: fact) == .unknown ? questions.specPaths(of: open.facts) : [],
+        words: questions.words(for: fact),
+        meaning: "What is \(facts.path(of: fact))? \(fact.declaration.meaning)", subjects: open.names)
     }
     let unanswerable = item.looksAt.enumerated().compactMap { position, check -> UnspecifiedFact? in
       let subjects = collected.unanswerable.filter { $0.look == position }.map(\.subject)

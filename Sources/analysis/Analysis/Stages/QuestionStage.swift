@@ -54,12 +54,9 @@ struct QuestionStage {
     // A computed fact cannot be set in the spec, so the user can answer only if the knowledge base
     // has a question text for the fact.
     guard text != nil || facts.origin(of: first) == .unknown else { return nil }
-    // This is the spec field in which the answer is entered, such as `failover.mode` for the
-    // computed fact `automatic_failover`.
-    let field = text?.1.stated.map { $0.drop { $0 != "." } }
     return Question(
       words: text.map { facts.bind($1.asks, $0) }, meaning: first.declaration.meaning,
-      facts: unknowns.map { fact in field.map { fact.record.path + $0 } ?? facts.path(of: fact) },
+      facts: unknowns.map { specPath(of: $0, text?.1) },
       couldReveal: effects.reveals.sorted().map { knowledge.findings[$0] }.sorted(by: Self.worse),
       couldChange: effects.changes.sorted().map { knowledge.decisions[$0] },
       answers: effects.answers)
@@ -90,6 +87,18 @@ struct QuestionStage {
   func words(for fact: FactReference) -> BoundText? {
     guard let (subject, question) = text(for: fact) else { return nil }
     return facts.bind(question.asks, subject)
+  }
+
+  /// The spec field in which each answer is entered, for facts that are the same field.
+  func specPaths(of unknowns: [FactReference]) -> [String] {
+    let question = unknowns.first.flatMap { text(for: $0)?.1 }
+    return unknowns.map { specPath(of: $0, question) }
+  }
+
+  /// A computed fact has its answer in another field, such as `failover.mode` for
+  /// `automatic_failover`.
+  private func specPath(of fact: FactReference, _ question: QuestionText?) -> String {
+    question?.stated.map { fact.record.path + $0.drop { $0 != "." } } ?? facts.path(of: fact)
   }
 
   private func text(for fact: FactReference) -> (Subject, QuestionText)? {
