@@ -415,6 +415,7 @@
 - id: backup-too-rare
   title: "RPO violation: backups are too infrequent"
   category: backup-unverified
+  threatens: [data_loss]
   severity: high
   for: store
   let:
@@ -471,6 +472,7 @@
 - id: mistake-costs-more-than-allowed
   title: "RPO violation: an accidental delete loses too much data"
   category: backup-unverified
+  threatens: [data_loss]
   severity: medium
   for: store
   let:

@@ -49,6 +49,12 @@
       say: >-
         Power off the old leader of {store.name} before each promotion, and have a voter at a third site decide. An
         operator would be too slow for the `recovery_time`.
+    - if:
+        - store.nodes == 2
+        - store.operations.exists(o, known(o.requirements.survive) && o.requirements.survive != 'power-loss')
+      say: >-
+        Power off the old leader of {store.name} before each promotion, and have a voter at a third site decide. A
+        manual failover would not meet `survive`.
     - if: store.nodes == 2 && !(known(store.failover.fencing) && store.failover.fencing != 'none')
       say: >-
         Disable automatic failover, and have an operator fail over by following a short runbook. To fail over

@@ -187,9 +187,11 @@
     - store.role == 'cache'
     - users.exists(o, ttl > o.requirements.staleness)
   unless: store.cache.invalidation in ['before-ack', 'stream']
-  message: >-
-    {store.name} keeps entries for {ttl} and does not invalidate them when the data changes. {names(strict)}
-    {pick(strict, 'needs', 'need')} fresher data. The strictest staleness bound is {limit}.
+  message:
+    - if: known(store.cache.invalidation) && store.cache.invalidation in ['none', 'ttl']
+      say: "{store.name} keeps entries for {ttl} and does not invalidate them when the data changes."
+    - say: An entry in {store.name} that misses its invalidation stays stale for up to {ttl}.
+    - also: "{names(strict)} {pick(strict, 'needs', 'need')} fresher data. The strictest staleness bound is {limit}."
   why: >-
     Without invalidation, only the TTL limits how stale a cache hit can be. If the entry came from a lagging source, it
     is older still.

@@ -384,6 +384,12 @@ refuses:
       Use repeatable read or a weaker level for reads on standbys. Make serializable the default only for roles that
       write (ALTER ROLE), or request it in their transactions.
     sources: [{cite: pg-predicate}]
+  - when:
+      - store.settings['synchronous_standby_names'].matches('^[A-Za-z0-9_ ]*[(]')
+      - "!store.settings['synchronous_standby_names'].matches('(?i)^ *((any|first) +)?[0-9]+ *[(].+[)] *$')"
+    what: synchronous_standby_names has a syntax error, so the server rejects the value
+    instead: Write the value on {store.name} as ANY 1 (a, b), as FIRST 1 (a, b) or as a plain list.
+    sources: [{cite: pg-conf}]
   - when: store.nodes > 1 && store.settings['wal_level'] == 'minimal'
     what: a standby cannot replicate from a primary whose wal_level is minimal
     instead: Set wal_level to replica on {store.name}, or to logical if other systems consume its changes.

@@ -80,6 +80,11 @@ public struct KnowledgeBase: Sendable {
     categoryIndex[rule.category]
   }
 
+  /// The requirements that are not shown as met beside a finding of the rule.
+  package func threatened(by rule: FindingRule) -> [RequirementKind] {
+    rule.threatens ?? category(of: rule)?.threatens ?? []
+  }
+
   /// Returns a one-sentence description of the user impact of a rule's findings, or `nil` if only
   /// the rule's title describes the impact.
   public func harm(of rule: FindingRule) -> TextTemplate? {

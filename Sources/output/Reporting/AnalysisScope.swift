@@ -141,7 +141,7 @@ package struct AnalysisScope {
         : ViolationSections.markdown(unmodeled.joined(separator: "; "))
           + " (`dsdesign test` can run the real statements)",
       clause(unique(undecided.map(\.name))) {
-        "\($0) for \(Phrasing.subjects(unique(undecided.map(\.subject)), limit: 2, style: MarkdownText.code)) (the spec says too little)"
+        "\($0) for \(Phrasing.subjects(unique(undecided.map(\.subject)), limit: 2, style: MarkdownText.code)) (the spec \(verdict.missingKeyList.map { "omits \($0)" } ?? "says too little"))"
       },
       budgets.isEmpty
         ? nil

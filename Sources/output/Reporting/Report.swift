@@ -190,7 +190,7 @@ package struct Report: Sendable {
   /// The counts for a headline. It counts causes, and adds the number of findings if that is larger.
   package var headlineCounts: String {
     let missed = blueprintMisses.count
-    return counts.sentence(causes: causes)
+    return counts.sentence(entries: steps.major + steps.minor)
       + (missed == 0 ? "" : " Its blueprints miss \(Phrasing.count(missed, "need")).")
   }
 

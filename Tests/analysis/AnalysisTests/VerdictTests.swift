@@ -2,6 +2,7 @@ import Analysis
 import Knowledge
 import SystemModel
 import Testing
+import Verification
 
 struct VerdictTests {
   private func analysis(_ spec: String) throws -> Analysis {
@@ -65,5 +66,89 @@ struct VerdictTests {
   func `a count of retries may be quoted`(count: String) throws {
     let operations = try analysis("operations: {get: {retries: \(count)}}").facts.graph.operations
     #expect(operations[0].value.retries?.value.attempts?.value == .atMost(4))
+  }
+
+  @Test(arguments: ["sqs", "sqs-fifo", "pubsub", "kafka, shards: 8"], ["none", "customer"])
+  func `a publisher's ordering has the findings that its consumer's would have`(
+    broker: String, key: String
+  ) throws {
+    func rules(publisher: String, consumer: String) throws -> [String] {
+      try analysis(
+        """
+        stores: {bus: {product: \(broker)}}
+        operations:
+          send: {publishes: {Changed: {to: bus, key: \(key)}}, requirements: {\(publisher)}}
+          apply: {consumes: {Changed: bus}, requirements: {\(consumer)}}
+        """
+      ).findings.filter { $0.rule.category == "ordering-not-guaranteed" }.map(\.rule.id)
+    }
+    let order = "ordering: per-key"
+    let expected = try rules(publisher: "", consumer: order)
+    #expect(try rules(publisher: order, consumer: "") == expected)
+    #expect(try rules(publisher: order, consumer: "ordering: none").isEmpty)
+    if broker == "sqs" { #expect(!expected.isEmpty) }
+  }
+
+  @Test func `a rare backup threatens the RPO, and not the RTO`() throws {
+    let analysis = try analysis(
+      """
+      stores: {db: {product: rds-postgres, replicas: [e/a, e/b], failover: automatic, backups: daily}}
+      data: {item: {store: db}}
+      operations: {put: {writes: [item], requirements: {data_loss: 5m, recovery_time: 30m}}}
+      """)
+    #expect(Verdict(analysis).failing.map(\.name) == ["data_loss"])
+  }
+
+  @Test func `an undecided requirement names the location that it needs`() throws {
+    func verdict(service: String) throws -> Verdict {
+      try Verdict(
+        analysis(
+          """
+          services: {api: {instances: 3\(service)}}
+          stores: {db: {product: etcd, replicas: [e/a, e/b, e/c]}}
+          data: {item: {store: db}}
+          operations: {get: {service: api, reads: [item], requirements: {survive: zone}}}
+          """))
+    }
+    #expect(try verdict(service: "").missingKeys == ["services.api.runs_in"])
+    #expect(try verdict(service: ", runs_in: [e/a, e/b]").undecided.isEmpty)
+  }
+
+  @Test func `the zones of a regional service count as its region`() throws {
+    let products = ProjectKnowledge.base.products.filter(\.isRegional).map(\.id)
+    #expect(products.contains("sqs") && !products.contains("rds"))
+    for product in products {
+      let found = try ["e", "e/a", "e/a, e/b"].map { replicas in
+        try analysis(
+          """
+          stores: {main: {product: \(product), replicas: [\(replicas)]}}
+          data: {item: {store: main}}
+          operations: {put: {writes: [item], requirements: {survive: zone}}}
+          """
+        ).findings.map(\.fingerprint)
+      }
+      #expect(Set(found).count == 1, "\(product): \(found)")
+    }
+  }
+
+  @Test func `one location of a regional service can serve a stale read`() throws {
+    let analysis = try analysis(
+      """
+      stores: {db: {product: dynamodb, replicas: [e]}, bus: {product: sqs}}
+      data: {refund: {store: db, class: money}}
+      operations:
+        ask: {writes: [refund], publishes: {Asked: bus}}
+        pay: {consumes: {Asked: bus}, reads: [refund], writes: [refund]}
+      """)
+    #expect(analysis.findings.contains { $0.rule.id == "read-your-writes" })
+  }
+
+  @Test func `no check holds for an effect whose duplicates are only tolerated`() throws {
+    let analysis = try analysis(
+      """
+      services: {sms: {external: true, idempotency_keys: false}}
+      operations: {notify: {calls: sms, retries: 3, tolerates: [duplicate]}}
+      """)
+    #expect(!analysis.verification.checks.contains { $0.property == .atMostOnce })
   }
 }

@@ -8,7 +8,7 @@ package struct CheckedFix: Sendable {
     case adds(FindingLabel)
     /// The fix would weaken a guarantee of the operation or store with this name.
     case weakens(String)
-    /// The fix would do other harm, such as missing a requirement. The phrase is Markdown.
+    /// The fix would do other harm, such as missing a requirement. The phrase has names in backticks.
     case harms(String)
   }
 
@@ -19,7 +19,8 @@ package struct CheckedFix: Sendable {
   package var resolved: Set<String> = []
   /// The findings that only the edited spec has.
   package var uncovered: [FindingLabel] = []
-  /// The message and the advice of those of medium or higher severity, as plain text.
+  /// The message and the advice of those of medium or higher severity, as plain text with
+  /// `ValueText.nameMarks` around names.
   package var remainder: [(message: String, advice: String)] = []
 
   package init(fix: SpecFix, failure: Failure? = nil) {

@@ -37,6 +37,6 @@ extension Analysis {
       item: finding.violation?.item
         ?? (subject.kind == .data ? subject.name : only("writes") ?? only("data")),
       requirement: finding.broken ?? finding.presumption?.inferred?.kind
-        ?? knowledge.category(of: finding.rule)?.threatens.first)
+        ?? knowledge.threatened(by: finding.rule).first)
   }
 }

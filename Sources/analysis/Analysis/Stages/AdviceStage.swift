@@ -27,10 +27,9 @@ struct AdviceStage {
     return advised.map { finding in
       guard finding.rule.severity >= .medium, !finding.isPresumed,
         let clash = clashes[finding.subject.path],
-        let category = knowledge.category(of: finding.rule),
-        category.harm == .noFailure,
+        knowledge.category(of: finding.rule)?.harm == .noFailure,
         finding.rule.id == "requirements-contradict"
-          || category.threatens.contains(where: { clash.requirements.contains($0.rawValue) })
+          || knowledge.threatened(by: finding.rule).contains(where: { clash.requirements.contains($0.rawValue) })
       else { return finding }
       clashes[finding.subject.path] = nil
       return settled(choice(of: clash, for: finding), for: finding)

@@ -123,9 +123,8 @@ struct RequirementCheck {
   /// Returns `true`, or `nil` if the failure analysis lacks information about these outcomes.
   private func trueIfKnown(_ outcomes: [FailureOutcome]) -> Bool? {
     let isKnown =
-      !survival.single.isEmpty && node.service?.places.isEmpty != true
+      !survival.single.isEmpty && node.missingLocations.isEmpty
       && (node.reads + node.writes).allSatisfy { !$0.stores.isEmpty }
-      && node.stores.allSatisfy { $0.isPlaced || $0.isLocal || $0.product?.managed == .only }
       && outcomes.allSatisfy { $0.state != .unknown && !$0.isIncomplete }
     return isKnown ? true : nil
   }
@@ -167,6 +166,12 @@ struct RequirementCheck {
       .flatMap(\.authoritativeStores)
       + node.consumes.compactMap(\.store).filter { !$0.isRefilledByOutbox }
       + (node.writes.isEmpty ? node.publishes.compactMap(\.store) : [])
+    // An outbox sends again what the broker loses, and the operation stores nothing itself.
+    if stores.isEmpty, node.writes.isEmpty, node.publishes.isEmpty,
+      node.consumes.allSatisfy({ $0.store != nil })
+    {
+      return Verdict(kind: .dataLoss, status: .noFinding)
+    }
     // A write that exists only on a device counts against the request that made it.
     let events = stores.filter {
       node.isRequest || !$0.nodes.regions.contains(where: devices.contains)
@@ -288,6 +293,15 @@ extension SystemModel.Loss {
     case .node: [.node]
     case .powerLoss: [.power]
     }
+  }
+}
+
+extension OperationNode {
+  /// The omitted keys that would say where its service and its stores run.
+  var missingLocations: [String] {
+    let unplaced = stores.filter { !$0.isPlaced && !$0.isLocal && $0.product?.managed != .only }
+    return (service.map { $0.places.isEmpty ? ["\($0.record.path).runs_in"] : [] } ?? [])
+      + unplaced.map { "\($0.record.path).replicas" }
   }
 }
 

@@ -54,10 +54,9 @@ package struct RequirementVerdicts: Sendable {
     _ graph: Graph, _ operations: [OperationAnalysis], findings: [Finding], knowledge: KnowledgeBase
   ) {
     (self.graph, self.operations) = (graph, operations)
-    let kinds = Dictionary(knowledge.categories.map { ($0.id, $0.threatens) }) { $1 }
     // Accepting a risk does not make a requirement hold.
     for finding in findings where finding.rule.severity >= .low {
-      for kind in kinds[finding.rule.category] ?? [] {
+      for kind in knowledge.threatened(by: finding.rule) {
         let key = Key(path: finding.subject.record.path, kind: kind)
         threats[key, default: []].append(finding)
       }

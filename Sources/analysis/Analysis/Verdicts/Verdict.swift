@@ -1,4 +1,5 @@
 import Knowledge
+import SystemGraph
 import Verification
 
 /// The overall result of an analysis. The headline, the review, the checklist and a proposal all read
@@ -31,6 +32,8 @@ package struct Verdict: Sendable {
   package private(set) var unverified: [Claim] = []
   /// The stated requirements that the spec gives too little information to decide.
   package private(set) var undecided: [Claim] = []
+  /// The omitted keys that those requirements need.
+  package private(set) var missingKeys: [String] = []
   package let undecidedChecks: Int
   /// The operations whose stores have unknown guarantees.
   package let unknownGuarantees: [String]
@@ -95,9 +98,13 @@ package struct Verdict: Sendable {
           unverified.append(claim)
         } else if verdict.isUndecided {
           undecided.append(claim)
+          if [.survive, .onPartition, .latency, .availability].contains(verdict.kind) {
+            missingKeys += analysis.graph.operations[index].missingLocations
+          }
         }
       }
     }
+    missingKeys = unique(missingKeys)
   }
 
   private mutating func addChecks(of analysis: Analysis) {

@@ -102,7 +102,9 @@ struct Assessment {
   private func countedFaults(_ impact: Impact) -> Int {
     guard property == .atomicity, trace.contains(.gaveUp) else { return trace.faultCount }
     let isAbandoned =
-      isRequired || witness.kind == .dualWrite && impact.matters && actors[0].trigger == .request
+      isRequired
+      || witness.kind == .dualWrite && (impact.matters || actors[0].mayLoseNothing)
+        && actors[0].trigger == .request
     return trace.faultCount - (isAbandoned ? 1 : 0)
   }
 

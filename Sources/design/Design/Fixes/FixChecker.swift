@@ -181,7 +181,7 @@ package struct FixChecker: Sendable {
       let new = added[[fix.edits], default: []]
       result.uncovered = new.map(\.label)
       result.remainder = new.filter { $0.rule.severity >= .medium }.map {
-        ($0.message.text, $0.instead.text)
+        ($0.message.markedText, $0.instead.markedText)
       }
       let old = fix.finding
       if !effect.closed.contains(where: { $0 === old }) {

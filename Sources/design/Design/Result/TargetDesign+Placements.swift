@@ -114,9 +114,7 @@ extension TargetDesign {
     }
     let infeasible = Set(analysis.clashes.flatMap(\.requirements))
     func isForced(_ finding: Finding) -> Bool {
-      analysis.knowledge.category(of: finding.rule)?.threatens.contains {
-        infeasible.contains($0.rawValue)
-      } == true
+      analysis.knowledge.threatened(by: finding.rule).contains { infeasible.contains($0.rawValue) }
     }
     let finding = unexplainedFindings.first {
       $0.rule.severity >= .high && !$0.isPresumed && !isForced($0)

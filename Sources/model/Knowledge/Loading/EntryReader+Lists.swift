@@ -57,11 +57,14 @@ extension EntryReader {
         givenBy: word(fields["given_by"], "subject", as: SubjectKind.self),
         harm: word(fields["harm"], "harm", as: FindingCategory.SpecialImpact.self),
         isUsual: text(fields["usual"], "usual") == "true",
-        threatens: (fields["threatens"].map { $0.items ?? [$0] } ?? []).compactMap {
-          word($0, "requirement", as: RequirementKind.self)
-        }, flaw: word(fields["design"], "flaw", as: FindingCategory.Flaw.self),
+        threatens: requirementKinds(fields["threatens"]) ?? [],
+        flaw: word(fields["design"], "flaw", as: FindingCategory.Flaw.self),
         isAboutProtocol: text(fields["protocol"], "protocol") == "true")
     }
+  }
+
+  func requirementKinds(_ node: YAMLNode?) -> [RequirementKind]? {
+    node.map { ($0.items ?? [$0]).compactMap { word($0, "requirement", as: RequirementKind.self) } }
   }
 
   func milestones(_ node: YAMLNode) -> [Milestone] {

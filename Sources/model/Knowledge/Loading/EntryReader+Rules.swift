@@ -30,7 +30,7 @@ extension EntryReader {
         "id", "title", "category", "severity", "for", "let", "when", "unless", "harm", "message",
         "why", "instead", "except", "points", "sources", "counterexample", "milestone",
         "unless_found", "formerly", "pressing", "cause", "caution",
-        "conflict", "search", "refuted_by", "examples",
+        "conflict", "search", "refuted_by", "threatens", "examples",
       ],
       required: ["id", "category", "severity", "for"] + (node["search"] == nil ? ["when"] : []) + [
         "message", "why", "instead", "sources", "examples",
@@ -95,7 +95,8 @@ extension EntryReader {
       formerly: texts(fields["formerly"], "formerly").compactMap { text($0, "an id") },
       unlessFound: unlessFound, conflict: conflict,
       searchKinds: searchKinds(fields["search"], title: title, category: category, in: environment),
-      refutedBy: texts(fields["refuted_by"], "refuted_by").compactMap { text($0, "a property") })
+      refutedBy: texts(fields["refuted_by"], "refuted_by").compactMap { text($0, "a property") },
+      threatens: requirementKinds(fields["threatens"]))
   }
 
   private func searchKinds(

@@ -105,6 +105,8 @@ public final class FindingRule: KnowledgeEntry {
   /// Its rule must have no `unlessFound` categories of its own, and that rule's severity must be at
   /// least medium or at least this rule's severity, whichever is lower.
   public var unlessFound: [String] { texts.value.unlessFound }
+  /// The requirements that its findings threaten, if they are not those of its category.
+  var threatens: [RequirementKind]? { texts.value.threatens }
   /// The description of the conflict, if the rule reports conflicting requirements.
   public var conflict: ConflictText? { texts.value.conflict }
 
@@ -129,6 +131,7 @@ public final class FindingRule: KnowledgeEntry {
     let conflict: ConflictText?
     let searchKinds: [SearchKind]
     let refutedBy: [String]
+    let threatens: [RequirementKind]?
 
     init(
       title: String, category: String, causes: [String], pressing: Program?, harm: TextTemplate?,
@@ -137,7 +140,8 @@ public final class FindingRule: KnowledgeEntry {
       points: [String],
       sources: [Source],
       counterexample: String?, milestone: String?, formerly: [String], unlessFound: [String],
-      conflict: ConflictText?, searchKinds: [SearchKind], refutedBy: [String]
+      conflict: ConflictText?, searchKinds: [SearchKind], refutedBy: [String],
+      threatens: [RequirementKind]?
     ) {
       self.title = title
       self.category = category
@@ -158,6 +162,7 @@ public final class FindingRule: KnowledgeEntry {
       self.conflict = conflict
       self.searchKinds = searchKinds
       self.refutedBy = refutedBy
+      self.threatens = threatens
     }
   }
 }

@@ -72,7 +72,10 @@ extension Name: Statable {
 
   public static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> Name? {
     guard case .scalar(let text, _) = node.content, !node.isNull else {
-      reader.reportMismatch(node, wanted: "the name of \(Kind.target.title)")
+      let isCopied = reader.key == "store" && node.items != nil
+      reader.reportMismatch(
+        node, wanted: "the name of \(Kind.target.title)",
+        help: isCopied ? "if a data item is in several stores, list them under `stores`" : nil)
       return nil
     }
     reader.refer(to: Kind.target, text, at: node.span)

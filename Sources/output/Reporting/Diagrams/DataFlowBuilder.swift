@@ -146,6 +146,10 @@ private struct DataFlowBuilder {
     return "\(regions.count > 1 ? preposition : "in") \(names)"
   }
 
+  private static func workersTitle(_ name: String) -> String {
+    name.lowercased().contains("worker") ? name : "\(name) workers"
+  }
+
   private func box(_ key: Key) -> FlowDiagram.Box {
     let operations = members[key] ?? []
     var ids = operations.flatMap { findings(.operation, $0.name) }
@@ -173,7 +177,7 @@ private struct DataFlowBuilder {
       }
       return key == .handlers(name)
         ? box(.handlers, name ?? "request handlers", details)
-        : box(.workers, "\(name ?? "background") workers", details)
+        : box(.workers, Self.workersTitle(name ?? "background"), details)
     case .part(.store(let name)):
       ids += findings(.store, name)
       return box(.store, name, graph.store(name).map(details) ?? [])
@@ -216,11 +220,13 @@ private struct DataFlowBuilder {
   private func edge(_ all: [Link]) -> FlowDiagram.Edge {
     // Coordination is drawn only between boxes that exchange no data.
     let links = all.contains(where: \.kind.carriesData) ? all.filter(\.kind.carriesData) : all
-    let main = links.min { $0.kind < $1.kind }!
+    // An edge is named after cache misses only if nothing else reads or writes over it.
+    let isDirect = links.contains { [.write, .read].contains($0.kind) }
+    let main = links.filter { $0.kind != .miss || !isDirect }.min { $0.kind < $1.kind }!
     let isTwoWay = links.contains { $0.from != main.from }
     let isAccess = [.write, .read].contains(main.kind)
     let subjects = unique(
-      links.filter { $0.kind == main.kind || isAccess && $0.kind == .read }.map(\.subject))
+      links.filter { $0.kind == main.kind || isAccess && [.read, .miss].contains($0.kind) }.map(\.subject))
     let names = Self.list(subjects, limit: 2)
     let label: String? =
       switch main.kind {

@@ -39,15 +39,16 @@ package struct FindingCounts: Sendable, Equatable {
   /// The same sentence with each severity in bold, which a terminal shows in color.
   package var markdown: String { sentence { "**\($0)**" } }
 
-  /// The same sentence for causes, such as `2 causes (1 high, 1 medium). They account for 7 findings.`
-  func sentence(causes: [Cause]) -> String {
-    guard causes.count < stated + toVerify else { return sentence }
+  /// The same sentence for the entries of a report, such as `2 causes (1 high, 1 medium). They
+  /// account for 7 findings.`
+  func sentence(entries: [FindingSummary.Entry]) -> String {
+    guard entries.count < stated + toVerify else { return sentence }
     var counts = self
-    counts.toVerify = causes.count(where: \.root.isPresumed)
-    counts.bySeverity = Dictionary(grouping: causes.filter { !$0.root.isPresumed }, by: \.severity)
+    counts.toVerify = entries.count(where: \.first.isPresumed)
+    counts.bySeverity = Dictionary(grouping: entries.filter { !$0.first.isPresumed }, by: \.severity)
       .mapValues(\.count)
     return counts.sentence(noun: "cause") { $0 }
-      + " \(causes.count == 1 ? "It accounts" : "They account") for \(Phrasing.count(stated + toVerify, "finding"))."
+      + " \(entries.count == 1 ? "It accounts" : "They account") for \(Phrasing.count(stated + toVerify, "finding"))."
   }
 
   private func sentence(noun: String = "finding", _ style: (String) -> String) -> String {

@@ -238,9 +238,12 @@ package struct FindingPresenter: Sendable {
     func list(_ names: [String]) -> String {
       Phrasing.subjects(names, limit: 3, style: MarkdownText.code)
     }
-    var notes = fixes.flatMap(\.remainder).map { message, advice in
-      "A lesser problem remains. \(prose.plain(Sentences.first(message))) \(prose.plain(Sentences.first(advice)))"
-    }.uniqued().prefix(2).map(\.self)
+    let left = fixes.flatMap(\.remainder).map { message, advice in
+      prose.value(.string("\(Sentences.first(message)) \(Sentences.first(advice))"))
+    }.uniqued().prefix(2)
+    var notes = zip(["This fix leaves a problem.", "It also leaves another."], left).map {
+      "\($0) \($1)"
+    }
     if fixes.isEmpty, let rejected = report.checkedFix(for: findings[0]),
       let failure = rejected.failure,
       ![.notChecked, .remains].contains(failure)
@@ -248,7 +251,7 @@ package struct FindingPresenter: Sendable {
       if rejected.fix.text.isWritten(as: findings[0].instead) {
         notes.append("There is no patch. \(failure.sentence)")
       } else if case .harms(let phrase) = failure {
-        notes.append("There is no patch. The only one that was found would \(phrase).")
+        notes.append("There is no patch. The only one that was found would \(ViolationSections.markdown(phrase)).")
       }
     }
     let unchecked = findings.filter { report.checkedFix(for: $0)?.failure == .notChecked }

@@ -18,6 +18,10 @@ extension Verdict {
   /// limits of the analysis after the verdict.
   package var needsScope: Bool { isClear || status == .incomplete }
 
+  var missingKeyList: String? {
+    missingKeys.isEmpty ? nil : Phrasing.subjects(missingKeys, limit: 2, style: MarkdownText.code)
+  }
+
   /// The sentences that name what fails or is undecided, unless a serious finding says it all.
   package var reasons: [String] {
     guard status != .notReady else { return [] }
@@ -33,7 +37,7 @@ extension Verdict {
     }
     return [
       sentence("Not met or at risk", failing), sentence("To verify", unverified),
-      sentence("Not decided", undecided), call,
+      sentence("Not decided", undecided), missingKeyList.map { "The spec omits \($0)." }, call,
       undecidedChecks == 0
         ? nil
         : "The model checker could not decide \(undecidedChecks) of its checks; run `dsdesign verify`.",

@@ -142,7 +142,7 @@ extension CheckedFix.Failure {
     case .adds(let finding): "The edit would leave or cause \(finding.phrase)."
     case .weakens(let subject):
       "The edit would weaken a guarantee of \(MarkdownText.code(subject))."
-    case .harms(let phrase): "The edit would \(phrase)."
+    case .harms(let phrase): "The edit would \(ViolationSections.markdown(phrase))."
     }
   }
 }

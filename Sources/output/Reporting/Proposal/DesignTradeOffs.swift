@@ -81,7 +81,7 @@ package struct DesignTradeOffs {
   private func restatesConflict(_ finding: Finding) -> Bool {
     if finding.choice != nil || report.analysis.conflict(explaining: finding) != nil { return true }
     let threatened =
-      report.analysis.knowledge.category(of: finding.rule)?.threatens.map(\.rawValue) ?? []
+      report.analysis.knowledge.threatened(by: finding.rule).map(\.rawValue)
     return report.analysis.clashes.contains { clash in
       clash.subject == finding.subject.name
         && (finding.rule.category == "requirements-conflict"
