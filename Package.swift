@@ -80,7 +80,7 @@ let modules: [Target] = [
     module("StoreSchemas", ["Design"])),
   folder(
     "Sources/output",
-    module("Reporting", ["Evidence", "Markup", "StoreSchemas"]),
+    module("Reporting", ["Deployments", "Evidence", "Markup", "StoreSchemas"]),
     module("ReportDiff", ["Reporting"]),
     module("DesignReview", ["Checklist", "Reporting"]),
     module("HTMLPages", ["DesignReview"]),

@@ -27,7 +27,7 @@ struct BitMatrix {
 }
 
 /// A directed graph with integer nodes.
-struct Graph {
+struct DirectedGraph {
   private(set) var successors: [[Int]]
 
   init(count: Int) { successors = Array(repeating: [], count: count) }

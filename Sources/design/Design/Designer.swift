@@ -2,7 +2,6 @@ import Analysis
 import SystemGraph
 import Diagnostics
 import Knowledge
-import Markup
 import Parallel
 import SystemModel
 
@@ -51,7 +50,7 @@ package enum Designer {
       }
     } catch {
       design.obstacles += error.diagnostics.map {
-        "A blueprint has an error in \(code($0.location?.file.name ?? $0.fileName ?? "")): \(MarkdownText.inline($0.message))."
+        "A blueprint has an error in \(code($0.location?.file.name ?? $0.fileName ?? "")): \(code($0.message))."
       }
     }
     if design.isProposal, design.obstacles.isEmpty {

@@ -5,7 +5,7 @@ import Parallel
 
 /// The design that a spec should become: a complete spec, its analysis, and the choices behind it.
 ///
-/// All texts are single lines of Markdown.
+/// All texts are single lines, with names in backticks.
 package struct TargetDesign: Sendable {
   /// The analysis of the target spec. It is the original analysis if nothing changes.
   package internal(set) var analysis: Analysis { didSet { resetScore() } }

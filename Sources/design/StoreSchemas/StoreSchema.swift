@@ -90,7 +90,7 @@ package struct StoreSchema {
 
   // MARK: Excerpts for reports
 
-  /// For a store without SQL, the key and the indexes of each table, as lines of Markdown.
+  /// For a store without SQL, the key and the indexes of each table, with names in backticks.
   package var keys: [String] { layout?.tables ?? [] }
 }
 

@@ -15,7 +15,7 @@ package struct DeploymentModel: Sendable {
   let otherEnvironments: [String]
   /// Each pair of a service and a store that it connects to, if one environment was kept.
   let links: [(service: String, store: String)]
-  private let environments: [String: Environment]
+  private let environments: [String: DeploymentPurpose]
   private let unknownFacts: [String: Set<String>]
   private let fixes: [String: [Attribute.Entry]]
 
@@ -87,7 +87,7 @@ package struct DeploymentModel: Sendable {
   }
 
   /// The environment of a subject, such as `stores.db`.
-  package func environment(of subject: String) -> Environment {
+  package func environment(of subject: String) -> DeploymentPurpose {
     environments[subject] ?? .unspecified
   }
 

@@ -164,7 +164,7 @@ package final class DataNode: Node, @unchecked Sendable {
   }
   /// Whether any writer overrides the store's settings.
   package var hasWriterWithOwnSettings = false
-  /// The waits before a change reaches the item, or `nil` if no write is deferred; see `Feeds`.
+  /// The waits before a change reaches the item, or `nil` if no write is deferred; see `UpdateDelays`.
   package internal(set) var lag: [Wait]?
 
   package init(_ entry: Named<DataItem>, _ type: RecordType) {

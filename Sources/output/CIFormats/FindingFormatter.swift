@@ -3,6 +3,7 @@ import Diagnostics
 import Knowledge
 import Markup
 import Reporting
+import TextFormatting
 
 /// Formats a finding for the output formats that list findings individually.
 ///
@@ -65,14 +66,14 @@ struct FindingFormatter {
   /// Replaces braces with parentheses. SARIF requires braces to be doubled, and some viewers
   /// display the doubled braces literally.
   static func value(_ text: String) -> String {
-    MarkdownText.clean(text).replacing("{", with: "(").replacing("}", with: ")")
+    VisibleText.line(text).replacing("{", with: "(").replacing("}", with: ")")
   }
 
   /// The expiry date and reason of an accepted risk.
   func acceptance(_ finding: Finding) -> String {
     guard let accepted = finding.accepted else { return "" }
     let until = accepted.until.map { " until \($0)" } ?? ""
-    let because = accepted.because.map { ": \(MarkdownText.clean($0))" } ?? ""
+    let because = accepted.because.map { ": \(VisibleText.line($0))" } ?? ""
     return "accepted\(until)\(because)"
   }
 

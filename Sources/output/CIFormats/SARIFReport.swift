@@ -6,6 +6,7 @@ import Knowledge
 import SystemModel
 import Markup
 import Reporting
+import TextFormatting
 
 /// Renders findings as SARIF 2.1.0, for code scanning and editors.
 ///
@@ -211,7 +212,7 @@ package struct SARIFReport {
     guard finding.isAccepted, let accepted = finding.accepted else { return [] }
     var suppression: JSONObject = ["kind": "inSource", "status": "accepted"]
     suppression["justification"] = .string(
-      accepted.because.map { MarkdownText.clean($0) } ?? "accepted; no reason given")
+      accepted.because.map { VisibleText.line($0) } ?? "accepted; no reason given")
     let entry = analysis.description.acceptedRisks.items.first { risk in
       risk.rule.value == finding.rule.id
         && (risk.subject.map { $0.value == finding.subject.name } ?? true)

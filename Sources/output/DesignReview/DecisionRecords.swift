@@ -3,6 +3,7 @@ import Expressions
 import Knowledge
 import Markup
 import Reporting
+import TextFormatting
 
 /// Formats decisions as records: context, options considered, decision, consequences and evidence.
 struct DecisionRecords {
@@ -150,7 +151,7 @@ struct DecisionRecords {
     let bindings = analysis.facts.bindings(group.decisions[0].subject)
     let price = group.option.costs.first.map { StepLine.firstSentence(prose.full($0, bindings)) }
     let described = group.described(in: analysis, prose: prose).map {
-      MarkdownText.cell(MarkdownText.lowercasingFirst($0))
+      MarkdownText.cell(English.lowercasingFirst($0))
     }
     let today = described ?? group.current.map { builder.title(group.topic.options[$0]) }
     let fixed = builder.numbering.findings(fixedWith: group)

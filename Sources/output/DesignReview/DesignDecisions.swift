@@ -5,6 +5,7 @@ import Knowledge
 import Markup
 import Reporting
 import SystemGraph
+import TextFormatting
 
 /// A choice of the target design, with the designs that the search weighed against it.
 struct DesignDecision {
@@ -104,7 +105,7 @@ struct DesignDecisions {
       }
     let price = target.score.cost.lines.first { $0.name == store.name }.map {
       "\(MarkdownText.code(store.name)) costs \(CostEstimate.rangeText($0.dollars)) a month\($0.isProxy ? " at the price of comparable cloud machines" : "")"
-        + ($0.sizing.isEmpty ? "." : ", for \(MarkdownText.lowercasingFirst($0.sizing)).")
+        + ($0.sizing.isEmpty ? "." : ", for \(English.lowercasingFirst($0.sizing)).")
     }
     return DesignDecision(
       topic: Self.storeTopic, option: "\(store.archetype)-\(store.layout)", subjects: [store.name],
@@ -167,7 +168,7 @@ struct DesignDecisions {
       steps: brokers.map { decision(for: $0).summary } + BuildSteps(sections).notes(of: choices),
       consequences: unique(choices.flatMap(\.caveats)) + Self.toConfirm(choices)
         + unique(choices.flatMap { $0.outline?.decisions ?? [] }).map {
-          "To decide: \(MarkdownText.lowercasingFirst($0))"
+          "To decide: \(English.lowercasingFirst($0))"
         },
       alternatives: rivals, benchmarks: benchmarks, variants: variants,
       weight: isTransport
@@ -186,14 +187,14 @@ struct DesignDecisions {
     return DesignDecision(
       topic: group.topic.id, option: group.option.id, subjects: group.decisions.map(\.subject.name),
       title:
-        "\(MarkdownText.fragment(group.topic.title)) for \(group.subjectNames): \(MarkdownText.lowercasingFirst(chosen))",
+        "\(MarkdownText.fragment(group.topic.title)) for \(group.subjectNames): \(English.lowercasingFirst(chosen))",
       chosen: chosen, context: prose.full(group.topic.asks, bindings),
       summary: prose.full(group.option.summary, bindings),
       consequences: group.option.costs.map { prose.full($0, bindings) })
   }
 
   private static func toConfirm(_ choices: [TargetDesign.Choice]) -> [String] {
-    unique(choices.flatMap(\.assumptions)).map { "Confirm: \(MarkdownText.lowercasingFirst($0))" }
+    unique(choices.flatMap(\.assumptions)).map { "Confirm: \(English.lowercasingFirst($0))" }
   }
 
   private static func joined(_ sentences: [String]) -> String {

@@ -2,6 +2,7 @@ import Analysis
 import Knowledge
 import Markup
 import Reporting
+import TextFormatting
 
 /// The implementation plan, by milestone. It refers to findings by ID, because the findings section
 /// already describes their fixes.
@@ -59,7 +60,7 @@ struct PlanSection {
   /// A finding's ID, followed by its title in parentheses.
   private func finding(_ index: Int) -> String {
     let title = MarkdownText.fragment(builder.numbering.entries[index].group.rule.title)
-    return "\(Numbering.findingID(index)) (\(MarkdownText.lowercasingFirst(title)))"
+    return "\(Numbering.findingID(index)) (\(English.lowercasingFirst(title)))"
   }
 
   /// The text of a settings change, or of a step that comes from a decision.

@@ -1,6 +1,7 @@
 import Analysis
 import Markup
 import Reporting
+import TextFormatting
 
 /// The open questions, most consequential first.
 struct QuestionsSection {
@@ -26,7 +27,7 @@ struct QuestionsSection {
     // The analysis asks about keys of the target spec, which the user has not written.
     if builder.report.isProposal {
       let items = numbered(
-        builder.design?.sections.assumptions.map { "Confirm: \(MarkdownText.lowercasingFirst($0))" }
+        builder.design?.sections.assumptions.map { "Confirm: \(English.lowercasingFirst($0))" }
           ?? [])
       return .init(items: items, key: items, further: nil)
     }
@@ -50,7 +51,7 @@ struct QuestionsSection {
 
   private func risk(_ question: Question) -> String {
     guard let rule = question.couldReveal.max(by: { $0.severity < $1.severity }) else { return "" }
-    let title = MarkdownText.lowercasingFirst(MarkdownText.fragment(rule.title))
+    let title = English.lowercasingFirst(MarkdownText.fragment(rule.title))
     return " The answer could reveal this finding: *\(title)* (\(rule.severity.rawValue))."
   }
 

@@ -3,6 +3,7 @@ import Knowledge
 import Markup
 import Reporting
 import SystemModel
+import TextFormatting
 
 extension Review {
   /// - Parameters:
@@ -134,7 +135,7 @@ final class ReviewBuilder {
 
   /// An option's title, formatted for use inside a sentence.
   func title(_ option: DecisionOption) -> String {
-    MarkdownText.cell(MarkdownText.lowercasingFirst(MarkdownText.fragment(option.title)))
+    MarkdownText.cell(English.lowercasingFirst(MarkdownText.fragment(option.title)))
   }
 
   /// Returns a note such as `12 more rules in the JSON report.`, or `nil` if nothing is omitted.

@@ -3,6 +3,7 @@ import Mustache
 import Markup
 import Reporting
 import DesignReview
+import TextFormatting
 
 /// Renders a report as a self-contained HTML page that needs no other files, network access or
 /// scripting.
@@ -91,7 +92,7 @@ package struct HTMLReport {
   /// Returns the document's title, prefixed with the system name if the title does not already
   /// contain that name.
   private func title(_ heading: String) -> String {
-    let name = MarkdownText.clean(report.analysis.description.system.value.name.value)
+    let name = VisibleText.line(report.analysis.description.system.value.name.value)
     return heading.contains(name) ? heading : "\(name): \(heading)"
   }
 }

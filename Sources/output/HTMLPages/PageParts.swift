@@ -100,7 +100,7 @@ package struct PageParts {
     }
     let brief = FindingPresenter(report, isBrief: true).all()
     figures[Review.overview] = FindingsOverview(findings: brief, hasIDs: hasIDs).html
-    let filter = FindingFilter(
+    let filter = FilterControls(
       severities: Severity.allCases.reversed().filter { severity in
         presented.contains { $0.severity == severity }
       }, operations: operations, count: presented.count)
@@ -168,7 +168,7 @@ struct FindingOperationIndex {
 
 /// The controls that filter findings. They require JavaScript, so they are hidden until the page's
 /// script runs.
-struct FindingFilter {
+struct FilterControls {
   let severities: [Severity]
   let operations: [String]
   /// The number of cards to filter.

@@ -5,6 +5,7 @@ import Expressions
 import Knowledge
 import Markup
 import Reporting
+import TextFormatting
 
 /// Renders the knowledge base as pages for `dsdesign explain ID`.
 package struct Handbook {
@@ -43,8 +44,8 @@ package struct Handbook {
   private static func condition(_ template: TextTemplate) -> String {
     let text = String(HandbookText.readable(template).trimmingSuffix("."))
     return text.hasPrefix("*")
-      ? "*" + MarkdownText.lowercasingFirst(String(text.dropFirst()))
-      : MarkdownText.lowercasingFirst(text)
+      ? "*" + English.lowercasingFirst(String(text.dropFirst()))
+      : English.lowercasingFirst(text)
   }
 
   /// The ID of every page. Options have the form `topic/option`.

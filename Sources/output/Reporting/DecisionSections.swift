@@ -3,6 +3,7 @@ import Analysis
 import Expressions
 import Knowledge
 import Markup
+import TextFormatting
 
 /// The texts of the decisions that the target design makes, for the review and its records.
 package struct DecisionSections {
@@ -194,7 +195,7 @@ package struct DecisionSections {
       if shown.count < limit, let reason = reason(group, option) {
         shown.append((title, reason))
       } else {
-        further.append(MarkdownText.lowercasingFirst(title))
+        further.append(English.lowercasingFirst(title))
       }
     }
     // The titles of unlikely alternatives are of little use, so only the first few are listed.
@@ -218,7 +219,7 @@ package struct DecisionSections {
   /// Formats a condition so that it can follow the word "when", with no initial capital or final
   /// period.
   package func condition(_ template: TextTemplate, _ bindings: [Value]) -> String {
-    MarkdownText.lowercasingFirst(String(prose.part(template, bindings).trimmingSuffix(".")))
+    English.lowercasingFirst(String(prose.part(template, bindings).trimmingSuffix(".")))
   }
 
   /// Describes what could change the choice, which is either a close runner-up or a fact that the
@@ -235,7 +236,7 @@ package struct DecisionSections {
       guard let best = rivals.map(\.score).max(),
         let second = rivals.first(where: { $0.score == best })
       else { return "another option is a close second." }
-      let title = MarkdownText.lowercasingFirst(
+      let title = English.lowercasingFirst(
         MarkdownText.fragment(group.topic.options[second.option].title))
       return "*\(title)* is a close second."
     case .low:

@@ -2,6 +2,7 @@ import Analysis
 import Diagnostics
 import Knowledge
 import Markup
+import TextFormatting
 
 /// The detailed sections for requirement conflicts and findings.
 package struct FindingSections {
@@ -53,7 +54,7 @@ package struct FindingSections {
     return FindingText(
       severity: group.rule.severity.rawValue,
       title: group.isPresumed
-        ? "Verify: \(MarkdownText.lowercasingFirst(MarkdownText.fragment(group.rule.title)))"
+        ? "Verify: \(English.lowercasingFirst(MarkdownText.fragment(group.rule.title)))"
         : MarkdownText.fragment(Phrasing.capitalized(group.rule.title)), rule: group.rule.id,
       subjects: Phrasing.joined(places) + ".", message: messages.joined(separator: " "),
       why: prose.full(first.why) + notes.marks(group.rule.sources),

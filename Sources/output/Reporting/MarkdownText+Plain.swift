@@ -1,9 +1,10 @@
 import Markup
+import TextFormatting
 
 extension MarkdownText {
   /// Strips code spans, emphasis and escapes from one line of Markdown.
   package static func plain(_ markdown: String) -> String {
-    pieces(clean(markdown)).map { piece in
+    pieces(VisibleText.line(markdown)).map { piece in
       guard piece.isCode else { return withoutEmphasis(piece.text) }
       let fence = piece.text.prefix { $0 == "`" }.count
       let inner = piece.text.dropFirst(fence).dropLast(fence)

@@ -101,7 +101,7 @@ package struct NextSteps {
     guard !open.isEmpty else { return nil }
     let shown = open.prefix(3).map { group in
       let subjects = Phrasing.subjects(group.findings.map(\.subject.name), limit: 3, style: name)
-      return "\(plain(MarkdownText.lowercasingFirst(group.rule.title))) (\(subjects))"
+      return "\(plain(English.lowercasingFirst(group.rule.title))) (\(subjects))"
     }
     let more = open.count > shown.count ? ["\(open.count - shown.count) more"] : []
     return "Most severe remaining findings: \((shown + more).joined(separator: "; "))."
@@ -151,7 +151,7 @@ package struct NextSteps {
       ].compactMap(
         \.self)
       effects += answer.changes.prefix(2).map { topic, option in
-        "`\(topic.id)` becomes *\(MarkdownText.lowercasingFirst(MarkdownText.fragment(option.title)))*"
+        "`\(topic.id)` becomes *\(English.lowercasingFirst(MarkdownText.fragment(option.title)))*"
       }
       return "\(values): \(effects.isEmpty ? "nothing changes" : effects.joined(separator: "; "))."
     }.joined(separator: " ")
@@ -160,7 +160,7 @@ package struct NextSteps {
   /// Describes the most severe rule and says how many other rules there are.
   private func findingSummary(_ rules: [FindingRule], _ word: String) -> String? {
     guard let worst = rules.first else { return nil }
-    let title = MarkdownText.lowercasingFirst(MarkdownText.fragment(worst.title))
+    let title = English.lowercasingFirst(MarkdownText.fragment(worst.title))
     let more = rules.count > 1 ? " and \(rules.count - 1) more" : ""
     return "\(word)a \(worst.severity.rawValue)-severity finding, *\(title)* (`\(worst.id)`)\(more)"
   }
@@ -180,7 +180,7 @@ package struct NextSteps {
     var text = ""
     if let worst = question.couldReveal.first {
       text =
-        "The answer could reveal a \(worst.severity.rawValue)-severity finding, *\(MarkdownText.lowercasingFirst(MarkdownText.fragment(worst.title)))* (`\(worst.id)`)"
+        "The answer could reveal a \(worst.severity.rawValue)-severity finding, *\(English.lowercasingFirst(MarkdownText.fragment(worst.title)))* (`\(worst.id)`)"
       if question.couldReveal.count > 1 { text += " and \(question.couldReveal.count - 1) more" }
       text += "."
     }

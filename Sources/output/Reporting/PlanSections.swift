@@ -1,6 +1,7 @@
 import Analysis
 import Knowledge
 import Markup
+import TextFormatting
 
 /// The step-by-step plans for the sagas and migrations that follow from the decisions.
 package struct PlanSections {
@@ -163,13 +164,13 @@ package struct PlanSections {
       return MigrationText(
         group: group, title: "From *\(from)* to *\(title(group.option))*: \(group.subjectNames)",
         steps: migration.steps.map { step in
-          "\(prose.full(step.words)) (*\(MarkdownText.lowercasingFirst(MarkdownText.fragment(step.milestone.title)))*)"
+          "\(prose.full(step.words)) (*\(English.lowercasingFirst(MarkdownText.fragment(step.milestone.title)))*)"
         }, back: prose.full(migration.back))
     }
   }
 
   private func title(_ option: DecisionOption) -> String {
-    MarkdownText.lowercasingFirst(MarkdownText.fragment(option.title))
+    English.lowercasingFirst(MarkdownText.fragment(option.title))
   }
 }
 

@@ -1,5 +1,6 @@
 import Analysis
 import Markup
+import TextFormatting
 
 /// Formats the change that would fix a finding as Markdown.
 package enum RemedyText {
@@ -43,7 +44,7 @@ package enum RemedyText {
   private static func remainingFindings(_ remedy: Remedy) -> String {
     guard !remedy.uncovers.isEmpty else { return "" }
     let rules = remedy.uncovers.map {
-      "*\(MarkdownText.lowercasingFirst(MarkdownText.fragment($0.title)))* (`\($0.id)`, \($0.severity.rawValue))"
+      "*\(English.lowercasingFirst(MarkdownText.fragment($0.title)))* (`\($0.id)`, \($0.severity.rawValue))"
     }
     return " This change alone still leaves these less severe findings: \(Phrasing.joined(rules))."
   }

@@ -32,7 +32,7 @@ public struct ConditionList: Sendable {
     guard !indices.isEmpty else { return }
     Frame.with(bindings, slotCount: Frame.defaultSlotCount, nil, supposition) { frame in
       // Memoization is worthwhile only if there are enough conditions to share subexpressions.
-      if indices.count >= 16 { frame.memo = Memo() }
+      if indices.count >= 16 { frame.memo = ResultCache() }
       defer { frame.memo?.deallocate() }
       for index in indices {
         frame.budget = Program.fullBudget
@@ -56,7 +56,7 @@ public struct ConditionList: Sendable {
   /// later conjuncts are not compiled. Otherwise, they are all fields that the condition reads.
   package func decidingFields(_ bindings: [Value]) -> [[(record: String, field: String)]] {
     Frame.with(bindings, slotCount: Frame.defaultSlotCount) { frame in
-      frame.memo = Memo()
+      frame.memo = ResultCache()
       defer { frame.memo?.deallocate() }
       return (0..<bodies.count).map { index in
         let body = bodies[index]

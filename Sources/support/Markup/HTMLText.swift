@@ -1,3 +1,5 @@
+import TextFormatting
+
 /// Escapes text for HTML and SVG, both in elements and in quoted attributes.
 enum HTMLText {
   /// Escapes markup and removes invisible characters, such as controls and bidirectional overrides.
@@ -12,7 +14,7 @@ enum HTMLText {
       case "\"": result += "&quot;".unicodeScalars
       case "'": result += "&#39;".unicodeScalars
       case "\n", "\t": result.append(scalar)
-      case _ where MarkdownText.isInvisible(scalar): continue
+      case _ where VisibleText.isInvisible(scalar): continue
       default: result.append(scalar)
       }
     }

@@ -7,7 +7,7 @@ package enum MarkdownText {
 
   /// - Parameter trimmed: Whether to remove leading and trailing spaces.
   package static func inline(_ text: String, trimmed: Bool) -> String {
-    let text = clean(text, trimmed: trimmed)
+    let text = VisibleText.line(text, trimmed: trimmed)
     guard text.utf8.contains(where: isMarkup) else { return text }
     var bytes: [UInt8] = []
     for byte in text.utf8 {
@@ -27,7 +27,7 @@ package enum MarkdownText {
 
   /// A code span, delimited by as many backticks as necessary.
   package static func code(_ text: String) -> String {
-    let text = clean(text)
+    let text = VisibleText.line(text)
     return text.isEmpty ? "` `" : CodeSpans.enclosing(text)
   }
 
@@ -50,7 +50,7 @@ package enum MarkdownText {
   /// Converts Markdown from the knowledge base to a single line. Markup is kept, but HTML tags are
   /// escaped.
   package static func fragment(_ markdown: String) -> String {
-    let markdown = clean(markdown)
+    let markdown = VisibleText.line(markdown)
     guard containsByte(UInt8(ascii: "<"), markdown) else { return markdown }
     return pieces(markdown).map { piece in
       guard !piece.isCode else { return piece.text }
@@ -75,21 +75,6 @@ package enum MarkdownText {
     guard let first = text.first else { return "" }
     let start = first.isLowercase ? first.uppercased() + text.dropFirst() : text
     return blockSafe(".!?:".contains(start.last ?? ".") ? start : start + ".")
-  }
-
-  /// Proper nouns that titles can start with.
-  private static let properNames = ["Byzantine", "Lamport", "Paxos", "Raft", "Tendermint"]
-
-  /// Lowercases the first letter, unless the text starts with an acronym or a proper noun.
-  package static func lowercasingFirst(_ text: String) -> String {
-    guard let first = text.first, first.isUppercase else { return text }
-    let second = text.dropFirst().first
-    guard second == nil || second == " " || second!.isLowercase else { return text }
-    // The article "A" is the only single-letter word to lowercase. Words such as "I" stay
-    // uppercase.
-    if second == " ", first != "A" { return text }
-    if properNames.contains(where: text.hasPrefix) { return text }
-    return first.lowercased() + text.dropFirst()
   }
 
   /// Escapes text that would otherwise start a list, a heading or a horizontal rule.
@@ -152,52 +137,8 @@ package enum MarkdownText {
     return pieces
   }
 
-  /// Joins the text into one line and removes control, bidirectional and invisible characters.
-  package static func clean(_ text: String, trimmed: Bool = true) -> String {
-    if isClean(text) { return text }
-    var result = String.UnicodeScalarView()
-    var pendingSpace = false
-    for scalar in text.unicodeScalars {
-      switch scalar.value {
-      case 0x09, 0x0A, 0x0D, 0x20, 0x2028, 0x2029: pendingSpace = !(trimmed && result.isEmpty)
-      case _ where isInvisible(scalar): continue
-      default:
-        if pendingSpace { result.append(" ") }
-        pendingSpace = false
-        result.append(scalar)
-      }
-    }
-    if pendingSpace, !trimmed { result.append(" ") }
-    return String(result)
-  }
-
-  /// Fast path for `clean`: whether the text is printable ASCII with only single, interior spaces.
-  private static func isClean(_ text: String) -> Bool {
-    var text = text
-    return text.withUTF8 { bytes in
-      var previous = UInt8(ascii: " ")
-      for byte in bytes {
-        guard byte > 0x20 || byte == 0x20 && previous != 0x20, byte < 0x7F else { return false }
-        previous = byte
-      }
-      return previous != 0x20 || bytes.isEmpty
-    }
-  }
-
   private static func containsByte(_ byte: UInt8, _ text: String) -> Bool {
     var text = text
     return text.withUTF8 { $0.contains(byte) }
-  }
-
-  static func isInvisible(_ scalar: Unicode.Scalar) -> Bool {
-    switch scalar.value {
-    case 0x20...0x7E: false
-    case 0..<0x20, 0x7F...0x9F: true
-    case 0xAD, 0x061C, 0x180E, 0x200B, 0x200E, 0x200F: true
-    case 0x202A...0x202E, 0x2060...0x206F: true  // embeddings, overrides, isolates
-    case 0xFEFF, 0xFFF9...0xFFFB, 0xE0000...0xE007F: true
-    case 0xE000...0xE003: true  // private-use delimiters of names and page markers
-    default: false
-    }
   }
 }

@@ -1,3 +1,5 @@
+import TextFormatting
+
 /// Escapes text for a quoted Mermaid label.
 ///
 /// Mermaid parses labels as Markdown, treats `#…;` as a numeric character reference, and mistakes
@@ -7,7 +9,7 @@
 package enum MermaidText {
   /// Escapes one line of a label.
   package static func label(_ text: String) -> String {
-    let clean = MarkdownText.clean(text)
+    let clean = VisibleText.line(text)
     guard let first = clean.unicodeScalars.first else { return " " }
     // A leading "1." or "-" would start a list.
     let isPlain = first.properties.isAlphabetic

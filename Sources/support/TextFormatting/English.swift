@@ -21,4 +21,19 @@ package enum English {
   package static func capitalized(_ text: String) -> String {
     text.prefix(1).uppercased() + text.dropFirst()
   }
+
+  /// Proper nouns that titles can start with.
+  private static let properNames = ["Byzantine", "Lamport", "Paxos", "Raft", "Tendermint"]
+
+  /// Lowercases the first letter, unless the text starts with an acronym or a proper noun.
+  package static func lowercasingFirst(_ text: String) -> String {
+    guard let first = text.first, first.isUppercase else { return text }
+    let second = text.dropFirst().first
+    guard second == nil || second == " " || second!.isLowercase else { return text }
+    // The article "A" is the only single-letter word to lowercase. Words such as "I" stay
+    // uppercase.
+    if second == " ", first != "A" { return text }
+    if properNames.contains(where: text.hasPrefix) { return text }
+    return first.lowercased() + text.dropFirst()
+  }
 }

@@ -11,12 +11,12 @@ import Testing
       "topology: {regions: {r: {zones: [a, b, c]}}}\n\(text)", with: ProjectKnowledge.base)
   }
 
-  private func effects(_ analysis: Analysis, _ name: String, _ kind: Fault.Kind) throws
+  private func effects(_ analysis: Analysis, _ name: String, _ kind: ComponentFault.Kind) throws
     -> [String: FaultEffect]
   {
     let graph = analysis.graph
     let node: ComponentNode? = graph.store(name) ?? graph.service(name)
-    let row = analysis.faultMatrix.effects(of: Fault(try #require(node), kind))
+    let row = analysis.faultMatrix.effects(of: ComponentFault(try #require(node), kind))
     return Dictionary(uniqueKeysWithValues: row.map { ($0.operation.name, $0.effect) })
   }
 

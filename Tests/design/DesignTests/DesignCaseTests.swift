@@ -61,10 +61,11 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
     }
     problems += entry["target"]?.mismatches(in: proposal.spec) ?? []
     for option in entry["figures"]?.entries ?? [] {
-      let text = target.choices.filter { $0.id == option.key }
-        .map {
-          " \($0.problem ?? "") \($0.instruction) \($0.outline?.decisions.joined(separator: " ") ?? "")"
-        }.joined(separator: " ")
+      let lines = target.choices.filter { $0.id == option.key }.flatMap { choice in
+        let outline = choice.outline.map { $0.premise + $0.rules + $0.decisions } ?? []
+        return [choice.problem ?? "", choice.fix?.text.text ?? ""] + choice.recipe + outline
+      }
+      let text = " " + lines.joined(separator: " ")
       problems += option.value.words.filter { !text.contains(" \($0)") }.map {
         "\($0) is not in '\(text)'"
       }

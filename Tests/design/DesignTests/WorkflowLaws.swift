@@ -88,9 +88,10 @@ struct WorkflowLaws {
     let design = try Self.designs[seed].get()
     let again = try Proposal(design.text)
     #expect(!again.target.isChanged, "\(again.choices) in\n\(design.text)")
-    #expect(
-      again.target.score.outlines.map(\.instruction)
-        == design.target.score.outlines.map(\.instruction))
+    let outlines = [again, design].map {
+      $0.target.score.outlines.map { [$0.recipe, $0.outline?.premise, $0.outline?.rules] }
+    }
+    #expect(outlines[0] == outlines[1])
     #expect(again.target.score.cost.total == design.target.score.cost.total)
     #expect(
       again.target.analysis.findings.map(\.fingerprint)

@@ -76,7 +76,7 @@ import Testing
       with: "{acks: all, replication.factor: 3, min.insync.replicas: 2}")
     let result = try fix(Self.spec, .settings)
     #expect(text(result) == expected)
-    #expect(FixSummary(result, isPreview: false).markdown.contains("change the system"))
+    #expect(result.summary(isPreview: false).markdown.contains("change the system"))
     #expect(try fix(expected, .settings).applied.isEmpty)
   }
 

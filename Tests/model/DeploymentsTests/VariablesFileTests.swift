@@ -113,13 +113,13 @@ struct VariablesFileTests {
   }
 
   @Test(arguments: [
-    ("envs/dev3/a.tf", Environment.development), ("envs/qa2/a.tf", .staging),
+    ("envs/dev3/a.tf", DeploymentPurpose.development), ("envs/qa2/a.tf", .staging),
     ("envs/prod01/a.tf", .production), ("envs/training/a.tf", .development),
     ("vars/test.tfvars", .development), ("vars/perf2.tfvars", .development),
     ("envs/europe/a.tf", .unspecified), ("jobs/training/a.tf", .unspecified),
     ("envs/model-training/a.tf", .unspecified), ("stage1/a.tf", .unspecified),
   ])
-  func `a path gives the environment`(path: String, expected: Environment) {
+  func `a path gives the environment`(path: String, expected: DeploymentPurpose) {
     let tree = FileTree([path: "", "envs/prod/a.tf": "", "vars/production.tfvars": ""])
     #expect(tree.environment(of: path) == expected)
   }

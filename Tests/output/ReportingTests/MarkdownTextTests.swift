@@ -1,4 +1,5 @@
 import Testing
+import TextFormatting
 
 @testable import Reporting
 @testable import Markup
@@ -57,7 +58,7 @@ import Testing
     ("A saga", "a saga"), ("Two-phase commit", "two-phase commit"), ("p99", "p99"),
   ])
   func `the first letter is lowercased in mid-sentence`(_ text: String, _ expected: String) {
-    #expect(MarkdownText.lowercasingFirst(text) == expected)
+    #expect(English.lowercasingFirst(text) == expected)
   }
 
   @Test(arguments: [

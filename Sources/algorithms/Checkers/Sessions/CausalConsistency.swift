@@ -41,11 +41,11 @@ package enum CausalConsistency: String, Sendable, CaseIterable {
 /// Builds the causal order of a history and searches it for bad patterns.
 private struct CausalCheck<Value: Hashable & Sendable> {
   private let history: SessionHistory<Value>
-  private let graph: Graph
+  private let graph: DirectedGraph
 
   init(_ history: SessionHistory<Value>) {
     self.history = history
-    var graph = Graph(count: history.steps.count)
+    var graph = DirectedGraph(count: history.steps.count)
     for (index, step) in history.steps.enumerated() {
       if let previous = step.previous { graph.add(previous, index) }
       if case .step(let writer)? = step.source { graph.add(writer, index) }
@@ -75,7 +75,7 @@ private struct CausalCheck<Value: Hashable & Sendable> {
 
   private func pramVerdict() -> Verdict<SessionFinding> {
     for session in history.sessions.indices {
-      var graph = Graph(count: history.steps.count)
+      var graph = DirectedGraph(count: history.steps.count)
       for (index, step) in history.steps.enumerated() {
         if let previous = step.previous { graph.add(previous, index) }
         if step.session == session, case .step(let writer)? = step.source {
@@ -175,7 +175,7 @@ private struct CausalCheck<Value: Hashable & Sendable> {
 private struct SessionView<Value: Hashable & Sendable> {
   private let history: SessionHistory<Value>
   private let session: Int
-  private let graph: Graph
+  private let graph: DirectedGraph
   private let isPRAM: Bool
   /// The predecessors of each step.
   private var before: BitMatrix
@@ -183,7 +183,7 @@ private struct SessionView<Value: Hashable & Sendable> {
   private let known: [Int]
 
   init(
-    _ history: SessionHistory<Value>, _ session: Int, _ graph: Graph, _ past: BitMatrix,
+    _ history: SessionHistory<Value>, _ session: Int, _ graph: DirectedGraph, _ past: BitMatrix,
     isPRAM: Bool = false
   ) {
     self.history = history

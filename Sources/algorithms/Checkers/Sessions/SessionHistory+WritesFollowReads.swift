@@ -6,7 +6,7 @@ extension SessionHistory {
     // Each step has two graph nodes. The node at the step's index represents its write, and the
     // node at that index plus `count` represents its session's reads so far.
     let count = steps.count
-    var graph = Graph(count: 2 * count)
+    var graph = DirectedGraph(count: 2 * count)
     for (index, step) in steps.enumerated() {
       if let previous = step.previous { graph.add(count + previous, count + index) }
       if case .step(let write)? = step.source { graph.add(write, count + index) }
@@ -44,7 +44,7 @@ extension SessionHistory {
 
   /// Returns any element of `writes` that follows `write` in the version order.
   private func successor(
-    of write: Int, among writes: [Int: Int], _ graph: Graph, _ rank: [Int]
+    of write: Int, among writes: [Int: Int], _ graph: DirectedGraph, _ rank: [Int]
   ) -> Int? {
     let bound = writes.keys.map { rank[$0] }.max() ?? -1
     var visited: Set<Int> = []

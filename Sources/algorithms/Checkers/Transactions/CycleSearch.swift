@@ -81,8 +81,8 @@ struct CycleSearch {
 
   // MARK: Searches
 
-  private func subgraph(_ kinds: Kinds) -> Graph {
-    var result = Graph(count: graph.leaving.count)
+  private func subgraph(_ kinds: Kinds) -> DirectedGraph {
+    var result = DirectedGraph(count: graph.leaving.count)
     for edge in graph.edges where kinds.contains(edge.kind) { result.add(edge.from, edge.to) }
     return result
   }
@@ -193,7 +193,7 @@ struct CycleSearch {
   /// by another rw edge.
   private func nonadjacent(_ kinds: Kinds) -> [Int]? {
     let count = graph.leaving.count
-    var doubled = Graph(count: 2 * count)
+    var doubled = DirectedGraph(count: 2 * count)
     for edge in graph.edges {
       if kinds.contains(edge.kind) {
         doubled.add(edge.from, edge.to)

@@ -98,7 +98,7 @@ enum FaultFacts {
     var paths: [ObjectIdentifier: [String]] = [:]
     for store in graph.stores where store.role == .coordination {
       var seen: Set<ObjectIdentifier> = []
-      for (operation, effect) in matrix.effects(of: Fault(store, .down))
+      for (operation, effect) in matrix.effects(of: ComponentFault(store, .down))
       where effect.state >= .paused {
         guard let id = operation.service.map({ ObjectIdentifier($0) }), seen.insert(id).inserted
         else { continue }

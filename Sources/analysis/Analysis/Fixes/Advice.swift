@@ -60,7 +60,8 @@ extension Finding {
     guard let category = knowledge.category(of: other.rule), category.flaw == nil,
       category.harm != .lostWrites
     else { return isListed }
-    return isListed || knowledge.threatened(by: other.rule).contains(where: choice.way.gives.contains)
+    return isListed
+      || knowledge.threatened(by: other.rule).contains(where: choice.way.gives.contains)
   }
 }
 

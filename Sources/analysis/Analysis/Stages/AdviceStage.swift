@@ -29,7 +29,9 @@ struct AdviceStage {
         let clash = clashes[finding.subject.path],
         knowledge.category(of: finding.rule)?.harm == .noFailure,
         finding.rule.id == "requirements-contradict"
-          || knowledge.threatened(by: finding.rule).contains(where: { clash.requirements.contains($0.rawValue) })
+          || knowledge.threatened(by: finding.rule).contains(where: {
+            clash.requirements.contains($0.rawValue)
+          })
       else { return finding }
       clashes[finding.subject.path] = nil
       return settled(choice(of: clash, for: finding), for: finding)

@@ -106,7 +106,8 @@ struct ChecklistStage {
       return UnspecifiedFact(
         paths: facts.origin(of: fact) == .unknown ? questions.specPaths(of: open.facts) : [],
         words: questions.words(for: fact),
-        meaning: "What is \(facts.path(of: fact))? \(fact.declaration.meaning)", subjects: open.names)
+        meaning: "What is \(facts.path(of: fact))? \(fact.declaration.meaning)",
+        subjects: open.names)
     }
     let unanswerable = item.looksAt.enumerated().compactMap { position, check -> UnspecifiedFact? in
       let subjects = collected.unanswerable.filter { $0.look == position }.map(\.subject)

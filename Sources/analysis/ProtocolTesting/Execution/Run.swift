@@ -41,7 +41,7 @@ final class Run {
   var frames: [Frame]
   /// The statement, call or message that comes next; `nil` once the run has ended.
   var next: Step?
-  var sessions: [Session] = []
+  var sessions: [SandboxConnection] = []
   var database = 0
   /// The parameters of the statement in progress.
   var values: [SQLValue] = []
@@ -67,7 +67,7 @@ final class Run {
     for (name, value) in work.invocation.arguments { variables[name] = value }
   }
 
-  var session: Session? { sessions.first { $0.database == database } }
+  var session: SandboxConnection? { sessions.first { $0.database == database } }
 
   /// Whether its statement has run, and others can act before it commits.
   var awaitsCommit: Bool { session?.connection.awaitsCommit == true }

@@ -3,7 +3,7 @@ import Postgres
 import ProtocolModel
 
 /// A connection to one of the protocol's databases.
-final class Session {
+final class SandboxConnection {
   let connection: Connection
   let database: Int
   /// Whether its transaction may have changed a row.
@@ -39,8 +39,8 @@ final class Sandbox {
 
   private let server: TemporaryServer
   /// Evaluates expressions and invariants, outside of any transaction.
-  private let control: Session
-  private var idle: [[Session]]
+  private let control: SandboxConnection
+  private var idle: [[SandboxConnection]]
   private var parameterTypes: [Evaluation: [SQLValue.TypeID]] = [:]
   private var pureValues: [Evaluation: SQLValue] = [:]
 
@@ -61,7 +61,7 @@ final class Sandbox {
     // Nothing else runs while it waits, so a lock that it cannot get at once never becomes free.
     let connection = try Self.connect(
       to: file.databases, on: server, settings: [("lock_timeout", "1ms")])
-    control = Session(connection, database: 0)
+    control = SandboxConnection(connection, database: 0)
   }
 
   private static func connect(
@@ -150,13 +150,14 @@ final class Sandbox {
 
   // MARK: Sessions
 
-  func takeSession(of database: Int) throws -> Session {
+  func takeSession(of database: Int) throws -> SandboxConnection {
     try idle[database].popLast()
-      ?? Session(Self.connect(to: [file.databases[database]], on: server), database: database)
+      ?? SandboxConnection(
+        Self.connect(to: [file.databases[database]], on: server), database: database)
   }
 
   /// Rolls back the session's transaction, and frees its locks.
-  func release(_ session: Session) throws {
+  func release(_ session: SandboxConnection) throws {
     if session.connection.isInTransaction || session.connection.awaitsCommit {
       _ = try session.connection.run("ROLLBACK")
     }
@@ -166,12 +167,14 @@ final class Sandbox {
   }
 
   /// As in PostgreSQL, `now()` does not advance within a transaction.
-  private func clockSetting(for session: Session) -> String? {
+  private func clockSetting(for session: SandboxConnection) -> String? {
     session.connection.isInTransaction
       ? nil : "SET world.began = '\(microseconds + (session === control ? 1 : 0))'"
   }
 
-  func send(_ sql: Fragment, _ values: [SQLValue], on session: Session, delaysCommit: Bool = false)
+  func send(
+    _ sql: Fragment, _ values: [SQLValue], on session: SandboxConnection, delaysCommit: Bool = false
+  )
     throws
   {
     let types = try types(of: sql, values)

@@ -139,7 +139,7 @@ struct Checker: Sendable {
   }
 
   struct Search {
-    let linker: Linker
+    let linker: ModelBuilder
     let unknowns: [Protection]
     let outcome: SearchCache.Outcome
 
@@ -160,7 +160,7 @@ struct Checker: Sendable {
     if !given.isEmpty { assumption = assumption.adding(given) }
     let plans = group.roles.map { plan(for: $0, in: group, assuming: assumption) }
     var unknowns = plans.flatMap(\.unknowns).filter { !given.contains($0) }
-    var linker = Linker(design: design, group: group, plans: plans)
+    var linker = ModelBuilder(design: design, group: group, plans: plans)
     linker.separateRows = group.separateRows
     for protection in group.incidentalRows {
       guard case .sharedRow(_, let cell) = protection, !group.separateRows.contains(cell) else {

@@ -51,7 +51,7 @@ extension Planner {
         if byReads, let read = action.cell { shared.append(read) }
       }
       return Signature(
-        program: Linker(design: design, group: group, plans: [plan]).link()?.programs.first,
+        program: ModelBuilder(design: design, group: group, plans: [plan]).link()?.programs.first,
         cells: shared, events: plan.actions.flatMap(\.events), lock: plan.lock,
         mutex: plan.mutex == .operation(index) ? .operation(0) : plan.mutex,
         fields: plan.actions.flatMap(\.writes).filter { $0.cell == cell }.map {

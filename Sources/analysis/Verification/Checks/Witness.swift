@@ -13,7 +13,7 @@ struct Witness: Sendable {
   var inferences: [Inference] = []
   var isStated = false
 
-  init(_ counterexample: Counterexample, of linker: Linker) {
+  init(_ counterexample: Counterexample, of linker: ModelBuilder) {
     group = linker.group
     plans = linker.plans
     watched = linker.watchedEffects

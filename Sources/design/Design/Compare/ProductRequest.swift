@@ -1,7 +1,6 @@
 import Analysis
 import Diagnostics
 import Knowledge
-import Markup
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -59,7 +58,7 @@ package struct ProductRequest {
     }
   }
 
-  /// The request as a phrase of Markdown, such as ``with `dynamodb` ``.
+  /// The request as a phrase, such as ``with `dynamodb` ``.
   package var phrase: String {
     [codes(required).map { "with \($0)" }, codes(forbidden).map { "without \($0)" }]
       .compactMap(\.self).joined(separator: " and ")
@@ -77,7 +76,7 @@ package struct ProductRequest {
     var editor = tree.text(editing: source.facts.file).editor
     // `constraints` holds either keys or free text, so the text becomes comments.
     editor.finish(
-      comments: constraints.texts.values.map { (["constraints"], MarkdownText.clean($0)) })
+      comments: constraints.texts.values.map { (["constraints"], VisibleText.line($0)) })
     let files = editor.files
     let file = files.count == 1 ? files[0] : SourceFile(joining: files)
     guard let spec = source.description.readEdit(file) else { throw failure }

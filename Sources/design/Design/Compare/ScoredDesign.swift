@@ -1,8 +1,8 @@
 import Analysis
 import Knowledge
-import Markup
 import SystemGraph
 import SystemModel
+import TextFormatting
 
 /// One side of a comparison: a complete design, with its score and the figures to show.
 package struct ScoredDesign: Sendable {
@@ -99,13 +99,13 @@ package struct ScoredDesign: Sendable {
   /// The monthly cost of the application's servers, or `nil` if the spec declares none.
   var serverCost: Double? { score.cost.lines.first(where: \.name.isEmpty)?.dollars }
 
-  /// The flaws and the other findings of high severity, as sentences of Markdown.
+  /// The flaws and the other findings of high severity, as sentences.
   package var problems: [String] {
     unique(
       score.flaws.map(\.text)
         + score.concerns.map {
           ($0.isPresumed ? "To verify: " : "")
-            + "\(MarkdownText.fragment($0.rule.title)) (\(code($0.subject.name)))."
+            + "\(VisibleText.line($0.rule.title)) (\(code($0.subject.name)))."
         })
   }
 }

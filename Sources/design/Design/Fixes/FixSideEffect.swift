@@ -1,6 +1,4 @@
 import Analysis
-import Markup
-import TextFormatting
 import Verification
 
 /// Something that a spec has before an edit and lacks after it. No fix may cause one.
@@ -17,12 +15,7 @@ struct FixSideEffect {
       + after.analysis.weakened(since: before.analysis).map {
         FixSideEffect(path: $0.path, failure: .weakens($0.name))
       }
-      + regressions.map {
-        let text = CodeSpans.converting($0.text, names: MarkdownText.code) {
-          MarkdownText.inline($0, trimmed: false)
-        }
-        return FixSideEffect(path: $0.path, failure: .harms(text))
-      }
+      + regressions.map { FixSideEffect(path: $0.path, failure: .harms($0.text)) }
   }
 
   /// The constraints that are newly broken, and what the products do not offer.

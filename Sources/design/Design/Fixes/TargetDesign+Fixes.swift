@@ -1,8 +1,8 @@
 import Analysis
 import Diagnostics
 import Knowledge
-import Markup
 import SystemModel
+import TextFormatting
 
 /// Applies checked fixes to the target in rounds, so that later fixes see earlier ones.
 extension TargetDesign {
@@ -87,7 +87,7 @@ extension TargetDesign {
       next.choices.append(choice)
       let condition = choice.isConditional ? " Verify that it exists, or build it." : ""
       comments.append(
-        (choice.path, MarkdownText.clean("\(choice.title): \(fix.text.text)\(condition)")))
+        (choice.path, VisibleText.line("\(choice.title): \(fix.text.text)\(condition)")))
     }
     guard let edited = SpecEditor(analysis.facts.file).applying(fixes.edits),
       next.replaceSpec(edited, comments: comments),

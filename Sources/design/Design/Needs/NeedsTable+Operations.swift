@@ -314,9 +314,9 @@ extension NeedsTable {
       step(for: $0.name, topic: "in-memory-state")
     }.first
     let own = topics.lazy.compactMap { choice(for: operation.name, topic: $0) }.first {
-      !$0.steps.isEmpty
+      !$0.recipe.isEmpty
     }
-    return engine ?? own.map { .yours($0.steps[0]) }
+    return engine ?? own.map { .yours($0.recipe[0]) }
       ?? .notDesigned("No step of the design orders its effects.")
   }
 

@@ -1,6 +1,5 @@
 import Analysis
 import Budgets
-import Markup
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -18,7 +17,7 @@ package struct Answer: Sendable {
   }
 
   package let status: Status
-  /// The mechanism, the figure or the reason, as sentences of Markdown.
+  /// The mechanism, the figure or the reason, as sentences.
   package var how: String
   /// Of two answers with the same status, the one with the larger figure is worse.
   var figure = 0.0
@@ -138,11 +137,11 @@ struct NeedsTable {
     let alike = answers.filter { $0.answer.status == worst.status && !same.contains($0.name) }
     if worst.status == .met {
       worst.how =
-        "\(worst.figure == 0 ? "For" : "At worst, for") \(names): \(MarkdownText.lowercasingFirst(worst.how))"
+        "\(worst.figure == 0 ? "For" : "At worst, for") \(names): \(English.lowercasingFirst(worst.how))"
       return worst
     }
     if !worst.how.contains(names) {
-      worst.how = "For \(names): \(MarkdownText.lowercasingFirst(worst.how))"
+      worst.how = "For \(names): \(English.lowercasingFirst(worst.how))"
     }
     if let others = codes(alike.map(\.name)) {
       worst.how += " The same status applies to \(others)."
@@ -170,8 +169,8 @@ struct NeedsTable {
   }
 
   func answer(_ finding: Finding, isCertain: Bool) -> Answer {
-    let title = MarkdownText.fragment(String(finding.rule.title.prefix { $0 != ":" }))
-    let name = "the finding *\(title)* in \(code(finding.subject.name))"
+    let title = VisibleText.line(String(finding.rule.title.prefix { $0 != ":" }))
+    let name = "the finding \"\(title)\" in \(code(finding.subject.name))"
     return isCertain ? .missed("See \(name).") : .yours("It depends on \(name).")
   }
 
@@ -183,7 +182,7 @@ struct NeedsTable {
   func step(for subject: String, topic: String) -> Answer? {
     choice(for: subject, topic: topic).map {
       .yours(
-        "See *\(MarkdownText.fragment($0.title))*\($0.outline == nil ? "" : ", which is an outline")."
+        "See \"\(VisibleText.line($0.title))\"\($0.outline == nil ? "" : ", which is an outline")."
       )
     }
   }

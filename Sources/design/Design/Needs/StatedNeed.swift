@@ -97,7 +97,7 @@ package struct StatedNeed: Sendable {
   package var subject: String? { path.count > 2 ? path[1] : nil }
   package var key: String { path[path.count - 1] }
 
-  /// The key with its value, as Markdown.
+  /// The key with its value.
   package var text: String {
     let stated =
       path.dropLast().last == "invariants" && path.count > 3 || value == "true" || value == [:]

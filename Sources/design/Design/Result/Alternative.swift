@@ -3,7 +3,7 @@ import TextFormatting
 
 /// A complete design that the search weighed and did not choose.
 package struct Alternative: Sendable {
-  /// How it differs from the winner, as a noun phrase of Markdown.
+  /// How it differs from the winner, as a noun phrase.
   package let summary: String
   /// The winner's store that it changes; empty if it changes only a pattern.
   package let store: String

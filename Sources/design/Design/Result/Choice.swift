@@ -1,6 +1,5 @@
 import Analysis
 import Knowledge
-import Markup
 
 extension TargetDesign {
   /// An option that the design uses for a subject, or a fix that it applies.
@@ -20,8 +19,8 @@ extension TargetDesign {
     package var phrase: String?
     /// The difficulty that the choice addresses, as a sentence.
     package var problem: String?
-    /// What to build.
-    package var steps: [String] = []
+    /// What to build. A fix has its own text instead.
+    package var recipe: [String] = []
     /// What the choice cannot guarantee.
     package var caveats: [String] = []
     /// What it takes for granted although the spec does not say it.
@@ -40,9 +39,6 @@ extension TargetDesign {
     package var isAboutFigures = false
 
     package var subject: String { path.last ?? "" }
-    package var instruction: String {
-      ((outline?.premise ?? []) + steps + (outline?.rules ?? [])).joined(separator: " ")
-    }
     /// Whether the change is needed only if a safeguard that the spec omits is really missing.
     package var isConditional: Bool { fix?.finding.isPresumed == true }
   }
@@ -57,7 +53,7 @@ extension TargetDesign.Choice {
       path: subject.path.split(separator: ".", maxSplits: 1).map(String.init), title: option.title,
       operations: subject.kind == .operation ? [subject.name] : [], page: recipe.page,
       phrase: recipe.phrase, problem: texts.fill(recipe.problem).first,
-      steps: texts.fill(recipe.build), caveats: texts.fill(recipe.caveats),
+      recipe: texts.fill(recipe.build), caveats: texts.fill(recipe.caveats),
       assumptions: texts.fill(recipe.confirm), isAboutFigures: topic.use?.stage == .workload)
     if topic.use?.stage == .outlines {
       outline = Outline(
@@ -77,7 +73,6 @@ extension TargetDesign.Choice {
     self.init(
       id: fix.finding.rule.id,
       path: fix.isPattern ? subject : Array(fix.edits.first?.keys.prefix(2) ?? []),
-      title: String(fix.finding.rule.title.prefix { $0 != ":" }),
-      steps: [MarkdownText.inline(fix.text.text)], fix: fix)
+      title: String(fix.finding.rule.title.prefix { $0 != ":" }), fix: fix)
   }
 }

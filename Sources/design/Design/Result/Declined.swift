@@ -10,7 +10,7 @@ package struct Declined: Sendable {
   package let operation: String
   /// The items that no other operation uses.
   package let items: [String]
-  /// What the best design with the operation would take, as a clause of Markdown.
+  /// What the best design with the operation would take, as a clause.
   package let reason: String
 
   /// The key under which the target keeps what it leaves out. The analysis ignores it.

@@ -1,5 +1,4 @@
 import Knowledge
-import Markup
 import TextFormatting
 
 /// What one candidate does differently from another.
@@ -59,10 +58,10 @@ struct Difference {
     }?.name
   }
 
-  /// A noun phrase of Markdown.
+  /// A noun phrase.
   var text: String {
     let options = choices.map {
-      MarkdownText.lowercasingFirst($0.title)
+      English.lowercasingFirst($0.title)
         + ($0.path.count == 2 ? " for \(code($0.subject))" : "")
     }
     // Items that a pattern adds or renames do not make an existing store worth a mention.

@@ -1,6 +1,5 @@
 import Analysis
 import Knowledge
-import Markup
 import SystemGraph
 import SystemModel
 import TextFormatting

@@ -1,6 +1,5 @@
 import Analysis
 import Knowledge
-import Markup
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -124,10 +123,10 @@ extension TargetDesign {
     }
     let defect =
       finding.map {
-        "\(MarkdownText.fragment(String($0.rule.title.prefix { $0 != ":" }))) in \(code($0.subject.name))."
+        "\(VisibleText.line(String($0.rule.title.prefix { $0 != ":" }))) in \(code($0.subject.name))."
       } ?? score.flaws.first { !$0.isFinding && $0.kind == .overloaded && isOwn($0.subject) }?.text
     return defect.map {
-      "The best deployment that dsdesign found has a defect of its own: \(MarkdownText.lowercasingFirst($0))"
+      "The best deployment that dsdesign found has a defect of its own: \(English.lowercasingFirst($0))"
     }
   }
 
@@ -220,6 +219,6 @@ extension TargetDesign {
     let isSharded = id == "sql" && hasDeparted(item)
     let hasStandby = id == "sql" && store.nodes.voters.count > store.allRegions.count
     return (id == "objects" ? "An " : isSharded ? "A sharded " : "A ")
-      + MarkdownText.lowercasingFirst(title) + (hasStandby ? " with a standby" : "")
+      + English.lowercasingFirst(title) + (hasStandby ? " with a standby" : "")
   }
 }

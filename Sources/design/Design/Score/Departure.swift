@@ -44,7 +44,7 @@ struct Departure: Sendable {
       }.first
   }
 
-  /// Why a design does not use the default in place of this store, as a sentence or two of Markdown.
+  /// Why a design does not use the default in place of this store, as a sentence or two.
   ///
   /// - Parameter rivals: The other candidates, best first, each with its most thorough score.
   func reason(in design: TargetDesign, _ rivals: [(Candidate, Score)], _ brief: Brief) -> String {

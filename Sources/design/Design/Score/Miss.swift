@@ -1,7 +1,6 @@
 import Analysis
 import Budgets
 import Knowledge
-import Markup
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -16,7 +15,7 @@ package struct Miss: Sendable {
   package let stated: String
   /// The value that the design attains; empty if there is no such figure.
   package var attained = ""
-  /// A clause of Markdown.
+  /// A clause.
   package var reason: String
   let goal: Priority
   /// How badly the requirement is missed. It is 0 for a condition that the team must watch.
@@ -116,8 +115,8 @@ extension Miss {
       subject: node.name, requirement: verdict.kind.rawValue,
       stated: required.text(of: verdict.kind),
       reason: threat.map {
-        MarkdownText.lowercasingFirst(
-          MarkdownText.fragment(String($0.rule.title.prefix { $0 != ":" }))) + " (`\($0.rule.id)`)"
+        English.lowercasingFirst(
+          VisibleText.line(String($0.rule.title.prefix { $0 != ":" }))) + " (`\($0.rule.id)`)"
       } ?? "", goal: verdict.kind.goal,
       size: isCertain ? Self.notMet : Self.atRisk)
     if isUnchecked { (reason, size) = ("the analysis cannot compute it from the spec", 0) }

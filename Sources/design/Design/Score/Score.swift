@@ -1,6 +1,5 @@
 import Analysis
 import Knowledge
-import Markup
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -13,7 +12,7 @@ package struct Score: Sendable {
     /// What flaws of different designs have in common if they are the same problem.
     package let key: String
     let subject: String
-    /// A sentence of Markdown.
+    /// A sentence.
     package let text: String
     /// The number of doublings by which a load exceeds a capacity, or else 1.
     var size = 1
@@ -61,7 +60,7 @@ package struct Score: Sendable {
           || analysis.facts.graph.item(finding.subject.name)?.home?.commitsAcrossRegions == true)
       let isWarning = kind == .overloaded && (finding.rule.severity < .high || isHotRow)
       if let kind, !finding.isPresumed, !isWarning {
-        let text = MarkdownText.fragment(finding.rule.title) + " (\(code(finding.subject.name)))."
+        let text = VisibleText.line(finding.rule.title) + " (\(code(finding.subject.name)))."
         flaws.append(
           Flaw(
             kind: kind, key: finding.rule.id, subject: finding.subject.name, text: text,
@@ -180,7 +179,7 @@ package struct Score: Sendable {
       }
   }
 
-  /// Why this design ranks below another, in a sentence or two of Markdown.
+  /// Why this design ranks below another, in a sentence or two.
   package func objection(preferring other: Score) -> String {
     let kinds = FindingCategory.Flaw.allCases
     guard let level = zip(levels, other.levels).enumerated().first(where: { $1.0 != $1.1 })?.offset
@@ -198,7 +197,7 @@ package struct Score: Sendable {
       let outlined = outlines.outlinedOperations.filter {
         !other.outlines.outlinedOperations.contains($0)
       }
-      return new.map { "\(MarkdownText.fragment($0.rule.title)) (\(code($0.subject.name)))." }
+      return new.map { "\(VisibleText.line($0.rule.title)) (\(code($0.subject.name)))." }
         ?? codes(outlined).map { "It has no protocol for \($0)." } ?? ""
     }
     if rank == goals.count + 1 {

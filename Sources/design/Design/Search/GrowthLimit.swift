@@ -9,7 +9,7 @@ package struct GrowthLimit: Sendable {
   package private(set) var holdsAt = 1.0
   /// The smallest multiple at which it is not; `nil` if there is none among those tried.
   package private(set) var breaksAt: Double?
-  /// What goes wrong there, as a sentence of Markdown. It is `nil` if only a better pattern applies.
+  /// What goes wrong there, as a sentence. It is `nil` if only a better pattern applies.
   package private(set) var reason: String?
   /// What to do from there on, as a verb phrase; `nil` if no candidate is as good as today's design.
   package private(set) var successor: String?

@@ -4,7 +4,7 @@ import SystemModel
 import YAMLDocument
 
 /// The region of a quorum that votes, but serves no requests.
-struct Witness: Sendable {
+struct WitnessRegion: Sendable {
   let region: String
   /// The cloud region, if the spec does not declare it.
   var provider: String?
@@ -20,7 +20,7 @@ struct Placement: Sendable {
   var isSharded = false
   /// The leader's region comes first.
   var regions: [String] = []
-  var witness: Witness?
+  var witness: WitnessRegion?
 
   var offering: Archetype.Offering { archetype.products[position] }
   var id: String { "\(archetype.id)/\(position)/\(layout.id)\(isSharded ? "/sharded" : "")" }
@@ -92,7 +92,7 @@ extension Brief {
   }
 
   /// The witness that a product offers for two regions. A declared region comes before a new one.
-  func witness(of placement: Placement, for pair: [String]) -> Witness? {
+  func witness(of placement: Placement, for pair: [String]) -> WitnessRegion? {
     guard placement.layout.id == "quorum", placement.offering.has(.witness),
       let product = knowledge.product(id: placement.offering.id), let cloud = product.platform
     else { return nil }
@@ -103,15 +103,15 @@ extension Brief {
     let declared = regions(for: placement).filter { !pair.contains($0) }
       .sorted { roundTrip(pair[0], $0) < roundTrip(pair[0], $1) }
     guard case let codes = Set(pair.compactMap(code)), codes.count == 2 else {
-      return declared.first.map { Witness(region: $0) }
+      return declared.first.map { WitnessRegion(region: $0) }
     }
     let offered = product.regionChoices.flatMap { $0.witnesses(for: codes) }
     if let region = declared.first(where: { code($0).map(offered.contains) == true }) {
-      return Witness(region: region)
+      return WitnessRegion(region: region)
     }
     // A witness receives the log, so it cannot be outside the permitted regions.
     guard constraints.residency.isEmpty, let first = offered.first else { return nil }
-    return Witness(
+    return WitnessRegion(
       region: unusedName("witness") { topology.regions[$0] != nil }, provider: "\(cloud):\(first)")
   }
 

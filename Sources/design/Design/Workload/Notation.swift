@@ -1,13 +1,12 @@
 import Budgets
-import Markup
 import TextFormatting
 import YAMLDocument
 
-/// The values for the texts of an option, as Markdown. A line that uses a figure which may be missing
+/// The values for the texts of an option, with names in backticks. A line that uses a figure which may be missing
 /// must name it as a condition.
 typealias Figures = [String: String?]
 
-func code(_ name: String) -> String { MarkdownText.code(name) }
+func code(_ name: String) -> String { CodeSpans.enclosing(VisibleText.line(name)) }
 
 /// Names as code spans, or `nil` if there are none. A long list is truncated.
 func codes(_ names: [String]) -> String? {

@@ -1,6 +1,6 @@
 /// The keys, indexes and write conditions of a store that gets no SQL, in the product's own terms.
 ///
-/// All texts are single lines of Markdown. Their code spans hold only identifiers and words.
+/// All texts are single lines. Their backticks enclose only identifiers and words.
 struct KeyLayout {
   /// The cases are the IDs of the products that define each interface.
   enum Interface: String, CaseIterable {

@@ -5,25 +5,6 @@ import Reporting
 
 /// The outcome of applying fixes to a spec.
 public struct FixResult: Sendable {
-  /// A fix that was applied and then confirmed by analyzing the modified spec.
-  package struct Applied: Sendable {
-    /// The change to make in the real system.
-    package let change: PresentedFinding.Change
-    /// The findings that the fix resolves, each written as `RULE@SUBJECT`.
-    package let resolved: [String]
-    /// The findings that are reported in place of the resolved findings.
-    package let uncovered: [String]
-    /// The paths of the values that the fix changes through a YAML anchor.
-    package let shared: [String]
-  }
-
-  /// A finding whose fix was requested but not applied.
-  package struct Skipped: Sendable {
-    package let finding: Finding
-    /// `nil` if the finding has no automatic fix.
-    package let reason: CheckedFix.Failure?
-  }
-
   /// The files of the spec after the fixes, in their original order.
   public let files: [SourceFile]
   /// The analysis of the original files.
@@ -32,8 +13,15 @@ public struct FixResult: Sendable {
   public let after: AnalysisResult
   /// The requested findings that are still reported.
   public var unfixed: [Finding] { skipped.map(\.finding) }
-  package let applied: [Applied]
-  package let skipped: [Skipped]
+  package let applied: [FixSummary.Applied]
+  package let skipped: [FixSummary.Skipped]
+
+  /// - Parameter isPreview: Whether the files are left unchanged.
+  package func summary(isPreview: Bool) -> FixSummary {
+    FixSummary(
+      applied: applied, skipped: skipped, before: before.analysis, after: after.analysis,
+      isPreview: isPreview, isPartOfAll: FixRequest.all.includes)
+  }
 }
 
 extension Session {
@@ -66,7 +54,7 @@ private struct Fixer {
   let request: FixRequest
   let before: AnalysisResult
   var current: AnalysisResult
-  var applied: [FixResult.Applied] = []
+  var applied: [FixSummary.Applied] = []
   /// Why fixes failed on the current spec, by fingerprint.
   var failures: [String: CheckedFix.Failure] = [:]
   var work = 0
@@ -76,7 +64,7 @@ private struct Fixer {
       work += before.analysis.facts.file.bytes.count
     } while try applyRound() && work < Self.workLimit
     let skipped = requested.map { finding, fixes in
-      FixResult.Skipped(
+      FixSummary.Skipped(
         finding: finding, reason: fixes.isEmpty ? nil : failure(of: finding) ?? .notChecked)
     }
     return FixResult(
@@ -146,7 +134,7 @@ private struct Fixer {
         let edited = editor.applying([checked.fix].edits, of: [checked.fix])
       else { continue }
       applied.append(
-        FixResult.Applied(
+        FixSummary.Applied(
           change: presenter.change(checked),
           resolved: current.findings.filter { checked.resolved.contains($0.fingerprint) }.map(
             \.shortName),

@@ -59,7 +59,7 @@ struct FixCommand: ParsableCommand {
       try Files.update(changed)
     }
     Terminal.report(result.after.warnings)
-    let summary = FixSummary(result, isPreview: diff).markdown
+    let summary = result.summary(isPreview: diff).markdown
     if diff || isPiped {
       Terminal.printError((changed.isEmpty ? "" : "\n") + Terminal.formattedForTerminal(summary))
     } else {

@@ -12,7 +12,7 @@ final class ServerlessVariables {
   private let tree: FileTree
   private let options: [String: String]
   private let budget = EvaluationBudget()
-  private let memo = Memo()
+  private let memo = ValueCache()
 
   init(_ root: Attribute, folder: String, tree: FileTree, options: [String: String]) {
     self.root = root

@@ -16,7 +16,7 @@ final class Stack {
   let prefix: String
   private let depth: Int
   private let input: (String) -> Attribute?
-  private let memo = Memo()
+  private let memo = ValueCache()
   private var children: [String: Stack] = [:]
 
   init(

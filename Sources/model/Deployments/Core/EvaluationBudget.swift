@@ -58,7 +58,7 @@ final class EvaluationBudget {
 }
 
 /// Values that are computed once, on first use.
-final class Memo {
+final class ValueCache {
   private var values: [String: Attribute] = [:]
 
   /// Returns the cached value for `key`, computing it if necessary. A value that depends on itself

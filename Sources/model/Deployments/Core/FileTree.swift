@@ -36,8 +36,8 @@ package final class FileTree {
   package private(set) var skipped: [Inventory.Skipped] = []
   private let load: (String) throws(Unreadable) -> SourceFile?
   private var known: [String: File?] = [:]
-  private var environments: [String: Environment] = [:]
-  private lazy var categories = Environment.categories(among: paths)
+  private var environments: [String: DeploymentPurpose] = [:]
+  private lazy var categories = DeploymentPurpose.categories(among: paths)
   private lazy var filesAndFolders = paths.reduce(into: Set<String>()) { all, path in
     var path = path
     while all.insert(path).inserted { path = Self.folder(of: path) }
@@ -76,15 +76,17 @@ package final class FileTree {
   }
 
   /// The environment that a path indicates. The part that the user named does not count.
-  func environment(of path: String) -> Environment {
+  func environment(of path: String) -> DeploymentPurpose {
     if let known = environments[path] { return known }
     let start = starts.filter { path == $0 || path.hasPrefix($0 + "/") }.map(\.count).max()
     let names = path.dropFirst(start ?? 0).split(separator: "/").filter {
       !categories.contains(String(path[..<$0.endIndex]))
     }
-    var environment = Environment(path: names.joined(separator: "/"))
+    var environment = DeploymentPurpose(path: names.joined(separator: "/"))
     if environment == .unspecified,
-      Environment.productionCounterparts(of: path).contains(where: { filesAndFolders.contains($0) })
+      DeploymentPurpose.productionCounterparts(of: path).contains(where: {
+        filesAndFolders.contains($0)
+      })
     {
       environment = .development
     }

@@ -20,7 +20,7 @@ package struct Resource: Sendable {
   var overlays: [String] = []
   /// The names that kustomizations have given to the object.
   var laterNames: [String] = []
-  var environment = Environment.unspecified
+  var environment = DeploymentPurpose.unspecified
   /// For a chart dependency, the keys under which the outermost chart holds its values.
   var valuesPath: [String] = []
   /// The folder of the Terraform root module, if the scope is one of its variables files.
@@ -54,7 +54,7 @@ package struct Inventory: Sendable {
     /// Whether its path or name suggests a store.
     var isLikelyStore = false
     /// The environment, if the path alone does not determine it.
-    private(set) var environment: Environment?
+    private(set) var environment: DeploymentPurpose?
 
     package init(_ path: String, _ reason: String, item: String? = nil, isGap: Bool = true) {
       self.path = path

@@ -99,7 +99,7 @@ struct HelmReader {
     }
     let files = valuesFiles[folder] ?? []
     let hasProduction = files.contains {
-      Environment(path: FileTree.name(of: $0)) == .production
+      DeploymentPurpose(path: FileTree.name(of: $0)) == .production
     }
     for file in (hasProduction ? [] : [path]) + files {
       origin.scope = file

@@ -13,7 +13,7 @@ struct SpecAssembler {
   private(set) var unresolved: [(name: String, keys: [String])] = []
   private(set) var fixes: [String: [Attribute.Entry]] = [:]
   /// The environment of each entry, keyed by its path.
-  private(set) var environments: [String: Environment] = [:]
+  private(set) var environments: [String: DeploymentPurpose] = [:]
   private var places: [String: Int] = [:]
 
   private static let order = ["topology", "services", "stores", "data", "operations"]

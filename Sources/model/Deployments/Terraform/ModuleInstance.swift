@@ -10,7 +10,7 @@ final class ModuleInstance: TerraformObject {
   private(set) var isCertain = true
   private let depth: Int
   private let input: (String) -> Attribute?
-  private let memo = Memo()
+  private let memo = ValueCache()
   /// The full addresses of the instances of each block that has been expanded.
   private var instances: [String: [String]] = [:]
 

@@ -14,7 +14,7 @@ final class ResourceInstance: TerraformObject {
   private let block: TerraformModule.Declared<HCLBlock>
   private let address: String
   private let scope: TerraformEvaluator
-  private let memo = Memo()
+  private let memo = ValueCache()
 
   init(_ block: TerraformModule.Declared<HCLBlock>, address: String, scope: TerraformEvaluator) {
     self.block = block

@@ -57,7 +57,7 @@ struct TerragruntUnit {
       _ in .unknown
     }
     let expression = configuration.syntax["inputs"] ?? .object([])
-    let memo = Memo()
+    let memo = ValueCache()
     let prefix = folder.isEmpty ? "" : FileTree.name(of: folder) + "/"
     let instance = inputs.instance(
       of: module, with: inputs.file(of: self), unit: folder, run: run, prefix: prefix

@@ -3,7 +3,7 @@
 struct VariablesFile {
   let path: String
   let assignments: [String: HCLExpression]
-  let environment: Environment
+  let environment: DeploymentPurpose
   /// The module that the file clearly belongs to.
   private(set) var owner: TerraformModule?
   /// Whether the file's path indicates the owner, rather than only its variables.
@@ -51,7 +51,7 @@ struct VariablesFile {
     // Several modules can share a file that is named only after an environment.
     isPlaced =
       owner.map {
-        $0.folder == folder || Environment(path: FileTree.name(of: $0.folder)) == .unspecified
+        $0.folder == folder || DeploymentPurpose(path: FileTree.name(of: $0.folder)) == .unspecified
       } ?? false
     owner = owner ?? only(candidates).flatMap { declared(by: $0) == assignments.count ? $0 : nil }
   }
@@ -81,9 +81,9 @@ struct VariablesFile {
   }
 }
 
-extension Environment {
+extension DeploymentPurpose {
   /// Whether the two can be the same environment.
-  func mayBe(_ other: Environment) -> Bool {
+  func mayBe(_ other: DeploymentPurpose) -> Bool {
     self == other || self == .unspecified || other == .unspecified
   }
 }

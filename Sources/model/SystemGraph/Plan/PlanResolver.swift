@@ -25,7 +25,7 @@ package struct PlanResolver: Sendable {
     linkRepairs(in: graph)
     RequirementFlow.resolve(graph)
     RepeatFlow.resolve(graph)
-    Feeds.resolve(graph)
+    UpdateDelays.resolve(graph)
   }
 
   // MARK: Triggers and events

@@ -42,8 +42,8 @@ struct BehavioralFailureModes {
     let callers = service.callers
     // The rating assumes that the calls time out. Their detection is rated separately.
     let (down, hung) = (
-      analysis.faultMatrix.effects(of: Fault(service, .down)),
-      analysis.faultMatrix.effects(of: Fault(service, .hangs))
+      analysis.faultMatrix.effects(of: ComponentFault(service, .down)),
+      analysis.faultMatrix.effects(of: ComponentFault(service, .hangs))
     )
     let bounded = hung.filter { $0.effect.state != .waits }
     var states = Dictionary(down.map { ($0.operation.name, $0.effect.state) }) { first, _ in first }

@@ -108,7 +108,7 @@ struct RecordFile {
   mutating func markSuperseded(_ names: [String], for successor: String) {
     var lines = header.map(String.init)
     let before = Self.value("superseded-in-part", header).map { $0.trimmingQuotes + "; " } ?? ""
-    let listed = names.map { MarkdownText.clean($0).filter { $0 != "\"" && $0 != "\\" } }
+    let listed = names.map { VisibleText.line($0).filter { $0 != "\"" && $0 != "\\" } }
     Self.set(
       "superseded-in-part", "\"\(before)\(listed.joined(separator: ", ")) by \(successor)\"", &lines
     )

@@ -2,6 +2,7 @@ import Analysis
 import Knowledge
 import Markup
 import Reporting
+import TextFormatting
 
 /// Reconciles a report's decisions with a folder of decision records, one file per decision.
 /// Only the decisions that are hard to reverse get a new record, but every record is maintained.
@@ -81,7 +82,7 @@ package struct RecordFolder {
       RecordFile(
         number: last, topic: choice.topic, choice: choice.option, subjects: rest,
         status: choice.isInUse ? "accepted" : "proposed",
-        date: builder.analysis.options.today.map { MarkdownText.clean($0) },
+        date: builder.analysis.options.today.map { VisibleText.line($0) },
         body: choice.body(rest)))
   }
 

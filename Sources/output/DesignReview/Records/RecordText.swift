@@ -3,6 +3,7 @@ import Analysis
 import Knowledge
 import Markup
 import Reporting
+import TextFormatting
 
 /// The text of one decision record, in MADR 4 format.
 struct RecordText {
@@ -36,7 +37,7 @@ struct RecordText {
       for option in reasons {
         parts += [
           "", "### \(option.title)", "",
-          "* Bad, because \(MarkdownText.lowercasingFirst(option.reason))",
+          "* Bad, because \(English.lowercasingFirst(option.reason))",
         ]
       }
     }

@@ -39,7 +39,7 @@ enum ChartText {
   /// Wraps a text at spaces. A longer word breaks after a hyphen, or else where the line is full.
   static func lines(of text: String, columns: Int) -> [String] {
     var lines: [String] = []
-    var rest = MarkdownText.clean(text)[...]
+    var rest = VisibleText.line(text)[...]
     while rest.count > columns {
       let line = rest.prefix(columns)
       let hyphen = line.dropFirst().lastIndex(of: "-").map(line.index(after:))

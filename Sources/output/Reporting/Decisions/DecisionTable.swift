@@ -2,6 +2,7 @@ import Analysis
 import Knowledge
 import Markup
 import SystemGraph
+import TextFormatting
 
 /// The decisions on CAP, consistency, consensus, transactions, clocks and failure detection.
 ///
@@ -137,7 +138,7 @@ package struct DecisionTable {
     func decision(_ change: Change) -> String {
       let root = analysis.conflict(explaining: change.finding) ?? change.finding
       guard let way = root.choice?.way else { return change.direction.decision }
-      return MarkdownText.lowercasingFirst(
+      return English.lowercasingFirst(
         String(Sentences.first(prose.full(way.summary)).trimmingSuffix(".")))
     }
     let groups = changes.groups(by: decision)

@@ -3,6 +3,7 @@ import Design
 import Markup
 import SystemGraph
 import SystemModel
+import TextFormatting
 
 /// The topics that are decided for each operation.
 extension TopicFacts {
@@ -114,7 +115,7 @@ extension TopicFacts {
     if let outline = proposal?.choices.first(where: {
       $0.subject == operation.name && $0.outline != nil
     }) {
-      return MarkdownText.lowercasingFirst(MarkdownText.fragment(outline.title))
+      return English.lowercasingFirst(MarkdownText.fragment(outline.title))
     }
     let relayed = operation.publishes.filter { [.outbox, .cdc].contains($0.via.value) }
     let direct = parts.filter { part in

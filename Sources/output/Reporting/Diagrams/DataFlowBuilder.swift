@@ -226,7 +226,8 @@ private struct DataFlowBuilder {
     let isTwoWay = links.contains { $0.from != main.from }
     let isAccess = [.write, .read].contains(main.kind)
     let subjects = unique(
-      links.filter { $0.kind == main.kind || isAccess && [.read, .miss].contains($0.kind) }.map(\.subject))
+      links.filter { $0.kind == main.kind || isAccess && [.read, .miss].contains($0.kind) }.map(
+        \.subject))
     let names = Self.list(subjects, limit: 2)
     let label: String? =
       switch main.kind {

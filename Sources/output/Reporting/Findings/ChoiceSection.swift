@@ -1,6 +1,7 @@
 import Algorithms
 import Analysis
 import Markup
+import TextFormatting
 
 /// A conflict of requirements as the reader sees it: the keys, the reason and the ways out.
 package struct ChoiceSection: Sendable {
@@ -66,7 +67,7 @@ package struct ChoiceSection: Sendable {
     let isByPriority = choice.ways.contains { $0.favours == choice.reason }
     let label = isByPriority ? "Recommended for \(choice.way.favours)" : "Recommended"
     func clause(_ way: RequirementChoice.Way) -> String {
-      MarkdownText.lowercasingFirst(prose.full(way.summary))
+      English.lowercasingFirst(prose.full(way.summary))
     }
     let others = choice.ways.indices.filter { $0 != choice.recommended }.prefix(Self.wayLimit - 1)
     ways = ["*\(label):* \(clause(choice.way))"] + others.map { "Or \(clause(choice.ways[$0]))" }

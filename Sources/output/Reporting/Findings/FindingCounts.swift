@@ -45,8 +45,10 @@ package struct FindingCounts: Sendable, Equatable {
     guard entries.count < stated + toVerify else { return sentence }
     var counts = self
     counts.toVerify = entries.count(where: \.first.isPresumed)
-    counts.bySeverity = Dictionary(grouping: entries.filter { !$0.first.isPresumed }, by: \.severity)
-      .mapValues(\.count)
+    counts.bySeverity = Dictionary(
+      grouping: entries.filter { !$0.first.isPresumed }, by: \.severity
+    )
+    .mapValues(\.count)
     return counts.sentence(noun: "cause") { $0 }
       + " \(entries.count == 1 ? "It accounts" : "They account") for \(Phrasing.count(stated + toVerify, "finding"))."
   }

@@ -5,6 +5,7 @@ import Knowledge
 import Markup
 import Parallel
 import SystemModel
+import TextFormatting
 import Verification
 
 /// Builds the presented form of a report's findings.
@@ -198,7 +199,7 @@ package struct FindingPresenter: Sendable {
     let list = Phrasing.subjects(defaults, limit: 3, style: MarkdownText.code)
     let assumed = defaults.isEmpty ? "" : " The spec omits \(list); this assumes the default."
     guard let presumption = finding.presumption else { return message + assumed }
-    let consequence = MarkdownText.lowercasingFirst(message) + assumed
+    let consequence = English.lowercasingFirst(message) + assumed
     guard presumption.ignoredSettings.isEmpty else {
       let ignored = Phrasing.subjects(
         presumption.ignoredSettings, limit: 3, style: MarkdownText.code)
@@ -251,7 +252,9 @@ package struct FindingPresenter: Sendable {
       if rejected.fix.text.isWritten(as: findings[0].instead) {
         notes.append("There is no patch. \(failure.sentence)")
       } else if case .harms(let phrase) = failure {
-        notes.append("There is no patch. The only one that was found would \(ViolationSections.markdown(phrase)).")
+        notes.append(
+          "There is no patch. The only one that was found would \(ViolationSections.markdown(phrase))."
+        )
       }
     }
     let unchecked = findings.filter { report.checkedFix(for: $0)?.failure == .notChecked }

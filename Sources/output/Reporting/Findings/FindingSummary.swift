@@ -2,6 +2,7 @@ import Algorithms
 import Analysis
 import Knowledge
 import Markup
+import TextFormatting
 
 /// The steps of a report, and the verdict at its top.
 package struct FindingSummary: Sendable {
@@ -148,7 +149,7 @@ package struct FindingSummary: Sendable {
       let first = entry.first
       let text =
         first.harm.map(prose.full) ?? Sentences.first(prose.full(first.message.withoutPreface))
-      return first.isPresumed ? "To verify: \(MarkdownText.lowercasingFirst(text))" : text
+      return first.isPresumed ? "To verify: \(English.lowercasingFirst(text))" : text
     }.uniqued().map(\.self)
   }
 

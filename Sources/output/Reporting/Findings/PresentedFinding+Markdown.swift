@@ -1,5 +1,6 @@
 import Knowledge
 import Markup
+import TextFormatting
 
 /// The Markdown layout of a finding. The caller writes the heading.
 extension PresentedFinding {
@@ -12,7 +13,7 @@ extension PresentedFinding {
     guard let worst = consequences?.worst, consequences?.outweighsCause == true else { return "" }
     // Only a counterexample shows that one finding leads to the other.
     let link = first.violation == nil ? "In addition" : "As a result"
-    return " \(link), \(MarkdownText.lowercasingFirst(worst))"
+    return " \(link), \(English.lowercasingFirst(worst))"
   }
 
   /// The findings that the fix also removes, as a paragraph.

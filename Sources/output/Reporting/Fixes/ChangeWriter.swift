@@ -4,6 +4,7 @@ import Diagnostics
 import Expressions
 import Knowledge
 import Markup
+import TextFormatting
 
 /// Writes the text of a finding's fix, together with its cost, the edits to the spec and the
 /// product commands that apply it.
@@ -102,7 +103,7 @@ struct ChangeWriter {
     let note = isPatched ? " (not in the patch)." : "."
     return (["\(sentences[0].trimmingSuffix("."))\(note)"] + sentences.dropFirst()).joined(
       separator: " ")
-      + " Then, \(MarkdownText.lowercasingFirst(advice))"
+      + " Then, \(English.lowercasingFirst(advice))"
   }
 
   /// Returns the advice, extended with the names of the subjects that it applies to but does not
@@ -118,7 +119,7 @@ struct ChangeWriter {
       advice.contains(subject) || advice.hasPrefix("For `") || first.subject.kind == .system
     let text =
       isNamed || !namesSubject && others.isEmpty
-      ? advice : "For \(subject), \(MarkdownText.lowercasingFirst(advice))"
+      ? advice : "For \(subject), \(English.lowercasingFirst(advice))"
     guard !others.isEmpty else { return text }
     let names = Phrasing.subjects(others, limit: 3, style: { $0 })
     // If the instruction changes another component, the other subjects are not what must change.

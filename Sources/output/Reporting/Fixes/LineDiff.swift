@@ -1,6 +1,7 @@
 import Diagnostics
 import Markup
 import SystemModel
+import TextFormatting
 
 /// The lines that differ between two versions of a file.
 package struct LineDiff {
@@ -50,7 +51,7 @@ package struct LineDiff {
     /// The text with its spaces, but without control and invisible characters.
     func shown(_ text: some Collection<UInt8>) -> String {
       text.split(separator: UInt8(ascii: " "), omittingEmptySubsequences: false)
-        .map { MarkdownText.clean(String(decoding: $0, as: UTF8.self)) }.joined(separator: " ")
+        .map { VisibleText.line(String(decoding: $0, as: UTF8.self)) }.joined(separator: " ")
     }
     return hunks(context: 0).flatMap { hunk -> [String] in
       let start = max(hunk.lowerBound - (lines[hunk.lowerBound].mark == "+" ? 1 : 0), 0)

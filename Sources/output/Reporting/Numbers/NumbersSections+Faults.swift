@@ -6,7 +6,7 @@ import SystemModel
 /// The fault matrix: the effect of each store or service going down, hanging or losing its leader.
 extension NumbersSections {
   private struct FaultRow {
-    var faults: [Fault]
+    var faults: [ComponentFault]
     let effects: [(operation: OperationNode, effect: FaultEffect)]
 
     var component: String { faults[0].component.name }
@@ -19,7 +19,7 @@ extension NumbersSections {
   private static let faultLimits = (faults: 150, rows: 30, columns: 8)
 
   /// The faults that affect an operation. Those with amplified effects come first.
-  private func rows(of faults: some Sequence<Fault>) -> [FaultRow] {
+  private func rows(of faults: some Sequence<ComponentFault>) -> [FaultRow] {
     var rows: [FaultRow] = []
     for fault in faults {
       let effects = analysis.faultMatrix.effects(of: fault)
@@ -134,7 +134,7 @@ extension NumbersSections {
   }
 }
 
-extension Fault.Kind {
+extension ComponentFault.Kind {
   package var text: String {
     switch self {
     case .down: "is down"

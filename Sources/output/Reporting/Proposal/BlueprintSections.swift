@@ -3,6 +3,7 @@ import Design
 import Markup
 import SystemGraph
 import SystemModel
+import TextFormatting
 
 /// What a report says about the blueprints of a design, as blocks of Markdown.
 struct BlueprintSections {
@@ -107,7 +108,7 @@ struct BlueprintSections {
       let steps =
         design.text.steps
         + [additions(to: design).map { ("Add your own writes", $0) }].compactMap(\.self)
-      return steps.map { ("\(name): \(MarkdownText.lowercasingFirst($0.0))", $0.1) }
+      return steps.map { ("\(name): \(English.lowercasingFirst($0.0))", $0.1) }
     } + (preparations.isEmpty ? [] : [("Prepare to operate the blueprints", preparations)])
   }
 

@@ -153,7 +153,7 @@ package struct BuildSteps {
     let record =
       "Write the answers as `steps` of \(MarkdownText.code(choice.subject)), and dsdesign will check them. Until then, nothing about it is checked."
     return Step(
-      "\(names(alike.map(\.subject))): \(MarkdownText.lowercasingFirst(MarkdownText.fragment(choice.title))) (outline)",
+      "\(names(alike.map(\.subject))): \(English.lowercasingFirst(MarkdownText.fragment(choice.title))) (outline)",
       [
         outline.premise.isEmpty ? nil : outline.premise.joined(separator: " "),
         choice.steps.count == 1 ? choice.steps[0] : steps,

@@ -68,7 +68,7 @@ package struct DesignTradeOffs {
       let fix = fixes[first.fingerprint].flatMap { $0.failure == nil ? $0.fix : nil }
       let advice =
         fix.map {
-          "Possible fix, not applied: \(MarkdownText.lowercasingFirst(prose.full($0.text)))"
+          "Possible fix, not applied: \(English.lowercasingFirst(prose.full($0.text)))"
         }
         ?? Sentences.first(prose.full(first.instead))
       return

@@ -2,6 +2,7 @@ import Analysis
 import Design
 import Markup
 import SystemGraph
+import TextFormatting
 
 /// Next Steps: what to decide, what was not checked, the questions and a drill.
 extension MarkdownReport {
@@ -81,7 +82,7 @@ extension MarkdownReport {
   private func confirmations(of proposal: TargetSections) -> [String] {
     let blueprints = BlueprintSections(proposal)
     let assumed = DistinctTexts.merged(proposal.assumptions).map {
-      "Confirm: \(MarkdownText.lowercasingFirst($0))"
+      "Confirm: \(English.lowercasingFirst($0))"
     }
     return [blueprints.examples].compactMap(\.self) + assumed + distances + blueprints.questions
   }

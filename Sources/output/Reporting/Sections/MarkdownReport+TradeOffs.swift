@@ -1,6 +1,7 @@
 import Design
 import Markup
 import SystemGraph
+import TextFormatting
 
 /// Trade-offs and Considerations: what each recommendation gives up, its evidence, and the failures.
 extension MarkdownReport {
@@ -38,7 +39,7 @@ extension MarkdownReport {
     steps.indices.filter { steps[$0].cost != nil }.groups { steps[$0].cost }.map { alike in
       let sentences = Sentences.split(steps[alike[0]].cost ?? "").prefix(limit(2))
       return
-        "\(Phrasing.capitalized(Phrasing.steps(alike))): \(MarkdownText.lowercasingFirst(sentences.joined(separator: " ")))"
+        "\(Phrasing.capitalized(Phrasing.steps(alike))): \(English.lowercasingFirst(sentences.joined(separator: " ")))"
     }
   }
 

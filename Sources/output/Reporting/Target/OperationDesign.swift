@@ -179,7 +179,7 @@ struct OperationDesign {
     }
     for choice in target.choices where choice.page != nil && choice.outline?.isWhole != false {
       let title =
-        MarkdownText.lowercasingFirst(choice.title) + (choice.outline == nil ? "" : " (outline)")
+        English.lowercasingFirst(choice.title) + (choice.outline == nil ? "" : " (outline)")
       for name in choice.operations { patterns[name, default: []].append(title) }
     }
     let rows = own.prefix(10 * limit).map { index -> (String, [String]) in

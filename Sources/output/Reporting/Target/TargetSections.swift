@@ -3,6 +3,7 @@ import Design
 import Knowledge
 import Markup
 import SystemGraph
+import TextFormatting
 
 /// The texts about a target design that all formats share, as Markdown.
 package struct TargetSections: Sendable {
@@ -265,7 +266,7 @@ package struct TargetSections: Sendable {
       growth.holdsAt > 1
         ? "**Design again at \(countText(growth.holdsAt)) times today's load.** More nodes are enough up to there, but not for \(countText(factor)) times."
         : "**Design again before the load grows \(countText(factor)) times.**",
-      growth.reason.map { "At \(countText(factor)) times, \(MarkdownText.lowercasingFirst($0))" },
+      growth.reason.map { "At \(countText(factor)) times, \(English.lowercasingFirst($0))" },
       growth.successor.map { "The design then \($0)." },
     ]
     return [sentences.compactMap(\.self).joined(separator: " ")]

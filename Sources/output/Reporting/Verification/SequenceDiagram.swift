@@ -17,7 +17,7 @@ package struct SequenceDiagram {
 
   /// An arrow's label without markup.
   package static func label(of event: Trace.Event) -> String {
-    MarkdownText.clean(CodeSpans.removed(from: event.label).replacing("`", with: "'"))
+    VisibleText.line(CodeSpans.removed(from: event.label).replacing("`", with: "'"))
   }
 
   /// Returns the diagram as a fenced code block.
@@ -30,7 +30,7 @@ package struct SequenceDiagram {
   /// right of the last lifeline.
   package var text: [String] {
     let names = trace.participants.map { participant in
-      let name = MarkdownText.clean(participant.name.replacing("`", with: "'"))
+      let name = VisibleText.line(participant.name.replacing("`", with: "'"))
       return name.count > Self.nameLimit ? name.prefix(Self.nameLimit - 1) + "…" : name
     }
     // Participant names alternate between two header lines, so that the distance between lifelines

@@ -17,7 +17,7 @@ struct Frame {
   var budget: Int
   /// The memoization cache, if the frame is used for many evaluations. A frame with a trace never
   /// has a cache.
-  var memo: Memo?
+  var memo: ResultCache?
 
   /// The trace that records facts as they are read, or `nil` if tracing is off.
   var trace: Trace? { traceReference?.takeUnretainedValue() }

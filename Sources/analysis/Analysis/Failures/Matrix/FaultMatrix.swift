@@ -29,18 +29,18 @@ package struct FaultMatrix: Sendable {
   }
 
   /// Every fault, in the order of the spec's stores and services.
-  package var faults: [Fault] {
-    (graph.stores as [ComponentNode] + graph.services).flatMap { node -> [Fault] in
+  package var faults: [ComponentFault] {
+    (graph.stores as [ComponentNode] + graph.services).flatMap { node -> [ComponentFault] in
       if (node as? StoreNode)?.isInProcess == true { return [] }
       let isLed = (node as? StoreNode).map { $0.scheme.hasLeader && $0.nodes.nodes.count > 1 }
-      return [Fault(node, .down), Fault(node, .hangs)]
-        + (isLed == true ? [Fault(node, .leaderIsolated)] : [])
+      return [ComponentFault(node, .down), ComponentFault(node, .hangs)]
+        + (isLed == true ? [ComponentFault(node, .leaderIsolated)] : [])
     }
   }
 
   /// The faults that can block an operation indefinitely, take all workers of a service, or fail a
   /// health check needlessly. They are found without spreading any fault.
-  package var amplifiedFaults: [Fault] {
+  package var amplifiedFaults: [ComponentFault] {
     let unbounded = graph.operations.filter { $0.callTimeout == .endless }.flatMap(\.dependencies)
     let hanging = Set(unbounded.map { ObjectIdentifier($0.node) }).union(
       graph.operations.compactMap {
@@ -69,7 +69,9 @@ package struct FaultMatrix: Sendable {
   /// The operations that a fault affects, in spec order.
   ///
   /// - Complexity: O(edges that the fault reaches).
-  package func effects(of fault: Fault) -> [(operation: OperationNode, effect: FaultEffect)] {
+  package func effects(of fault: ComponentFault) -> [(
+    operation: OperationNode, effect: FaultEffect
+  )] {
     var spread = FaultSpread(self, fault)
     return spread.run()
   }

@@ -5,7 +5,7 @@ import SystemModel
 /// state.
 struct FaultSpread {
   private let matrix: FaultMatrix
-  private let fault: Fault
+  private let fault: ComponentFault
   private let edges: FaultEdges
   private var effects: [ObjectIdentifier: FaultEffect] = [:]
   private var queue: [Node] = []
@@ -13,7 +13,7 @@ struct FaultSpread {
   /// The services whose unresolved callers have been marked.
   private var marked: Set<ObjectIdentifier> = []
 
-  init(_ matrix: FaultMatrix, _ fault: Fault) {
+  init(_ matrix: FaultMatrix, _ fault: ComponentFault) {
     (self.matrix, self.fault, edges) = (matrix, fault, matrix.edges.value)
   }
 

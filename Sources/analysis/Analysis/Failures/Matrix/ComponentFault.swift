@@ -1,7 +1,7 @@
 import SystemGraph
 
 /// The failure of a whole store or service.
-package struct Fault: Sendable {
+package struct ComponentFault: Sendable {
   package enum Kind: Sendable, CaseIterable {
     /// Every request fails immediately.
     case down

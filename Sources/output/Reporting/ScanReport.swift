@@ -2,12 +2,11 @@ import Analysis
 import Deployments
 import Knowledge
 import Markup
-import Reporting
 
 /// The Markdown report of a scan, which lists the findings and then describes the scan's coverage.
-struct ScanReport {
+package struct ScanReport {
   /// The report on the findings that are described individually.
-  let report: Report
+  package let report: Report
   private let model: DeploymentModel
   /// The findings in development, test and example files, which are only summarized.
   private let aside: [Finding]
@@ -21,7 +20,7 @@ struct ScanReport {
     "spof", "too-few-replicas", "even-voters", "quorum-shared-domain",
   ]
 
-  init(_ whole: Report, _ model: DeploymentModel, isFull: Bool, hasAnchors: Bool = false) {
+  package init(_ whole: Report, _ model: DeploymentModel, isFull: Bool, hasAnchors: Bool = false) {
     let analysis = whole.analysis
     let hasOnlyDevelopment = (analysis.facts.all(.store) + analysis.facts.all(.service)).allSatisfy
     {
@@ -43,7 +42,7 @@ struct ScanReport {
     self.hasAnchors = hasAnchors
   }
 
-  var markdown: String {
+  package var markdown: String {
     let name = MarkdownText.inline(report.analysis.description.system.value.name.value)
     let all = Array(FindingPresenter(report).all(limit: .max).enumerated())
     let detailed = all.filter { isFull || $0.element.severity >= .medium }.sorted {
@@ -72,7 +71,7 @@ struct ScanReport {
 
   private var summary: ScanSummary { model.summary }
 
-  private func environment(of finding: Finding) -> Environment {
+  private func environment(of finding: Finding) -> DeploymentPurpose {
     model.environment(of: finding.subject.path)
   }
 

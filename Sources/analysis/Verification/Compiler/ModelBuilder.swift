@@ -1,6 +1,6 @@
 /// Turns the plans of a group into a model: cells and triggers become bit masks, and instructions
 /// that cannot affect the property are skipped.
-struct Linker {
+struct ModelBuilder {
   let design: AbstractDesign
   let group: Group
   /// The plan of each role in the group.

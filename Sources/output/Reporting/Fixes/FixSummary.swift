@@ -2,60 +2,97 @@ import Algorithms
 import Analysis
 import Knowledge
 import Markup
-import Reporting
 
 /// A Markdown summary of the changes that `dsdesign fix` made and the work that remains for the
 /// user.
 package struct FixSummary {
+  /// A fix that was applied and then confirmed by analyzing the modified spec.
+  package struct Applied: Sendable {
+    /// The change to make in the real system.
+    package let change: PresentedFinding.Change
+    /// The findings that the fix resolves, each written as `RULE@SUBJECT`.
+    package let resolved: [String]
+    /// The findings that are reported in place of the resolved findings.
+    package let uncovered: [String]
+    /// The paths of the values that the fix changes through a YAML anchor.
+    package let shared: [String]
+
+    package init(
+      change: PresentedFinding.Change, resolved: [String], uncovered: [String], shared: [String]
+    ) {
+      (self.change, self.resolved, self.uncovered, self.shared) = (
+        change, resolved, uncovered, shared
+      )
+    }
+  }
+
+  /// A finding whose fix was requested but not applied.
+  package struct Skipped: Sendable {
+    package let finding: Finding
+    /// `nil` if the finding has no automatic fix.
+    package let reason: CheckedFix.Failure?
+
+    package init(finding: Finding, reason: CheckedFix.Failure?) {
+      (self.finding, self.reason) = (finding, reason)
+    }
+  }
+
   private static let listLimit = 10
 
-  private let result: FixResult
+  private let applied: [Applied]
+  private let skipped: [Skipped]
+  private let before: Analysis
+  private let after: Report
   private let isPreview: Bool
-  private let presenter: FindingPresenter
+  private let isPartOfAll: (SpecFix) -> Bool
 
-  /// - Parameter isPreview: Whether the files are left unchanged.
-  package init(_ result: FixResult, isPreview: Bool) {
-    self.result = result
-    self.isPreview = isPreview
-    presenter = FindingPresenter(Report(result.after.analysis))
+  /// - Parameter isPartOfAll: Whether `--all` applies a fix.
+  package init(
+    applied: [Applied], skipped: [Skipped], before: Analysis, after: Analysis, isPreview: Bool,
+    isPartOfAll: @escaping (SpecFix) -> Bool
+  ) {
+    (self.applied, self.skipped, self.before, self.after) = (
+      applied, skipped, before, Report(after)
+    )
+    (self.isPreview, self.isPartOfAll) = (isPreview, isPartOfAll)
   }
 
   package var markdown: String {
     var blocks = [headline]
-    for (index, fix) in result.applied.enumerated() {
+    for (index, fix) in applied.enumerated() {
       blocks += self.blocks(fix, number: index + 1)
     }
-    blocks += list("Not fixed:", result.skipped.map(line))
-    let skipped = Set(result.skipped.map(\.finding.fingerprint))
-    let others = result.after.findings.filter {
-      !$0.isAccepted && !skipped.contains($0.fingerprint)
+    blocks += list("Not fixed:", skipped.map(line))
+    let named = Set(skipped.map(\.finding.fingerprint))
+    let others = after.analysis.findings.filter {
+      !$0.isAccepted && !named.contains($0.fingerprint)
     }
-    .compactMap { result.after.analysis.proposedFixes(for: $0).first }
+    .compactMap { after.analysis.proposedFixes(for: $0).first }
     let stated = others.filter { !$0.finding.isPresumed }
     blocks += list(
       "The fixes for these findings are tried only on request. Name a finding, as in `dsdesign fix RULE@SUBJECT`, or pass `--all`:",
-      lines(stated.filter(FixRequest.all.includes)))
+      lines(stated.filter(isPartOfAll)))
     blocks += list(
       "The fixes for these findings are tried only if you name the finding:",
-      lines(stated.filter { !FixRequest.all.includes($0) }))
+      lines(stated.filter { !isPartOfAll($0) }))
     blocks += list(
       "The fixes for these findings declare a protection that the spec does not mention. If the protection exists or you will build it, name the finding, as in `dsdesign fix RULE@SUBJECT`:",
       lines(others.filter(\.finding.isPresumed)))
-    let label = result.applied.isEmpty ? "" : "After the fixes: "
-    blocks.append(label + result.after.counts.markdown)
+    let label = applied.isEmpty ? "" : "After the fixes: "
+    blocks.append(label + after.counts.markdown)
     return blocks.joined(separator: "\n\n") + "\n"
   }
 
   private var headline: String {
-    guard !result.applied.isEmpty else { return "**The spec is unchanged.**" }
-    let remaining = Set(result.after.findings.map(\.fingerprint))
-    let resolved = result.before.findings.count { !remaining.contains($0.fingerprint) }
+    guard !applied.isEmpty else { return "**The spec is unchanged.**" }
+    let remaining = Set(after.analysis.findings.map(\.fingerprint))
+    let resolved = before.findings.count { !remaining.contains($0.fingerprint) }
     return
       "**\(isPreview ? "Would fix" : "Fixed") \(Phrasing.count(resolved, "finding")) in the spec.** "
       + "The new spec is true only after you change the system as follows."
   }
 
-  private func blocks(_ fix: FixResult.Applied, number: Int) -> [String] {
+  private func blocks(_ fix: Applied, number: Int) -> [String] {
     let text =
       "**\(number).** \(fix.change.advice)" + (fix.change.cost.map { " **Cost.** \($0)" } ?? "")
     let details = [
@@ -66,13 +103,13 @@ package struct FixSummary {
       + [details.joined(separator: "\n")]
   }
 
-  private func line(_ skipped: FixResult.Skipped) -> String {
+  private func line(_ skipped: Skipped) -> String {
     let finding = skipped.finding
     let advice =
       switch skipped.reason {
-      case nil: " " + presenter.present(finding, checksFix: false).fix
+      case nil: " " + FindingPresenter(after).present(finding, checksFix: false).fix
       case .notEditable:
-        " Edit it by hand: \(names(result.after.analysis.proposedFixes(for: finding)[0].edits.map(\.text)))."
+        " Edit it by hand: \(names(after.analysis.proposedFixes(for: finding)[0].edits.map(\.text)))."
       case .notChecked: " Run the command again."
       default: ""
       }

@@ -1,7 +1,7 @@
 import SystemModel
 
 /// Links the effects that a property watches to the instructions that perform, undo or excuse them.
-extension Linker {
+extension ModelBuilder {
   /// The subject's effects that the property is about. A model refers to them by their index.
   var watchedEffects: [Effect] {
     guard [.atomicity, .oncePerEntity].contains(group.property),

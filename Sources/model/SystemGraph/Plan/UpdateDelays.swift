@@ -18,7 +18,7 @@ extension [Wait] {
 }
 
 /// Finds how long a change takes to reach each item that is written in the background.
-struct Feeds {
+struct UpdateDelays {
   private let graph: Graph
   /// For each event, the `delay` of each of its publishers.
   private var delays: [String: [Wait?]] = [:]
@@ -27,7 +27,7 @@ struct Feeds {
   private static let depthLimit = 16
 
   static func resolve(_ graph: Graph) {
-    var feeds = Feeds(graph: graph)
+    var feeds = UpdateDelays(graph: graph)
     for operation in graph.operations {
       for publication in operation.publishes {
         let key = "publishes.\(publication.event).delay"

@@ -1,7 +1,7 @@
 import SystemModel
 
 /// Decides how and when work reaches each program of a workflow.
-extension Linker {
+extension ModelBuilder {
   func workflow(of programs: inout [Program], watching watched: [Effect], runs: Int) -> Workflow {
     // For each program, the programs that it leads to, directly or indirectly.
     func closure(of edges: (Instruction) -> UInt16) -> [UInt16] {

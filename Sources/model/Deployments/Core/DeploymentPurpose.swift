@@ -1,6 +1,6 @@
 /// The purpose of a deployment, as far as the path of its files shows it. The cases are in the
 /// order in which they are reported.
-package enum Environment: String, Sendable, Comparable, CaseIterable {
+package enum DeploymentPurpose: String, Sendable, Comparable, CaseIterable {
   case production, unspecified, staging
   /// Development, tests and examples.
   case development
@@ -91,7 +91,7 @@ package enum Environment: String, Sendable, Comparable, CaseIterable {
     var categories: Set<String> = []
     for (parent, names) in children {
       let hasEnvironments = names.contains {
-        $0 == "base" || [.production, .staging].contains(Environment(path: $0))
+        $0 == "base" || [.production, .staging].contains(DeploymentPurpose(path: $0))
       }
       for name in names where !hasEnvironments && name.hasPrefix("dev") {
         categories.insert(String(parent) + name)

@@ -2,7 +2,7 @@
 /// the same bindings.
 ///
 /// The cache is direct-mapped. A collision only causes an expression to be evaluated again.
-struct Memo {
+struct ResultCache {
   private struct Entry {
     var node: ObjectIdentifier?
     var value = Value.null

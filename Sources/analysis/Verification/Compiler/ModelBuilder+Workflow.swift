@@ -1,7 +1,7 @@
 import SystemModel
 
 /// Links the parts of a program that only a workflow has.
-extension Linker {
+extension ModelBuilder {
   func linkWorkflow(into program: inout Program, role: Int) {
     if case .transition(let cell, let from, let state) = group.roles[role],
       let slot = group.cells.firstIndex(of: cell)
