@@ -95,7 +95,9 @@ edits:
             - data.class in ['inventory', 'booking']
             - data.writers.exists(o, known(o.requirements.on_partition) && o.requirements.on_partition == 'refuse')
         say: ".home: per-item"
-      - say: ".escrow: true"
+      - if: known(data.conflict) && data.conflict == 'merge'
+        say: ".escrow: true"
+      - say: ".escrow: true; .home: per-item"
     concurrent-edits-rejected: ".conflict: merge"
     wall-clock-decides-last-writer:
       - if: data.has_one_orderer && !data.is_written_offline

@@ -360,6 +360,8 @@
     - data.last_writer_wins || data.conflict == 'merge'
     # Covered by each-place-decides-alone.
     - none: data.stores.exists(s, known(s.per))
+    # Shares that are merged form a bounded counter.
+    - none: known(data.escrow) && data.escrow && known(data.conflict) && data.conflict == 'merge'
   message:
     - if: "data.class in ['inventory', 'booking']"
       say: >-
@@ -413,6 +415,9 @@
         data: {spent: {store: db, class: money, type: counter, invariants: [upper-bound]}}
         operations: {charge: {writes: [spent], from: [us, eu]}}
     allowed:
+      - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
+        data: {budget: {store: db, class: other, type: counter, invariants: [non-negative], conflict: merge, escrow: true}}
+        operations: {spend: {writes: [budget]}}
       - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
         data: {likes: {store: db, class: counter, type: counter, conflict: merge}}
         operations: {like: {writes: [likes]}}

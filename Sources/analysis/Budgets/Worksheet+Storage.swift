@@ -222,5 +222,5 @@ extension Worksheet {
 }
 
 extension DataNode {
-  fileprivate var hasSize: Bool { value.size != nil || value.itemSize != nil }
+  package var hasSize: Bool { value.size != nil || value.itemSize != nil }
 }

@@ -109,6 +109,7 @@ package struct AnalysisScope {
       !service.value.run.recoversWith.isEmpty
         && service.operations.contains { $0.plan.requirements.onPartition?.value == .continue }
     }
+    let tooComplex = zip(operations, analysis.numbers.operations).filter(\.1.isAvailabilityLeftOut)
     // Any other verdict names them itself.
     let undecided = verdict.status == .notReady ? verdict.undecided : []
     let budgets = unique(BudgetsJSON.grouped(analysis.budgets.unchecked).map(\.needs))
@@ -125,6 +126,9 @@ package struct AnalysisScope {
     }
     return [
       clause(verdict.unknownGuarantees) { "the consistency of \($0) (store guarantees unknown)" },
+      clause(tooComplex.map(\.0.subject.name)) {
+        "the availability of \($0) (too many components share failure domains)"
+      },
       clause(waiting.map(\.name)) {
         "whether the failover of \($0) replaces its only listed standby, whose loss otherwise blocks every commit"
       },

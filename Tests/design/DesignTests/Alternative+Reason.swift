@@ -32,13 +32,13 @@ extension Alternative {
       let factor = max(store?.loadFactor?.factor ?? 0, reads?.factor ?? 0)
       return factor > 1 ? nil : "\(name) is at \(factor) of its capacity"
     }
+    if reason.hasPrefix("No limit or requirement calls for") {
+      return Score(full).distance > winner.distance ? nil : "its stores are as plain"
+    }
     if reason.contains(
       /a month|more parts?|more work|new to your team|without SQL|self-hosted|route to shards/)
     {
       return refutation(of: Score(full).cost, given: winner.cost)
-    }
-    if reason.hasPrefix("No limit or requirement calls for") {
-      return Score(full).distance > winner.distance ? nil : "its stores are as plain"
     }
     if reason.hasPrefix("It has no protocol for") {
       let outlined = Score(full).outlines.outlinedOperations

@@ -84,6 +84,8 @@ struct DesignLaws {
       let stores = (design.given["data"]?.entries ?? []).map { item in
         "\(item.key): \(proposal.store(of: item.key).map { "\($0.product), \($0.layout)" } ?? "")"
       }
+      // A search that stops at its limit may not have tried every pattern, and its report says so.
+      if design.target.searched.isExhausted { return stores }
       let choices = proposal.target.choices.filter {
         RequirementsGenerator.names.contains($0.subject)
       }

@@ -80,7 +80,15 @@ struct EquivalenceLaws {
           }
         }
       }
-      if let explicit { cases.expectSame(sample.claims, explicit.claims) }
+      // A declared default can confirm a finding that needed verification.
+      guard let explicit else { return }
+      let confirmed = Set(
+        sample.claims.map { claim in
+          var stated = claim
+          stated.isPresumed = false
+          return explicit.claims.contains(stated) ? stated : claim
+        })
+      cases.expectSame(confirmed, explicit.claims)
     }
   }
 

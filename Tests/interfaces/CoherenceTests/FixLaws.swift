@@ -17,7 +17,10 @@ struct FixLaws {
       guard let worst = sample.claims.subtracting(fixed.claims).map(\.severity).max() else {
         return cases.expect(false, "no finding is closed")
       }
-      let added = fixed.regressions(from: sample).filter { $0.severity >= worst }
+      // A stated finding may give way to one that only needs verification.
+      let added = fixed.regressions(from: sample).filter {
+        $0.isPresumed ? $0.severity > worst : $0.severity >= worst
+      }
       cases.expect(added.isEmpty, "adds \(added)")
       expectGuarantees(of: sample, in: fixed, &cases)
     }

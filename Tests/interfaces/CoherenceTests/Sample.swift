@@ -16,7 +16,7 @@ struct Sample: Sendable {
     let kind: SubjectKind
     let category: String
     let severity: Severity
-    let isPresumed: Bool
+    var isPresumed: Bool
 
     init(_ finding: Finding) {
       (rule, subject, kind) = (finding.rule.id, finding.subject.name, finding.subject.kind)

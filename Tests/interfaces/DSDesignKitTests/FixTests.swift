@@ -170,9 +170,15 @@ import Testing
   @Test(arguments: BuiltIn.starters.map(\.name).filter { runsFullTests || $0 == "social-feed" })
   func `all fixes of a starter resolve their findings`(name: String) throws {
     let text = try #require(BuiltIn.starters.first { $0.name == name }).text
-    // An ordered read of the ledger would miss a latency SLO.
     let refused = [
-      "settlement-network": ["current-read-from-unconfirmed-copy@operations.show-balance"]
+      // An ordered read of the ledger would miss a latency SLO.
+      "settlement-network": ["current-read-from-unconfirmed-copy@operations.show-balance"],
+      // A fencing token is useless while the lock's store can lose it.
+      "collaborative-editor": [
+        "lock-without-fencing@coordination.compaction-leader",
+        "lease-shorter-than-a-pause@coordination.compaction-leader",
+        "check-then-act-unguarded@operations.compact-document",
+      ],
     ]
     expectSound(try fixEverything(text), of: text, refusing: refused[name] ?? [], "\(name)")
   }

@@ -21,7 +21,7 @@ package struct RequirementVerdict: Sendable {
   /// Whether the spec states the requirement, as opposed to its data suggesting it.
   package var isStated = false
   /// The most severe finding that threatens the requirement, if it is at least of medium severity and
-  /// needs no verification.
+  /// needs no verification. A finding on one of the `causes` takes precedence.
   package var threat: Finding?
   /// The most severe of all findings that touch the requirement.
   package var doubt: Finding?
@@ -80,8 +80,12 @@ package struct RequirementVerdicts: Sendable {
       guard !found.isEmpty else { return verdict }
       var verdict = verdict
       verdict.doubt = found.max { $0.rule.severity < $1.rule.severity }
+      let causes = verdict.causes
+      func rank(_ finding: Finding) -> (Int, Severity) {
+        (causes.contains(finding.subject.name) ? 1 : 0, finding.rule.severity)
+      }
       verdict.threat = found.filter { !$0.isPresumed && $0.rule.severity >= .medium }.max {
-        $0.rule.severity < $1.rule.severity
+        rank($0) < rank($1)
       }
       if verdict.hasGap, verdict.threat != nil {
         verdict.status = .notMet

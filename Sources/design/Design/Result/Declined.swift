@@ -1,4 +1,5 @@
 import Analysis
+import Budgets
 import Diagnostics
 import SystemGraph
 import SystemModel
@@ -54,6 +55,15 @@ package struct Declined: Sendable {
 
   package var sentence: String { "dsdesign cannot design \(code(operation)): \(reason)." }
 
+  /// Whether the busiest of a store's original items has a size. If not, the store's size is unknown.
+  private static func hasSizesForItsLoad(_ store: StoreNode, _ source: FactBase) -> Bool {
+    func rate(_ item: DataNode) -> Double {
+      let users = source.graph.item(item.name).map { $0.readers + $0.writers } ?? []
+      return users.reduce(0) { $0 + source.budgets.rate(of: $1) }
+    }
+    return store.data.max { rate($0) < rate($1) }?.hasSize == true
+  }
+
   /// Returns `nil` if the design is not absurd.
   private init?(in design: TargetDesign) {
     let cost = design.score.cost
@@ -64,7 +74,7 @@ package struct Declined: Sendable {
     }.first {
       $0.store.isSourceOfTruth && $0.nodes >= Self.cluster.nodes && $0.bytes > 0
         && $0.bytes < Self.cluster.bytes && $0.archetype?.kind != .memory && !$0.isOnClients
-        && !$0.isAtSites
+        && !$0.isAtSites && Self.hasSizesForItsLoad($0.store, design.source.facts)
     }
     let price =
       "about \(dollarText(cost.total)) a month\(cost.proviso(in: design.analysis.description))"

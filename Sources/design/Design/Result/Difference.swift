@@ -58,7 +58,7 @@ struct Difference {
     }?.name
   }
 
-  /// A noun phrase.
+  /// The difference, as a noun phrase.
   var text: String {
     let options = choices.map {
       English.lowercasingFirst($0.title)

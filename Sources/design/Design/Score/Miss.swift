@@ -15,7 +15,7 @@ package struct Miss: Sendable {
   package let stated: String
   /// The value that the design attains; empty if there is no such figure.
   package var attained = ""
-  /// A clause.
+  /// Why it is missed, as a clause.
   package var reason: String
   let goal: Priority
   /// How badly the requirement is missed. It is 0 for a condition that the team must watch.

@@ -12,7 +12,7 @@ package struct Score: Sendable {
     /// What flaws of different designs have in common if they are the same problem.
     package let key: String
     let subject: String
-    /// A sentence.
+    /// The flaw, as a sentence.
     package let text: String
     /// The number of doublings by which a load exceeds a capacity, or else 1.
     var size = 1

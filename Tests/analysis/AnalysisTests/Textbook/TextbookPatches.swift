@@ -76,7 +76,10 @@ struct TextbookPatches {
           + counts[spec.setting("write_consistency") ?? "", default: 0] > 3
     },
     "clocks": { $0.handlers.allSatisfy { $0["ordering_by"]?.text != "wall-clock" } },
-    "merges": { $0.item?["conflict"]?.text == "merge" && $0.item?["invariants"] == nil },
+    "merges": {
+      $0.item?["conflict"]?.text == "merge"
+        && ($0.item?["invariants"] == nil || $0.item?["escrow"]?.text == "true")
+    },
     "detection": {
       $0.timeout > max(80, $0.milliseconds($0.root["topology", "pauses", "max"]) ?? 0)
     },

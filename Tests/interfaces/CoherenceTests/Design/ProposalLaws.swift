@@ -51,8 +51,11 @@ struct ProposalLaws {
     let missed = needs.count { $0[at: "status"].word == "missed" }
     #expect(report.contains("**It misses \(missed) need") == (missed > 0))
     #expect(report.contains("| **Missed** |") == (missed > 0))
-    #expect(
-      report.contains(" only outlined,**") == !json[at: "verdict"][at: "outlined"].list.isEmpty)
+    // Without a deployment, the headline gives only that reason.
+    let isDeployed = proposal.design.undeployedReason == nil
+    let isOutlined = !json[at: "verdict"][at: "outlined"].list.isEmpty
+    #expect(report.contains(" only outlined,**") == (isDeployed && isOutlined))
+    #expect(report.contains("the deployment is not designed.**") == !isDeployed)
     #expect(!report.contains(/checks hold/))
   }
 
@@ -63,11 +66,13 @@ struct ProposalLaws {
   {
     let proposal = try Self.designs[seed].get()
     let (design, target, report) = (proposal.design, proposal.target, proposal.markdown)
+    // The report proposes no deployment, so it does not list the findings of one.
+    guard design.undeployedReason == nil else { return }
     let serious = target.result.findings.filter {
       $0.rule.severity >= .high && !design.choices.cover($0)
     }
     // A conflict of requirements stands for the findings that restate it.
-    let hasConflict = report.contains(/(Conflicting|Infeasible) requirements? for/)
+    let hasConflict = report.contains("\n**A. ")
     #expect(
       hasConflict || serious.allSatisfy { report.contains("`\($0.rule.id)`") },
       "\(serious.map(\.rule.id)) in\n\(report)")
