@@ -66,7 +66,9 @@ extension FuzzCheck {
     let analyses = [report.analysis] + [report.target?.analysis].compactMap(\.self)
     let states = analyses.flatMap(\.verification.checks).reduce(0) { $0 + $1.states }
     timeLimit += Double(states) / 50_000
-    if states > 100_000 { mebibyteLimit = 1_024 }
+    // The search for a fix can be large even if the search that found the violation was small.
+    let searchesFixes = analyses.contains { !$0.verification.violations.isEmpty }
+    if states > 100_000 || searchesFixes { mebibyteLimit = 1_024 }
     output("JSON", text)
     for finding in report.analysis.findings { expectInFile(finding.location) }
     let json = JSONReader.read(SourceFile(name: "report", text: text)).0
