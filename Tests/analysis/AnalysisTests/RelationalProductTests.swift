@@ -15,6 +15,21 @@ import Testing
     ).findings.map(\.rule.id)
   }
 
+  /// The flag tells whether a PostgreSQL 15 server accepts the value.
+  @Test(arguments: [
+    ("ANY 1 (a, b)", true), ("any 1(a,b)", true), ("FIRST 2 (a, b)", true), ("1 (a, b)", true),
+    ("a, b", true), ("*", true), ("ANY 1 (*)", true), (#"ANY 1 ("a-1", "b(2)")"#, true),
+    (#""a(1)", b"#, true), ("ANY (a, b)", false), ("FIRST (a)", false), ("(a, b)", false),
+    ("ANY one (a, b)", false), ("ANY 1 (a, b", false), ("ANY 1 ()", false),
+    ("ALL 2 (a, b)", false), ("ANY1 (a, b)", false), ("ANY 1 (a) b", false),
+  ])
+  func `a malformed list of standbys is reported`(_ value: String, _ isValid: Bool) throws {
+    let rules = try Self.rules(
+      "postgresql, replicas: [r/a, r/b, r/c], settings: {synchronous_standby_names: '\(value)'}",
+      "writes: [row]")
+    #expect(rules.contains("configuration-refused") != isValid)
+  }
+
   /// The last two values are a rejected substring of the store or operation and its valid
   /// replacement.
   @Test(arguments: [
