@@ -105,7 +105,7 @@ package struct ScoredDesign: Sendable {
       score.flaws.map(\.text)
         + score.concerns.map {
           ($0.isPresumed ? "To verify: " : "")
-            + "\(VisibleText.line($0.rule.title)) (\(code($0.subject.name)))."
+            + "\($0.quotedTitle) (\(code($0.subject.name)))."
         })
   }
 }

@@ -169,8 +169,7 @@ struct NeedsTable {
   }
 
   func answer(_ finding: Finding, isCertain: Bool) -> Answer {
-    let title = VisibleText.line(String(finding.rule.title.prefix { $0 != ":" }))
-    let name = "the finding \"\(title)\" in \(code(finding.subject.name))"
+    let name = "the finding \"\(finding.quotedTopic)\" in \(code(finding.subject.name))"
     return isCertain ? .missed("See \(name).") : .yours("It depends on \(name).")
   }
 

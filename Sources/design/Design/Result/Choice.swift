@@ -73,6 +73,6 @@ extension TargetDesign.Choice {
     self.init(
       id: fix.finding.rule.id,
       path: fix.isPattern ? subject : Array(fix.edits.first?.keys.prefix(2) ?? []),
-      title: String(fix.finding.rule.title.prefix { $0 != ":" }), fix: fix)
+      title: fix.finding.quotedTopic, fix: fix)
   }
 }

@@ -123,7 +123,7 @@ extension TargetDesign {
     }
     let defect =
       finding.map {
-        "\(VisibleText.line(String($0.rule.title.prefix { $0 != ":" }))) in \(code($0.subject.name))."
+        "\($0.quotedTopic) in \(code($0.subject.name))."
       } ?? score.flaws.first { !$0.isFinding && $0.kind == .overloaded && isOwn($0.subject) }?.text
     return defect.map {
       "The best deployment that dsdesign found has a defect of its own: \(English.lowercasingFirst($0))"

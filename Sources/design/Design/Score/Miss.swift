@@ -115,8 +115,7 @@ extension Miss {
       subject: node.name, requirement: verdict.kind.rawValue,
       stated: required.text(of: verdict.kind),
       reason: threat.map {
-        English.lowercasingFirst(
-          VisibleText.line(String($0.rule.title.prefix { $0 != ":" }))) + " (`\($0.rule.id)`)"
+        English.lowercasingFirst($0.quotedTopic) + " (`\($0.rule.id)`)"
       } ?? "", goal: verdict.kind.goal,
       size: isCertain ? Self.notMet : Self.atRisk)
     if isUnchecked { (reason, size) = ("the analysis cannot compute it from the spec", 0) }

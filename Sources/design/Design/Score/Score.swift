@@ -60,7 +60,7 @@ package struct Score: Sendable {
           || analysis.facts.graph.item(finding.subject.name)?.home?.commitsAcrossRegions == true)
       let isWarning = kind == .overloaded && (finding.rule.severity < .high || isHotRow)
       if let kind, !finding.isPresumed, !isWarning {
-        let text = VisibleText.line(finding.rule.title) + " (\(code(finding.subject.name)))."
+        let text = finding.quotedTitle + " (\(code(finding.subject.name)))."
         flaws.append(
           Flaw(
             kind: kind, key: finding.rule.id, subject: finding.subject.name, text: text,
@@ -197,7 +197,7 @@ package struct Score: Sendable {
       let outlined = outlines.outlinedOperations.filter {
         !other.outlines.outlinedOperations.contains($0)
       }
-      return new.map { "\(VisibleText.line($0.rule.title)) (\(code($0.subject.name)))." }
+      return new.map { "\($0.quotedTitle) (\(code($0.subject.name)))." }
         ?? codes(outlined).map { "It has no protocol for \($0)." } ?? ""
     }
     if rank == goals.count + 1 {
