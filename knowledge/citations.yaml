@@ -3203,6 +3203,13 @@ dbz-outbox:
   venue: Debezium documentation
   url: https://debezium.io/documentation/reference/stable/transformations/outbox-event-router.html
   checked: memory
+gcp-outages:
+  short: Google Cloud, infrastructure outages
+  authors: Google
+  title: Architecting disaster recovery for cloud infrastructure outages
+  venue: Google Cloud documentation
+  url: https://cloud.google.com/architecture/disaster-recovery
+  checked: primary
 gcp-regions:
   short: Google Cloud regions
   authors: Google

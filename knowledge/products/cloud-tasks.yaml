@@ -35,3 +35,6 @@ profiles:
       tokens: "false", compare_and_set: "false", clock_bound: "false", byzantine: "false"}
     why: A task is retried until its handler succeeds. It is deleted when its attempts are used up, or after 31 days.
     sources: [{cite: cloud-tasks}, {cite: cloud-tasks-quotas}]
+  - set: {spans_zones: "true"}
+    why: A queue is a regional resource, which the provider runs in several zones.
+    sources: [{cite: cloud-tasks-api}, {cite: gcp-outages}]
