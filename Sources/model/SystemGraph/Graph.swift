@@ -310,6 +310,8 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
   package func spans(_ place: Place) -> Bool {
     place.zone == nil && provided.has(.spansZones)
   }
+  /// Whether each location stands for replicas that the provider spreads over a region's zones.
+  package var isRegional: Bool { product?.hidesNodes == true && provided.has(.spansZones) }
 
   package var isSourceOfTruth: Bool { [.sourceOfTruth, .coordination, .blob].contains(role) }
 

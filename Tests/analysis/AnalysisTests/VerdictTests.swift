@@ -114,21 +114,42 @@ struct VerdictTests {
     #expect(try verdict(service: ", runs_in: [e/a, e/b]").undecided.isEmpty)
   }
 
+  private func findings(_ store: String, at replicas: String) throws -> [Finding] {
+    try analysis(
+      """
+      stores: {main: {product: \(store), replicas: [\(replicas)]}}
+      data: {item: {store: main}}
+      operations: {put: {writes: [item], requirements: {survive: zone}}}
+      """
+    ).findings
+  }
+
   @Test func `the zones of a regional service count as its region`() throws {
-    let products = ProjectKnowledge.base.products.filter(\.isRegional).map(\.id)
-    #expect(products.contains("sqs") && !products.contains("rds"))
-    for product in products {
-      let found = try ["e", "e/a", "e/a, e/b"].map { replicas in
-        try analysis(
-          """
-          stores: {main: {product: \(product), replicas: [\(replicas)]}}
-          data: {item: {store: main}}
-          operations: {put: {writes: [item], requirements: {survive: zone}}}
-          """
-        ).findings.map(\.fingerprint)
+    // These depend on a setting for their zone redundancy.
+    let settings = [
+      "azure-blob": "redundancy: ZRS", "cosmosdb": "isZoneRedundant: true",
+      "pinecone": "multi_zone: true",
+    ]
+    var regional: Set<String> = []
+    for product in ProjectKnowledge.base.products.filter(\.hidesNodes).map(\.id) {
+      let store = "\(product), settings: {\(settings[product] ?? "")}"
+      let expected = try findings(store, at: "e")
+      if expected.contains(where: { $0.rule.id == "kept-in-one-zone" }) { continue }
+      regional.insert(product)
+      for zones in ["e/a", "e/a, e/b", "e/a, e/b, e/c"] {
+        let found = try findings(store, at: zones)
+        #expect(found.map(\.fingerprint) == expected.map(\.fingerprint), "\(product) in \(zones)")
       }
-      #expect(Set(found).count == 1, "\(product): \(found)")
     }
+    #expect(regional.isSuperset(of: ["sqs", "s3"] + settings.keys))
+  }
+
+  @Test(arguments: [
+    "s3, settings: {storage-class: ONEZONE_IA}", "azure-blob", "cosmosdb", "pinecone", "rds",
+    "cosmosdb, settings: {zone_redundant: false}",
+  ])
+  func `one zone does not survive its loss without known zone redundancy`(store: String) throws {
+    #expect(try findings(store, at: "e/a").contains { $0.rule.id == "single-node-must-survive" })
   }
 
   @Test func `one location of a regional service can serve a stale read`() throws {

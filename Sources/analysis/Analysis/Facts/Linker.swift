@@ -14,7 +14,7 @@ struct Linker: Sendable {
     graph.data = nodes(description.data) { DataNode($0, FactTypes.data.type) }
     graph.stores = description.stores.map { entry in
       let product = (entry.value.product?.value).flatMap(product)
-      let store = StoreNode(Self.placedByProvider(entry, product), FactTypes.store.type)
+      let store = StoreNode(product?.placing(entry) ?? entry, FactTypes.store.type)
       store.product = product
       return store
     }
@@ -43,22 +43,6 @@ struct Linker: Sendable {
     for node in graph.operations { register(node) }
     linkGuards()
     PlanResolver.resolve(graph)
-  }
-
-  /// The provider of a regional service chooses its zones, so a listed zone stands for its region.
-  private static func placedByProvider(_ entry: Named<Store>, _ product: Product?) -> Named<Store> {
-    var store = entry.value
-    guard store.per == nil, let span = store.replicas.span,
-      store.replicas.values.contains(where: { $0.place.zone != nil }), product?.isRegional == true
-    else { return entry }
-    let regions = store.replicas.items.groups(by: \.value.place.value.region).map { listed in
-      var replica = listed[0].value
-      replica.place = Stated(Place(region: replica.place.region), at: replica.place.span)
-      replica.count = nil
-      return Stated(replica, at: listed[0].span)
-    }
-    store.replicas = StatedList(regions, at: span, key: store.replicas.keySpan)
-    return Named(entry.name, at: entry.nameSpan, store, at: entry.span)
   }
 
   /// Creates a node for each entry of a section, in parallel because there can be thousands.

@@ -19,7 +19,7 @@ extension DesignReader {
     let seesWritesInRegion: Bool
     let hasGlobalCompareAndSet: Bool
 
-    init(_ record: Expressions.Record, product: Product?) {
+    init(_ record: Expressions.Record, isRegional: Bool) {
       isolation = record.text("isolation").map(Self.isolation)
       isolationLimit = record.text("isolation_limit").map(Self.isolation)
       hasLevels = !record.list("isolation_levels").isEmpty
@@ -27,8 +27,7 @@ extension DesignReader {
 
       let areFresh = record.flag("fresh_copies") == true
       let isCurrent = record.text("reads").map(DesignReader.seesLatestWrite) ?? true
-      // One location of a regional service stands for several replicas.
-      hasLaggingReplicas = !areFresh && (record["nodes"] != .int(1) || product?.isRegional == true)
+      hasLaggingReplicas = !areFresh && (record["nodes"] != .int(1) || isRegional)
       showsWritesLate = (record.duration("shows_after") ?? .zero) > .zero && !isCurrent
       seesWritesInRegion = record.text("region_reads").map(DesignReader.seesLatestWrite) ?? false
       readsLagByDefault =
@@ -51,11 +50,11 @@ extension DesignReader {
       let stated = entry.value
       let record = facts.record(.store, at: index)
       let product = record.text("product").flatMap(knowledge.product(id:))
-      let own = StoreFacts(record, product: product)
+      let node = facts.graph.stores[index]
+      let own = StoreFacts(record, isRegional: node.isRegional)
       var store = AbstractDesign.Store(name: entry.name, product: product?.id, isDeclared: true)
       store.role = record.text("role").flatMap(StoreRole.init) ?? .sourceOfTruth
       store.isRelational = product?.family == .relational
-      let node = facts.graph.stores[index]
       store.offersUniqueIndex = node.offers(.uniqueConstraints) ?? store.isRelational
       store.lacksRowLocks = node.lacks(.rowLock)
       store.lacksConditionalWrites = node.lacks(.compareAndSet)
@@ -113,7 +112,7 @@ extension DesignReader {
     var own = storeFacts[index]
     for case .record(let seen) in record.list("stores")
     where seen !== facts.record(.store, at: index) && seen.text("name") == store.name {
-      own = StoreFacts(seen, product: facts.graph.stores[index].product)
+      own = StoreFacts(seen, isRegional: facts.graph.stores[index].isRegional)
     }
     var access = AbstractDesign.Access(store: index, isolation: own.isolation)
     access.hasReplicas = own.hasLaggingReplicas

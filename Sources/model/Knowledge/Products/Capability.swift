@@ -47,16 +47,11 @@ struct ProductCapability: Sendable {
 }
 
 extension Product {
-  /// Whether it is a service without a visible leader that always spans the zones of a region.
-  package var isRegional: Bool {
-    guard managed == .only,
-      parts.capabilities.first(where: { $0.capability == .leader })
-        .map({ $0.when == nil && $0.value.isOffered == false }) == true
-    else { return false }
-    func setting(_ fact: ProvidedFact) -> [ProductProfile] {
-      profiles.filter { $0.set.contains { $0.fact == fact } }
-    }
-    return setting(.oneZone).isEmpty && setting(.spansZones).contains { $0.when == nil }
+  /// Whether it is a service without a visible leader, so that the provider places its nodes.
+  package var hidesNodes: Bool {
+    managed == .only
+      && parts.capabilities.first { $0.capability == .leader }
+        .map { $0.when == nil && $0.value.isOffered == false } == true
   }
 
   /// Returns the first entry that applies to a store. Its parts are `nil` if there is none.

@@ -181,7 +181,12 @@ extension Product {
   func bindings(of store: Record, settings: [(name: String, value: String)]) -> [Value] {
     let record = Record(copying: store)
     record["settings"] = .map(ValueMap(texts: settings.map { ($0.name, .string($0.value)) }))
-    return [.record(record)] + repeatElement(.unknown(UnknownFacts()), count: parts.globalCount)
+    return [.record(record)] + unknownGlobals
+  }
+
+  /// The values of the variables other than `store`, for a condition that may read only the store.
+  package var unknownGlobals: [Value] {
+    Array(repeating: .unknown(UnknownFacts()), count: parts.globalCount)
   }
 
   /// Evaluates a limit for a store; `nil` if the catalog does not know it.
