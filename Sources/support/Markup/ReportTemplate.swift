@@ -31,6 +31,6 @@ package struct ReportTemplate: Sendable {
   /// - Throws: If the template does not parse.
   package func render(propertiesOf value: Any) throws -> String {
     let (template, library) = try parsed.value.get()
-    return template.render(value, library: library)
+    return template.render(reflected(value), library: library)
   }
 }

@@ -14,7 +14,7 @@ package enum TemplateValue: Sendable {
 extension TemplateValue: MustacheParent {
   /// Returns the named child of a `.parts` value. Other values have no children.
   package func child(named name: String) -> Any? {
-    if case .parts(let parts) = self { parts[name] } else { nil }
+    if case .parts(let parts) = self { parts.child(named: name) } else { nil }
   }
 }
 
@@ -28,20 +28,20 @@ extension TemplateValue: MustacheSequence {
 extension TemplateValue: MustacheCustomRenderable {
   /// The string to interpolate. Values other than `.text` render as an empty string.
   package var renderText: String { if case .text(let text) = self { text } else { "" } }
-  /// Always `false`, because a missing value is omitted rather than represented as a
-  /// `TemplateValue`.
+  /// Always `false`, because a missing value is an `EmptyField`.
   package var isNull: Bool { false }
 }
 
-/// The values that a template refers to by name, such as `{{title}}`. A `nil` part is omitted.
+/// The values that a template refers to by name, such as `{{title}}`. A part that is set to `nil` is
+/// empty, and any other name is looked up in the enclosing scopes.
 package struct TemplateParts: ExpressibleByDictionaryLiteral, Sendable {
-  private var values: [String: TemplateValue] = [:]
+  private var values: [String: TemplateValue?] = [:]
 
   package init(dictionaryLiteral parts: (String, any TemplateRepresentable)...) {
     for (name, part) in parts { values[name] = part.templateValue }
   }
 
-  package init(_ texts: [String: String]) { values = texts.mapValues(TemplateValue.text) }
+  package init(_ texts: [String: String]) { values = texts.mapValues { .text($0) } }
 
   /// Creates a numbered list, so that the items are also readable as plain text. Returns `nil` if
   /// there are no items.
@@ -55,8 +55,14 @@ package struct TemplateParts: ExpressibleByDictionaryLiteral, Sendable {
   }
 
   package subscript(name: String) -> (any TemplateRepresentable)? {
-    get { values[name] }
-    set { values[name] = newValue?.templateValue }
+    get { values[name] ?? nil }
+    set { values[name] = .some(newValue?.templateValue) }
+  }
+
+  fileprivate func child(named name: String) -> Any? {
+    guard let declared = values[name] else { return nil }
+    if let declared { return declared }
+    return EmptyField()
   }
 }
 

@@ -57,4 +57,34 @@ import Testing
   ) throws {
     #expect(try render(template) == expected)
   }
+
+  @Test(arguments: [
+    ("{{inner}}{{items}}{{{inner}}}{{first(items)}}{{#items}}{{.}}{{/items}}", ""),
+    ("{{#inner}}[{{note}}]{{^note}}none{{/note}} {{title}}{{/inner}}", "[]none outer"),
+    ("{{#parts}}[{{note}}] {{title}}{{/parts}}", "[] outer"),
+    (
+      "{{count(items)}} {{#reversed(items)}}{{plusone(index())}}{{note}}{{/reversed(items)}}",
+      "2 1b2a"
+    ),
+    (
+      "{{#sorted(words)}}{{uppercased(.)}}{{/sorted(words)}}{{^empty(words)}}!{{/empty(words)}}",
+      "XY!"
+    ),
+  ])
+  func `a record prints nothing, and only an undeclared name resolves outward`(
+    text: String, expected: String
+  ) throws {
+    struct Inner { var note: String? }
+    struct Outer {
+      let title = "outer"
+      let note = "outer"
+      let inner = Inner()
+      let items = [Inner(note: "a"), Inner(note: "b")]
+      let words = ["y", "x"]
+      let parts: TemplateValue?
+    }
+    var parts: TemplateParts = [:]
+    parts["note"] = nil
+    #expect(try ReportTemplate(text).render(propertiesOf: Outer(parts: .parts(parts))) == expected)
+  }
 }
