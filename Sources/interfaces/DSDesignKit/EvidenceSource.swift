@@ -20,8 +20,8 @@ package struct EvidenceSource {
     report.target.flatMap { $0.isChanged ? $0.analysis : nil } ?? analysis
   }
 
-  package func comparisons(depth: EvidenceDepth) -> EvidenceReport {
-    EvidencePlanner(report.recommendations, depth: depth).comparisons()
+  package func comparisons(depth: EvidenceDepth, withDetails: Bool = false) -> EvidenceReport {
+    EvidencePlanner(report.recommendations, depth: depth).comparisons(withDetails: withDetails)
   }
 
   /// The comparisons for a review.

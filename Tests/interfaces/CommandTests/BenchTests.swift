@@ -124,6 +124,33 @@ import Testing
     #expect((20.0...27).contains(latency), "a commit must wait for another region")
   }
 
+  @Test func `the JSON of a spec's benchmarks is reproducible, and has the results under faults`()
+    throws
+  {
+    let outputs = try (0..<2).map { _ in
+      try Tool.run(["bench", "--system", "-", "--format", "json"], input: Data(Self.regional.utf8))
+        .output
+    }
+    #expect(outputs[0] == outputs[1] && !outputs[0].contains(#""cpu""#))
+    let root = try JSONSerialization.jsonObject(with: Data(outputs[0].utf8)) as? [String: Any]
+    let comparison = try #require((root?["comparisons"] as? [[String: Any]])?.first)
+    func figures(_ id: String, _ faults: String...) -> [[String: Any]] {
+      (comparison["rows"] as? [[String: Any]] ?? []).flatMap {
+        $0["figures"] as? [[String: Any]] ?? []
+      }
+      .filter {
+        $0["id"] as? String == id && ($0["run"] as? [String: Any])?["faults"] as? [String] == faults
+      }
+    }
+    #expect((comparison["cut"] as? String)?.hasPrefix("east and ") == true)
+    // Only the voters in three regions elect a new leader.
+    #expect(
+      figures("unavailable_median", "region-loss").map { $0["value"] is NSNull } == [true, false])
+    let lost = figures("harm:lost-writes", "leader-loss")
+    #expect(lost.map { $0["value"] as? Double } == [0, 0] && lost.allSatisfy { $0["of"] != nil })
+    #expect(figures("answered@*", "partition").count == 2 && figures("bytes").count == 2)
+  }
+
   @Test func `verify accepts the figures of a proposal under their own seed`() throws {
     let spec = "Tests/Fixtures/designs/outgoing-webhooks.yaml"
     let analyze = ["analyze", spec, "--evidence", "quick"]

@@ -12,9 +12,16 @@ package enum MergeKind: String, Sendable, CaseIterable {
   case sequence = "fugue-sequence"
 }
 
-/// Updates one item at several disconnected replicas, and measures the merged state. Each update adds
-/// a unit, an element, a field or a character.
+/// Updates one item at several disconnected replicas, merges their states, and counts the updates
+/// that have no effect on the result. Each update adds a unit, an element, a field or a character.
 package struct MergeTrial: Sendable {
+  package struct Result: Sendable, Hashable {
+    package var lost: Int
+    /// The amount by which the merged counter is beyond its bound.
+    package var excess = 0
+    package var metadataBytes: Int
+  }
+
   package static let updatesPerReplica = 20
 
   package let replicas: Int
@@ -22,6 +29,8 @@ package struct MergeTrial: Sendable {
   package init(replicas: Int) { self.replicas = max(2, replicas) }
 
   package var updates: Int { replicas * Self.updatesPerReplica }
+  /// A bounded counter starts with enough for half of the updates, which each take a unit.
+  private var stock: Int { updates / 2 }
 
   private func stamp(_ update: Int, _ replica: NodeID) -> WriteTimestamp {
     WriteTimestamp(time: HybridTimestamp(physical: UInt64(update)), writer: replica)
@@ -40,23 +49,50 @@ package struct MergeTrial: Sendable {
     }
   }
 
-  package func metadataBytes(_ kind: MergeKind) -> Int {
+  private func lost(_ contains: (Int) -> Bool) -> Int { (0..<updates).count { !contains($0) } }
+
+  package func run(_ kind: MergeKind) -> Result {
     switch kind {
     case .register:
-      merged(LastWriterWinsRegister<Int>()) { $0.write($1, stamp: stamp($1, $2)) }.metadataBytes
+      // The value is the list of updates that it reflects.
+      let state = merged(LastWriterWinsRegister<[Int]>()) {
+        $0.write(($0.value ?? []) + [$1], stamp: stamp($1, $2))
+      }
+      return Result(lost: updates - (state.value?.count ?? 0), metadataBytes: state.metadataBytes)
     case .siblings:
-      merged(SiblingSet<Int>()) { $0.write($1, seen: $0.context, at: $2) }.metadataBytes
-    case .growOnlyCounter: merged(GrowOnlyCounter()) { $0.increment(at: $2) }.metadataBytes
-    case .counter: merged(PositiveNegativeCounter()) { $0.add(1, at: $2) }.metadataBytes
+      let state = merged(SiblingSet<[Int]>()) {
+        $0.write(($0.values.first ?? []) + [$1], seen: $0.context, at: $2)
+      }
+      return Result(lost: updates - state.values.joined().count, metadataBytes: state.metadataBytes)
+    case .growOnlyCounter:
+      let state = merged(GrowOnlyCounter()) { $0.increment(at: $2) }
+      return Result(lost: updates - Int(state.value), metadataBytes: state.metadataBytes)
+    case .counter:
+      let state = merged(PositiveNegativeCounter()) { $0.add(1, at: $2) }
+      return Result(lost: updates - Int(state.value), metadataBytes: state.metadataBytes)
     case .boundedCounter:
-      merged(BoundedCounter(bound: 0, replicas: replicas)) { $0.increment(by: 1, at: $2) }
-        .metadataBytes
-    case .set: merged(ObservedRemoveSet<Int>()) { $0.add($1, at: $2) }.metadataBytes
+      var initial = BoundedCounter(bound: 0, replicas: replicas)
+      for replica in 0..<replicas { initial.increment(by: Int64(stock / replicas), at: replica) }
+      var taken = 0
+      let state = merged(initial) { state, _, replica in
+        if state.decrement(at: replica) { taken += 1 }
+      }
+      return Result(
+        lost: Int(state.value) - (stock - taken), excess: max(0, taken - stock),
+        metadataBytes: state.metadataBytes)
+    case .set:
+      let state = merged(ObservedRemoveSet<Int>()) { $0.add($1, at: $2) }
+      return Result(lost: lost(state.contains), metadataBytes: state.metadataBytes)
     case .map:
-      merged(LastWriterWinsMap<Int, Int>()) { $0.write($1, for: $1, stamp: stamp($1, $2)) }
-        .metadataBytes
+      let state = merged(LastWriterWinsMap<Int, Int>()) {
+        $0.write($1, for: $1, stamp: stamp($1, $2))
+      }
+      return Result(lost: lost { state[$0] != nil }, metadataBytes: state.metadataBytes)
     case .sequence:
-      merged(FugueSequence<Int>()) { $0.insert($1, at: $0.count / 2, by: $2) }.metadataBytes
+      let state = merged(FugueSequence<Int>()) { $0.insert($1, at: $0.count / 2, by: $2) }
+      return Result(lost: lost(Set(state.values).contains), metadataBytes: state.metadataBytes)
     }
   }
+
+  package func metadataBytes(_ kind: MergeKind) -> Int { run(kind).metadataBytes }
 }

@@ -9,11 +9,16 @@ package struct Comparison: Sendable {
   package struct MeasuredValue: Sendable {
     /// The metric's ID in JSON.
     package var id: String
+    /// Infinite if the run has no value, as for an outage that lasts as long as its fault.
     package var value: Double
     package var unit: String
     package var text: String
     /// The simulation that produced the value; `nil` unless it ran a protocol.
     var trial: Trial?
+    /// The total that a count is out of.
+    var total: Int?
+
+    var finiteValue: Double? { value.isFinite ? value : nil }
   }
 
   package struct Row: Sendable {
@@ -30,6 +35,8 @@ package struct Comparison: Sendable {
     package var figures: [MeasuredValue?]
     /// The operation benchmark that times the algorithm.
     package var work: Work?
+    /// The figures that only JSON has, such as those under faults.
+    var details: [MeasuredValue] = []
   }
 
   package struct Work: Sendable {
@@ -54,6 +61,8 @@ package struct Comparison: Sendable {
   /// What the figures mean for the stated requirement, as a sentence.
   package var conclusion: String
   package var parameters: [ParameterInUse] = []
+  /// The sides and the duration of the network partition, if a figure was measured in one.
+  var partition = ""
 
   /// The row of the report's table of decisions that the comparison justifies.
   package var decision: String { topic.decision }
@@ -96,6 +105,8 @@ package struct Comparison: Sendable {
 
 extension Comparison.Row {
   package var cells: [String] { figures.map { $0?.text ?? "–" } }
+
+  var allFigures: [Comparison.MeasuredValue] { figures.compactMap(\.self) + details }
 }
 
 extension Comparison.MeasuredValue {
@@ -104,6 +115,10 @@ extension Comparison.MeasuredValue {
     let measured = MetricValue(metric, trial, results)
     guard let value = measured.value else { return nil }
     self.init(id: metric.id, value: value, unit: metric.unit, text: measured.text, trial: trial)
+  }
+
+  init(id: String, count: Int) {
+    self.init(id: id, value: Double(count), unit: "count", text: BenchmarkNumber.grouped(count))
   }
 
   init(metadataBytes bytes: Int) {

@@ -50,11 +50,23 @@ extension ComparisonPlanner {
       func row(_ kind: ClockKind, _ title: String, wait: Comparison.MeasuredValue?)
         -> Comparison.Row
       {
-        Comparison.Row(
+        let result = trial.run(kind)
+        let counts = [
+          ("harm:reversed-dependent", result.reversedDependent),
+          ("reversed_independent", result.reversedIndependent), ("concurrent", result.concurrent),
+        ]
+        // The share of misordered pairs depends on the skew.
+        let shares = (offset == nil ? [] : counts).map { id, count in
+          let share = Double(count) / Double(ClockTrial.pairs)
+          return Comparison.MeasuredValue(
+            id: id, value: share, unit: "share", text: MetricValue.percent(share))
+        }
+        return Comparison.Row(
           title: title.prefix(1).uppercased() + title.dropFirst(), algorithm: kind.rawValue,
           isChosen: kind == chosen, isInUse: kind == inUse,
-          figures: [.init(metadataBytes: trial.run(kind).metadataBytes), wait],
-          work: .init(benchmark: kind.rawValue, operations: ["receive", "merge"], size: nodes))
+          figures: [.init(metadataBytes: result.metadataBytes), wait],
+          work: .init(benchmark: kind.rawValue, operations: ["receive", "merge"], size: nodes),
+          details: shares)
       }
       func wait(_ kind: ClockKind) -> Comparison.MeasuredValue {
         let time = Double(trial.run(kind).wait / 1_000) / 1_000

@@ -40,16 +40,18 @@ extension ComparisonPlanner {
           ? ", which leaves \(MetricValue.time(left)) of the \(BuiltRun.text(limit)) recovery time"
           : ", which exceeds the \(BuiltRun.text(limit)) recovery time"
       }
+      let rows = [today, chosen].enumerated().map { index, option in
+        var row = row(option, isChosen: index == 1, results[index].figures)
+        row.details = details(of: option, under: [.leaderPause], beside: row)
+        return row
+      }
       return Comparison(
         topic: .detection, subject: name,
         title: change > 0 ? "What a longer timeout costs" : "What faster detection costs",
         setup: "The heartbeats of \(marked(name)), simulated with one crash.",
         heading: "Heartbeats",
         columns: ["Crash detected after", "Messages/s per member"],
-        rows: [
-          row(today, isChosen: false, results[0].figures),
-          row(chosen, isChosen: true, results[1].figures),
-        ], conclusion: conclusion + ".", parameters: chosen.built.parameters)
+        rows: rows, conclusion: conclusion + ".", parameters: chosen.built.parameters)
     }
   }
 

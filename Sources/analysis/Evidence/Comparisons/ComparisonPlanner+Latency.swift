@@ -111,6 +111,11 @@ extension ComparisonPlanner {
       var rows = options.indices.map { index in
         row(options[index], isChosen: index == 1, shown.map { figures[index][$0] })
       }
+      let faults = Self.faults(for: topic, on: options.map(\.built))
+      for index in rows.indices {
+        rows[index].details = details(of: options[index], under: faults, beside: rows[index])
+      }
+      let isCut = rows[1].details.contains { $0.trial?.faults == [.partition] }
       if !chosen.isSpecified {
         rows[1].added = chosen.built.sites.dropFirst(rival.built.sites.count).map(\.zone)
       }
@@ -120,7 +125,8 @@ extension ComparisonPlanner {
         heading: wording.heading, columns: shown.map { ["Median", "p99", "Messages"][$0] },
         rows: rows,
         conclusion: Self.conclusion(figures[0], figures[1], target, of: operation, wording),
-        parameters: chosen.built.parameters.filter { $0.field != "--set" })
+        parameters: chosen.built.parameters.filter { $0.field != "--set" },
+        partition: isCut ? chosen.built.partitionText : "")
     }
   }
 

@@ -35,6 +35,12 @@ extension ComparisonPlanner {
       size: isByElement ? trial.updates : trial.replicas)
   }
 
+  private static func harms(_ kind: MergeKind, _ trial: MergeTrial) -> [Comparison.MeasuredValue] {
+    let result = trial.run(kind)
+    return [.init(id: "harm:lost-updates", count: result.lost)]
+      + (kind == .boundedCounter ? [.init(id: "harm:beyond-bound", count: result.excess)] : [])
+  }
+
   /// Compares the metadata of the recommended merge with that of last-writer-wins.
   func changedMerge(of name: String, in fixed: RunBuilder) -> PlannedComparison? {
     guard mergingStore(of: name) != nil,
@@ -50,7 +56,7 @@ extension ComparisonPlanner {
         Comparison.Row(
           title: kind.title, algorithm: kind.rawValue, isChosen: kind == chosen,
           isInUse: kind == Self.mergeKind(of: today), figures: [.init(metadataBytes: bytes)],
-          work: Self.work(kind, trial))
+          work: Self.work(kind, trial), details: Self.harms(kind, trial))
       }
       let extra = BenchmarkNumber.grouped(max(0, bytes[1] - bytes[0]))
       return Comparison(
@@ -96,6 +102,7 @@ extension ComparisonPlanner {
         comparison.rows[index].figures.append(.init(metadataBytes: trial.metadataBytes(kind)))
         comparison.rows[index].work = Self.work(kind, trial)
       }
+      comparison.rows[1].details += Self.harms(kind, trial)
       return comparison
     }
     return planned

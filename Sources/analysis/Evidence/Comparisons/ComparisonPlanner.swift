@@ -52,11 +52,13 @@ package struct ComparisonPlanner: Sendable {
   let builder: RunBuilder
   let depth: EvidenceDepth
   package var seed: UInt64
+  /// Whether to run the simulations for `Comparison.Row.details` too.
+  var measuresDetails = false
   private let verdicts: RequirementVerdicts
 
   /// The most events that one comparison may need, whatever the budget. Short timers could otherwise
   /// take hours to simulate.
-  private var ceiling: Int { 5_000_000 * depth.seeds }
+  var ceiling: Int { 5_000_000 * depth.seeds }
 
   var analysis: Analysis { recommendations.analysis }
   var inputs: SimulationInputs { builder.inputs }

@@ -27,13 +27,14 @@ package struct EvidenceJSON {
         "title": .string(row.title), "option": option.map { .string($0) } ?? .null,
         "protocol": .string(row.algorithm), "chosen": .bool(row.isChosen),
         "in_use": .bool(row.isInUse), "added_nodes": .array(row.added.map { .string($0) }),
-        "figures": .array(row.figures.compactMap(\.self).map { figure($0, of: row, in: evidence) }),
+        "figures": .array(row.allFigures.map { figure($0, of: row, in: evidence) }),
       ]
     }
     return [
       "topic": .string(comparison.topic.rawValue), "subject": .string(comparison.subject),
       "scenario": .string(comparison.scenario(in: knowledge)),
-      "decision": .string(comparison.decision), "cut": "", "verdict": .string(comparison.verdict),
+      "decision": .string(comparison.decision), "cut": .string(comparison.partition),
+      "verdict": .string(comparison.verdict),
       "parameters": .array(comparison.parameters.map(Self.parameter)), "rows": .array(rows),
     ]
   }
@@ -51,8 +52,9 @@ package struct EvidenceJSON {
   ) -> JSONValue {
     var object: JSONObject = [:]
     object["id"] = .string(figure.id)
-    object["value"] = .double(figure.value)
+    object["value"] = figure.finiteValue.map { .double($0) } ?? .null
     object["unit"] = .string(figure.unit)
+    if let total = figure.total { object["of"] = JSONValue(total) }
     let direct: JSONValue = [
       "protocol": .string(row.algorithm), "set": .array([]), "faults": .array([]),
       "first_seed": JSONValue(evidence.seed), "seeds": 1,

@@ -20,17 +20,21 @@ package struct EvidencePlanner: Sendable {
 
   /// Produces the comparisons, and the counterexamples for the findings of an analysis.
   package func report(for analysis: Analysis) -> EvidenceReport {
-    var report = comparisons()
+    var report = comparisons(withDetails: true)
     report.counterexamples = Self.counterexamples(of: analysis, depth == .quick ? 20 : 200)
     return report
   }
 
   /// Produces only the comparisons. A system that was read from deployment files gets none, because
   /// no command could reproduce them.
-  package func comparisons() -> EvidenceReport {
+  ///
+  /// - Parameter withDetails: Whether to add the figures that only JSON has, unless there is a budget.
+  package func comparisons(withDetails: Bool = false) -> EvidenceReport {
     guard recommendations.analysis.options.screen == nil else { return EvidenceReport() }
     let budget = seconds.map { Int(min(max(0, $0), 1e6) * Self.eventsPerSecond) }
-    return ComparisonPlanner(recommendations, depth: depth).run(budget: budget ?? .max)
+    var planner = ComparisonPlanner(recommendations, depth: depth)
+    planner.measuresDetails = withDetails && budget == nil
+    return planner.run(budget: budget ?? .max)
   }
 
   /// Returns up to three counterexamples for each of the first `count` rules.

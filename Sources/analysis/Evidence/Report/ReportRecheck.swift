@@ -36,6 +36,7 @@ package struct ReportRecheck: Sendable {
       let isFull = figure["command"]?.text?.contains(" --evidence full") == true
       var planner = ComparisonPlanner(recommendations, depth: isFull ? .full : .quick)
       let seed = figure["run"]?["first_seed"]?.whole.flatMap { UInt64(exactly: $0) }
+      planner.measuresDetails = true
       planner.seed = seed ?? planner.seed
       let key = "\(isFull) \(planner.seed)"
       let evidence = reruns[key] ?? planner.run()
@@ -62,7 +63,11 @@ package struct ReportRecheck: Sendable {
             let now = evidence.comparison(topic: topic, subject: subject)?.rows.first {
               $0.title == title
             }
-            entry.now = now?.figures.compactMap(\.self).first { $0.id == id }?.value
+            let faults = items(figure["run"]?["faults"]).compactMap(\.text)
+            entry.now =
+              now?.allFigures.first {
+                $0.id == id && $0.trial?.faults.map(\.rawValue) ?? [] == faults
+              }?.finiteValue
             entry.command = evidence.command(file)
           }
           entries.append(entry)

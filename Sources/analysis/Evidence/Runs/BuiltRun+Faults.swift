@@ -159,6 +159,8 @@ extension BuiltRun {
     canBePartitioned ? sideNames.joined(separator: " and ") : "\(first.zone) and no other location"
   }
 
+  var partitionText: String { "\(partitionSidesText) for \(partitionDuration / Self.second) s" }
+
   private var sideNames: [String] {
     let places = Set(run.deployment.nodes).map { run.deployment.places[$0] }
     return sides.map { side in

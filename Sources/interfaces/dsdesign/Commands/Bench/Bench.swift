@@ -26,9 +26,9 @@ struct Bench: ParsableCommand {
       protocol only at its smallest size. That takes about a minute on two cores. --full adds the \
       other sizes.
 
-      With --system and no names, bench reproduces the benchmarks in that spec's report, and adds \
-      the CPU time of their algorithms on this machine. If the report has none, it runs every \
-      protocol on the spec's topology.
+      With --system and no names, bench reproduces the benchmarks in that spec's report. Text \
+      adds the CPU time of their algorithms on this machine, and JSON the results under faults. \
+      If the report has no benchmark, bench runs every protocol on the spec's topology.
 
       --save writes the results to a file. --baseline compares against saved results and reports \
       changes that exceed the noise.
@@ -163,13 +163,15 @@ struct Bench: ParsableCommand {
     throws(DiagnosticError) -> BenchComparisons?
   {
     let saved = try timings.read()
-    var report = source.comparisons(depth: evidence)
+    let writesJSON = format == .json || save != nil
+    var report = source.comparisons(depth: evidence, withDetails: writesJSON || baseline != nil)
     guard !report.comparisons.isEmpty else {
       Terminal.printError("bench: this spec's report has no benchmark; running every protocol\n")
       return nil
     }
     let names = report.comparisons.flatMap(\.rows).compactMap(\.work?.benchmark)
-    let algorithms = OperationBenchmarks.all.filter { names.contains($0.id) }
+    // JSON is reproducible, so it has CPU times only from a file.
+    let algorithms = OperationBenchmarks.all.filter { names.contains($0.id) && !writesJSON }
     report = report.adding(saved ?? (algorithms.isEmpty ? nil : measure(algorithms, settings)))
     let file = source.analysis.facts.file.name
     return BenchComparisons(report: report, file: file, knowledge: source.analysis.knowledge)

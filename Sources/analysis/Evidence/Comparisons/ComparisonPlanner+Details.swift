@@ -1,0 +1,67 @@
+import Benchmarks
+
+/// The figures that JSON has in addition to those of a comparison's table.
+extension ComparisonPlanner {
+  /// The faults that bear on a decision, and that the placement of one of its options allows.
+  static func faults(for topic: ComparisonTopic, on runs: [BuiltRun]) -> [FaultKind] {
+    guard topic != .transaction else { return [.outageAndRestart] }
+    let spansZones = runs.contains { Set($0.sites.map(\.zone)).count > 1 }
+    let spansRegions = runs.contains { Set($0.sites.map(\.region)).count > 1 }
+    return [.leaderLoss] + (spansZones ? [.zoneLoss] : [])
+      + (spansRegions ? [.regionLoss, .partition] : [])
+  }
+
+  private static func metrics(under fault: FaultKind) -> [Metric] {
+    switch fault {
+    case .outageAndRestart: [.harm(.halfDone)]
+    case .leaderPause: [.harm(.falseSuspicions)]
+    case .partition: [.answered(from: Metric.everywhere), .harm(.lostWrites)]
+    default: [.unavailable, .harm(.lostWrites)]
+    }
+  }
+
+  /// An option's results under each fault, and the costs that its row omits.
+  func details(of option: ProtocolOption, under faults: [FaultKind], beside row: Comparison.Row)
+    -> [Comparison.MeasuredValue]
+  {
+    guard measuresDetails else { return [] }
+    let percents = depth == .full ? [50, 99] : [50]
+    let latencies = option.built.clientRegions.flatMap { region in
+      percents.map { Metric.latency(from: region, percent: $0) }
+    }
+    let steady = Trial(option.target, seed: seed, seeds: depth.seeds)
+    let trials = faults.compactMap { trial(of: option, under: $0) }
+    let results = TrialRunner(option.builder).run([steady] + trials, costs: [option.target])
+    let costs = (latencies + [.bytes]).filter { !row.allFigures.map(\.id).contains($0.id) }
+    return costs.compactMap { Comparison.MeasuredValue($0, steady, results) }
+      + trials.flatMap { trial in
+        Self.metrics(under: trial.faults[0]).map { metric in
+          let measured = MetricValue(metric, trial, results)
+          return Comparison.MeasuredValue(
+            id: metric.id, value: measured.value ?? .infinity, unit: metric.unit,
+            text: measured.text, trial: trial, total: measured.of)
+        }
+      }
+  }
+
+  /// Returns `nil` if the fault would take too long to simulate.
+  private func trial(of option: ProtocolOption, under fault: FaultKind) -> Trial? {
+    var target = option.target
+    // Only a tail latency needs the long run.
+    target.changes.removeAll { $0.parameter == .calls }
+    let deployment = option.built.run.deployment
+    let (first, clients) = (option.built.sites[0], deployment.clients.map { deployment.places[$0] })
+    let losesClients = clients.allSatisfy {
+      fault == .regionLoss && $0.region == first.region
+        || fault == .zoneLoss && $0.zone == first.zone
+    }
+    // If an outage takes every client with it, measure from beside the nodes instead.
+    if losesClients, case .store(let store, _) = target.subject {
+      target.subject = .store(store, operation: nil)
+    }
+    guard let built = try? option.builder.run(target),
+      built.injecting([fault], seed: seed).estimatedEvents * depth.seeds <= ceiling
+    else { return nil }
+    return Trial(target, [fault], seed: seed, seeds: depth.seeds)
+  }
+}
