@@ -131,7 +131,7 @@ extension SystemDescription {
   }
 
   private static let beginning =
-    "a spec starts with `dsdesign: 1`, `system: {name: …}` and `operations:`"
+    "a spec starts with `dsdesign: 1`, `system: {name: NAME}` and `operations:`"
 
   private static func emptyFile(_ file: SourceFile) -> Diagnostic {
     Diagnostic(

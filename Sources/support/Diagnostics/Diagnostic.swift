@@ -33,6 +33,22 @@ public struct Diagnostic: Sendable {
   /// The key, its allowed values and the value that was probably intended, if the diagnostic
   /// reports a disallowed value.
   package var choices: (key: String, values: [String], nearest: String?)?
+  /// For an unknown key, what is needed to look it up among the settings of products.
+  package var strayKey: StrayKey?
+
+  package struct StrayKey: Sendable {
+    package let key: String
+    /// The value, if it is a scalar.
+    package let value: String?
+    /// The product of the store that the key is written on.
+    package let product: String?
+    /// Whether the spec format has a place for the key.
+    package let isPlaced: Bool
+
+    package init(key: String, value: String?, product: String?, isPlaced: Bool) {
+      (self.key, self.value, self.product, self.isPlaced) = (key, value, product, isPlaced)
+    }
+  }
 
   public init(
     _ severity: Severity, _ message: String, at location: SourceLocation?,

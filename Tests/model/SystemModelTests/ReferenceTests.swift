@@ -118,7 +118,7 @@ struct ReferenceTests {
     #expect(
       diagnostics[0].help
         == "declared under `stores`: s0, s1, s2, s3, s4, s5, s6, s7, s8, s9 and 2 more"
-        + "; or declare it: `stores: {zebra: {product: …}}`")
+        + "; or declare it: `stores: {zebra: {product: PRODUCT}}`")
   }
 
   @Test(arguments: [

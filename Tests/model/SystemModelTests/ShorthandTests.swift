@@ -77,16 +77,16 @@ struct ShorthandTests {
   @Test(arguments: [
     ("calls: [stripe]", "{stripe: {external: true}}"), ("from: eu/a", "{eu: {zones: [a]}}"),
     ("requirements: {latency: 200 ms}", "`latency: {p99: 200ms}`"),
-    ("publishes: {to: q}", "`NAME: {to: …}`"), ("publishes: [q]", "{EVENT: {to: q}}"),
+    ("publishes: {to: q}", "`NAME: {to: STORE}`"), ("publishes: [q]", "{EVENT: {to: q}}"),
     ("reads: 'a, b'", "[a, b]"), ("qps: 5/s", "`rate`?"),
     ("requirements: {consistency: strong}", "`linearizable`?"),
     ("every: '0 9 * * 1-5'", "`every: 1d`"), ("every: '*/7 * * * *'", "`every: 15m`"),
     ("writes: [q]", "`data: {NAME: {store: q}}`"), ("lock: q", "`holds`?"),
     ("offline: true", "`requirements: {on_partition: continue}`"),
-    ("steps: [{do: a, retries: 3}]", "move it to an operation"),
-    ("retries: {wait: 1s}", "backoff: none|constant|exponential"),
-    ("repairs: {a: 1}", "`repairs: [TEXT]`"), ("rate: 1/s, qps: 2/s", "remove it"),
-    ("rto: 1h", "`requirements: {rto: 1h}`"),
+    ("steps: [{do: a, retries: 3}]", "move it to `operations.NAME.retries`"),
+    ("retries: {sleep: 1s}", "accepts attempts, "),
+    ("repairs: {a: 1}", "`repairs: [TEXT]`"), ("rate: 1/s, qps: 2/s", "calls this `rate`"),
+    ("rto: 1h", "`requirements: {recovery_time: 1h}`"),
   ])
   func `the help shows the correct form`(field: String, line: String) {
     let helps = read(text("stores: {q: {}}", operation: field)).1.compactMap(\.help)

@@ -68,7 +68,7 @@ struct UnknownKeyTests {
     #expect(diagnostics.map(pointedAt) == ["timeuot", "xyzzy"])
     #expect(diagnostics[0].help?.hasPrefix("did you mean `timeout`? Time after which") == true)
     #expect(
-      diagnostics[1].help?.contains("a comment; an operation accepts service, reads, ") == true)
+      diagnostics[1].help?.contains("'dsdesign explain operations' lists the keys") == true)
   }
 
   @Test func `the help shows where to nest a misplaced key`() {

@@ -35,7 +35,8 @@ struct AnswerReader {
       if let pair = stated[parameter.name] {
         if let unmet {
           reader.report(
-            "`\(parameter.name)` applies only \(unmet)", at: pair.key.span, help: "remove it")
+            "`\(parameter.name)` applies only \(unmet)", at: pair.key.span,
+            help: "use the blueprint \(unmet), or turn this key into a comment")
         }
         reader.enter(parameter.name, at: pair.key.span)
         figures[parameter.name] = figure(pair.value, for: parameter) ?? parameter.unanswered

@@ -46,11 +46,16 @@ enum Aliases {
     valueAliases.filter { $0.value.contains(where: words.contains) }.keys.sorted()
   }
 
+  /// The keys and values that people often mean by a word.
+  static func synonyms(of text: String) -> [String] {
+    let word = kebabCased(text)
+    return near[word] ?? near[String(word.dropLast(word.hasSuffix("s") ? 1 : 0))] ?? []
+  }
+
   /// The candidate that `text` most likely refers to.
   static func closestMatch(by text: String, among candidates: [String]) -> String? {
     let word = kebabCased(text)
-    let usual = near[word] ?? near[String(word.dropLast(word.hasSuffix("s") ? 1 : 0))]
-    if let usual = usual?.first(where: candidates.contains) { return usual }
+    if let usual = synonyms(of: text).first(where: candidates.contains) { return usual }
     if advice[word] != nil { return nil }
     if let near = Spelling.nearest(to: text, among: candidates) { return near }
     let longer = candidates.filter { word.count >= 4 && kebabCased($0).hasPrefix(word) }
@@ -111,6 +116,7 @@ enum Aliases {
     "staleness": "freshness", "users": "devices clients customers", "linearizable": "strong",
     "saga-orchestration": "saga", "row-lock": "lock pessimistic",
     "before-ack": "on-write write-through",
+    "consumes": "trigger triggered-by listens-to", "every": "trigger",
     "derived_from": "source", "holds": "lock", "by": "field index order-by filter",
     "rows": "limit", "text": "search full-text", "location": "geo", "list": "range",
     "stream": "cdc event", "identity": "user pii profile account credential",
@@ -118,18 +124,25 @@ enum Aliases {
     "blob": "file image video", "money": "billing invoice wallet", "unique": "no-overlap",
   ])
 
+  /// A key with a prefix, such as `store.`, applies only in that kind of record.
   private static let advice: [String: String] = table([
     "for offline use, set `requirements: {on_partition: continue}` on the operation and `conflict: merge` on its data":
       "offline offline-first works-offline",
     "set the key on the published event: `publishes: {EVENT: {to: BROKER, key: NAME}}`":
       "key partition-key partition-by partitioned-by shard-key shard-by sharded-by ordering-key",
-    "remove it; every operation that consumes an event receives all of its messages":
+    "each operation with `consumes` is its own consumer group, so describe each group as one operation":
       "group consumer-group",
     "declare locks in their own section: `coordination: {NAME: {purpose: mutual-exclusion, store: STORE, lease: 15s}}`":
       "lock locks leader-election",
     "set it for the whole system: `constraints: {residency: [REGION]}`":
       "residency data-residency",
-    "for a broker, set it under `settings`, such as `retention.ms`; otherwise remove it":
+    "for a broker, set it under `settings`, such as `retention.ms`; for rows, set `data.NAME.expires_after`":
       "retention",
+    "the first entry of `replicas` is the leader, so list this location first there":
+      "store.primary store.leader store.master store.writer",
+    "list the location of each replica: `replicas: [REGION/a, REGION/b, REGION/c]`":
+      "store.replication-factor store.standby store.standbys store.read-replicas",
+    "to limit the wait for this service, set `call_timeout` on the operations that call it; for its failover, set `failover.timeout`":
+      "service.timeout",
   ]).mapValues { $0[0] }
 }

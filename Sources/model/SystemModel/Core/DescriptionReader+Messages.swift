@@ -87,13 +87,6 @@ extension DescriptionReader {
     }
   }
 
-  /// Returns help text that shows how to write a map whose values have these fields. Pass no fields
-  /// for scalar values.
-  func mapHelp(_ fields: [String]) -> String {
-    let shown = fields.prefix(2).map { "\($0): …" }.joined(separator: ", ")
-    return "write `\(key): {NAME: \(fields.isEmpty ? "…" : "{\(shown)}")}`"
-  }
-
   /// The span of a scalar, or the first line of a list or map.
   func firstLine(of node: YAMLNode) -> SourceSpan {
     if case .scalar = node.content { return node.span }

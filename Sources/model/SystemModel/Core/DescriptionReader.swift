@@ -54,12 +54,15 @@ public struct DescriptionReader: Sendable {
   /// Reports an error, unless it is a duplicate.
   package mutating func report(
     _ message: String, at span: SourceSpan, label: String? = nil, help: String? = nil,
-    notes: [Diagnostic.Note] = [], choices: (key: String, values: [String], nearest: String?)? = nil
+    notes: [Diagnostic.Note] = [],
+    choices: (key: String, values: [String], nearest: String?)? = nil,
+    strayKey: Diagnostic.StrayKey? = nil
   ) {
     guard shouldReport(message, at: span) else { return }
     var diagnostic = Diagnostic(
       message, at: SourceLocation(file: file, span: span), label: label, help: help, notes: notes)
     diagnostic.choices = choices
+    diagnostic.strayKey = strayKey
     diagnostics.append(diagnostic)
   }
 

@@ -83,7 +83,7 @@ extension NamedMap: FieldStorage where Value: Statable {
     guard let pairs = fields.isEmpty && !pair.value.isNull ? pair.value.pairs : pair.value.named
     else {
       reader.reportMismatch(
-        pair.value, wanted: "a map keyed by name", help: reader.mapHelp(fields.map(\.key)))
+        pair.value, wanted: "a map keyed by name", help: "write `\(reader.key): \(syntax.sample)`")
       return nil
     }
     guard reader.hasRoom(for: pairs.count, at: pair.key.span) else { return nil }

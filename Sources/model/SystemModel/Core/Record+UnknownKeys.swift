@@ -11,54 +11,29 @@ extension Record {
     _ key: String, _ pair: YAMLPair, in node: YAMLNode, by reader: inout DescriptionReader
   ) -> Int? {
     guard reader.shouldReport(key, at: pair.key.span) else { return nil }
-    func report(_ help: String) {
-      reader.report(
-        "unknown key `\(clipped(key))` in \(title)", at: pair.key.span,
-        label: "not a key of \(title)", help: help)
-    }
-    // A retry budget is a percentage. Any other budget is an amount of money.
-    if key.lowercased() == "budget", pair.value.scalarText?.hasSuffix("%") != true {
-      report("to limit the monthly cost, move it to `constraints.budget`")
-      return nil
-    }
-    let homes = fields.filter { field in
-      // A stray `name` is not meant for an idempotency key.
-      !field.isDerived && (key != "name" || field.key != "idempotency_key")
-        && field.syntax.records.contains { $0.index(sameAs: key) != nil }
-    }
-    if (1...2).contains(homes.count) {
-      let value = pair.value.scalarText.map(clipped) ?? "…"
-      let lines = homes.map { "`\($0.key): \($0.syntax.holding("{\(clipped(key)): \(value)}"))`" }
-      report("move it one level deeper: \(lines.joined(separator: " or "))")
-      if homes.count == 1, let home = homes[0].syntax.records.first,
-        let index = home.index(sameAs: key)
-      {
-        home.check(pair, as: index, by: &reader)
-      }
-      return nil
-    }
-    let free = schema.keys.filter { node[$0] == nil }
-    guard let index = Aliases.closestMatch(by: key, among: free).flatMap(schema.index) else {
-      let owners = Schema.records.filter { $0.index(sameAs: key) != nil }.map { $0.title }
-      let advice =
-        Aliases.advice(for: key)
-        ?? (owners.isEmpty
-          ? "remove it, or turn it into a comment"
-          : "remove it, or move it to \(owners.prefix(4).joined(separator: " or "))")
-      report("\(advice); \(overview)")
-      return nil
-    }
-    report("did you mean `\(fields[index].key)`? \(fields[index].doc)")
-    check(pair, as: index, by: &reader)
-    return index
+    let hint = KeyHints(key: key, pair: pair, record: Self.self, node: node, reader: reader.fresh())
+      .best
+    reader.report(
+      "unknown key `\(clipped(key))` in \(title)", at: pair.key.span,
+      label: "not a key of \(title)",
+      help: hint?.help
+        ?? "the format has no such key; to keep it as a note, start it with `x-`; \(overview)",
+      strayKey: .init(
+        key: key, value: pair.value.scalarText,
+        product: Self.self == Store.self ? node[anyCase: "product"]?.scalarText : nil,
+        isPlaced: hint != nil))
+    guard let meant = hint?.meant else { return nil }
+    meant.place.record.check(pair, as: meant.index, by: &reader)
+    return meant.place.path.isEmpty ? meant.index : nil
   }
 
-  /// Lists the valid keys for a message, with sample values if there are only a few.
+  /// Lists the valid keys for a message, or says where to find them if there are many.
   static var overview: String {
-    let written = fields.filter { !$0.isDerived }
-    let keys = written.map { written.count <= 9 ? "\($0.key): \($0.syntax.sample)" : $0.key }
-    return
-      "\(title) accepts \(written.count <= 9 ? "{\(commaSeparated(keys))}" : commaSeparated(keys))"
+    guard schema.keys.count > 10 else { return "\(title) accepts \(commaSeparated(schema.keys))" }
+    let path = RecordPlace.all.first { $0.record == Self.self }?.path.map(\.key) ?? []
+    let command =
+      path.isEmpty ? "man dsdesign-system" : "dsdesign explain \(path.joined(separator: "."))"
+    return "'\(command)' lists the keys of \(title)"
   }
 
   /// The index of the field with that key or alias, in any letter case.
@@ -68,7 +43,7 @@ extension Record {
   }
 
   /// Validates a value against the field at `index`.
-  private static func check(_ pair: YAMLPair, as index: Int, by reader: inout DescriptionReader) {
+  static func check(_ pair: YAMLPair, as index: Int, by reader: inout DescriptionReader) {
     var record = Self()
     reader.enter(fields[index].key, at: pair.key.span)
     schema.access.with(index) { $0.decode(pair, &record, &reader) }
@@ -82,14 +57,13 @@ package func isExtensionKey(_ key: String, isTopLevel: Bool = true) -> Bool {
 }
 
 extension Syntax {
-  /// A sample value, with placeholders in capitals.
+  /// A valid value, with placeholders in capitals.
   var sample: String {
     switch self {
     case .boolean: "true"
     case .integer, .number: "3"
     case .text: "TEXT"
-    case .words(let words):
-      (words.count > 8 ? words.prefix(2) + ["…"] : words).joined(separator: "|")
+    case .words(let words): words[0]
     case .quantity(.duration, _): "30s"
     case .quantity(.percentage, _): "90%"
     case .quantity(let kind, _): kind.example
@@ -100,20 +74,17 @@ extension Syntax {
       "[\(commaSeparated(Array(repeating: element.sample, count: count ?? 1)))]"
     case .map(let element): "{NAME: \(element.sample)}"
     case .percentiles: "{p99: 40ms}"
-    case .record(let record):
-      record.fields.first { !$0.isDerived }.map { "{\($0.key): \($0.syntax.sample)}" } ?? "{}"
+    case .record(let record): Self.sample(of: record.fields.filter { !$0.isDerived })
     case .settings: "{NAME: VALUE}"
     case .constant(let number): "\(number)"
     case .either(let choices): choices[0].sample
     }
   }
 
-  /// Wraps a sample record in this syntax's list or map, if any.
-  fileprivate func holding(_ record: String) -> String {
-    switch self {
-    case .list: "[\(record)]"
-    case .map: "{NAME: \(record)}"
-    default: record
-    }
+  /// A map with the required fields, or else with the first one.
+  private static func sample(of fields: [FieldDescriptor]) -> String {
+    let required = fields.filter(\.isRequired)
+    let shown = required.isEmpty ? Array(fields.prefix(1)) : required
+    return "{\(commaSeparated(shown.map { "\($0.key): \($0.syntax.sample)" }))}"
   }
 }

@@ -102,7 +102,7 @@ extension Record {
       {
         reader.report(
           "missing space after '\(key):'", at: reader.firstLine(of: node),
-          label: "parsed as a single string", help: "write `\(key): value`")
+          label: "parsed as a single string", help: "add a space after the colon")
         return nil
       }
       if let field = mainField, field.key != reader.key, (node.items != nil) == field.syntax.isList
@@ -110,9 +110,9 @@ extension Record {
         return readFields(node.placed(under: field.key, at: owner), by: &reader)
       }
       let form =
-        schema.index(of: reader.key) == nil
-        ? "write `\(reader.key): {\(schema.keys[0]): …}`"
-        : "give the entry a name first: `NAME: {\(reader.key): …}`"
+        schema.index(of: reader.key).map {
+          "give the entry a name first: `NAME: {\(reader.key): \(fields[$0].syntax.sample)}`"
+        } ?? "write `\(reader.key): \(Syntax.record(Self.self).sample)`"
       reader.reportMismatch(node, wanted: "a map", help: "\(form); \(overview)")
       return nil
     }

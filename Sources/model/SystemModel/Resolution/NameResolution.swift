@@ -80,8 +80,8 @@ struct NameResolution {
   private func declaration(_ reference: Reference) -> String {
     let name = clipped(reference.name)
     switch reference.target {
-    case .data: return "`data: {\(name): {store: …}}`"
-    case .store: return "`stores: {\(name): {product: …}}`"
+    case .data: return "`data: {\(name): {store: STORE}}`"
+    case .store: return "`stores: {\(name): {product: PRODUCT}}`"
     case .service, .component, .watched:
       return "`services: {\(name): {}}`, or `{\(name): {external: true}}` for a third-party service"
     case .region, .place:

@@ -59,7 +59,7 @@ struct OutcomeChecks {
     {
       reader.warn(
         "the step never runs, because the attempts are not limited", at: when.span,
-        help: "add `retries: {attempts: N}` to the operation")
+        help: "add `retries: {attempts: 3}` to the operation")
     }
   }
 }

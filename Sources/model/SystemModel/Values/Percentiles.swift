@@ -75,7 +75,7 @@ extension Percentiles: Statable {
   }
 
   /// The percentage of a key such as `p99.9`.
-  private static func percentile(_ key: String) -> Percentage? {
+  static func percentile(_ key: String) -> Percentage? {
     guard key.hasPrefix("p") || key.hasPrefix("P"),
       key.utf8.last.map({ $0 != UInt8(ascii: " ") }) == true,
       let percent = try? Percentage.parse("\(key.dropFirst())%"), percent.fraction > 0

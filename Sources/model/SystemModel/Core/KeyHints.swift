@@ -1,0 +1,134 @@
+import Diagnostics
+import YAMLDocument
+
+/// Finds where the format has the fact that an unknown key states.
+struct KeyHints {
+  struct Hint {
+    let help: String
+    /// The field against which to validate the value, if only one can be meant.
+    var meant: FieldPlace?
+  }
+
+  let key: String
+  let pair: YAMLPair
+  /// The kind of record that the key is written in, and its map.
+  let record: any Record.Type
+  let node: YAMLNode
+  /// A reader without diagnostics, for trying the value.
+  let reader: DescriptionReader
+
+  private var here: RecordPlace { RecordPlace(record: record) }
+
+  var best: Hint? {
+    if let hint = advice(for: "\(record.recordName).\(key)") ?? budget ?? percentile ?? nested {
+      return hint
+    }
+    let synonyms = Aliases.synonyms(of: key).compactMap { FieldPlace($0, in: here) }
+    if let hint = renamed(synonyms.filter(fits)) ?? advice(for: key) { return hint }
+    let elsewhere = RecordPlace.all.compactMap { FieldPlace(key, in: $0) }
+    if let hint = moved(elsewhere.filter(fits)) ?? renamed(similar) { return hint }
+    return renamed(synonyms) ?? moved(elsewhere)
+  }
+
+  private func advice(for key: String) -> Hint? { Aliases.advice(for: key).map { Hint(help: $0) } }
+
+  /// A retry budget is a percentage. Any other budget is an amount of money.
+  private var budget: Hint? {
+    guard key.lowercased() == "budget", pair.value.scalarText?.hasSuffix("%") != true else {
+      return nil
+    }
+    return Hint(help: "to limit the monthly cost, move it to `constraints.budget`")
+  }
+
+  private var percentile: Hint? {
+    guard Percentiles.percentile(key) != nil else { return nil }
+    let homes = ([here] + here.children).lazy.flatMap { place in
+      ["latency", "rtt", "read"].compactMap { FieldPlace($0, in: place) }
+    }.filter {
+      $0.field.syntax.choices.contains { if case .percentiles = $0 { true } else { false } }
+    }
+    guard let home = homes.first else { return Hint(help: "move it to `requirements.latency`") }
+    return Hint(
+      help: "move it to `\(home.text)`"
+        + (snippet(home, value.map { "{\(key): \($0)}" }).map { ": \($0)" } ?? ""))
+  }
+
+  private var nested: Hint? {
+    // A stray `name` is not meant for an idempotency key.
+    let all = here.children.filter { key != "name" || $0.path[0].key != "idempotency_key" }
+      .compactMap { FieldPlace(key, in: $0) }
+    guard (1...2).contains(all.count) else { return nil }
+    let homes = all.contains(where: fits) ? all.filter(fits) : all
+    let forms = homes.map { snippet($0, value) ?? "`\($0.text)`" }
+    return Hint(
+      help: "move it one level deeper: \(forms.joined(separator: " or "))",
+      meant: homes.count == 1 ? homes[0] : nil)
+  }
+
+  private var similar: [FieldPlace] {
+    let free = record.fields.filter { !$0.isDerived && node[$0.key] == nil }.map(\.key)
+    let match = Aliases.closestMatch(by: key, among: free).flatMap { FieldPlace($0, in: here) }
+    return [match].compactMap(\.self).filter(fits)
+  }
+
+  private func renamed(_ homes: [FieldPlace]) -> Hint? {
+    guard let home = homes.first(where: { node[$0.field.key] == nil }) else {
+      return homes.first.map {
+        Hint(help: "the format calls this `\($0.field.key)`; combine the two there")
+      }
+    }
+    return Hint(help: "did you mean `\(home.field.key)`? \(home.field.doc)", meant: home)
+  }
+
+  /// Prefers the places in the same section of the spec.
+  private func moved(_ homes: [FieldPlace]) -> Hint? {
+    let section = RecordPlace.all.first { $0.record == record }?.path.first?.key
+    let near = homes.filter { $0.place.path.first?.key == section }
+    let paths = (near.isEmpty ? homes : near).prefix(3).map {
+      $0.place.path.isEmpty ? "the top level" : "`\($0.text)`"
+    }
+    return paths.isEmpty ? nil : Hint(help: "move it to \(paths.joined(separator: " or "))")
+  }
+
+  // MARK: Values
+
+  /// The value as YAML, if it is short and has no keys of its own.
+  private var value: String? {
+    guard !pair.value.isNull,
+      (pair.value.items ?? [pair.value]).allSatisfy({ $0.scalarText != nil })
+    else { return nil }
+    let text = YAMLText.flow(YAMLValue(pair.value))
+    return clipped(text) == text && !text.contains("`") ? text : nil
+  }
+
+  /// Returns `nil` unless the snippet is valid as it stands.
+  private func snippet(_ home: FieldPlace, _ value: String?) -> String? {
+    guard let text = value.map(home.snippet) else { return nil }
+    let file = SourceFile(name: "", text: text)
+    guard let pair = YAMLComposer.compose(file).root?.pairs?.first,
+      let index = pair.key.scalarText.flatMap({ record.index(sameAs: $0) })
+    else { return nil }
+    var trial = DescriptionReader(of: file)
+    record.check(pair, as: index, by: &trial)
+    return trial.diagnostics.isEmpty ? "`\(text)`" : nil
+  }
+
+  /// Whether a field takes the value, apart from a missing unit, a misspelled word or errors further in.
+  private func fits(_ home: FieldPlace) -> Bool {
+    let isNumber = pair.value.scalarText.flatMap { Double($0) } != nil
+    let hasShape = home.field.syntax.choices.contains { syntax in
+      switch syntax {
+      case .list, .map: pair.value.scalarText == nil
+      case .record, .percentiles, .settings: pair.value.pairs != nil
+      case .quantity: isNumber
+      default: false
+      }
+    }
+    guard !hasShape, pair.value.scalarText != nil else { return hasShape }
+    var trial = reader
+    home.place.record.check(pair, as: home.index, by: &trial)
+    // A number is valid as a name, but is hardly meant as one.
+    return trial.diagnostics.allSatisfy { $0.severity != .error || $0.choices?.nearest != nil }
+      && !(isNumber && !trial.references.isEmpty)
+  }
+}
