@@ -71,6 +71,7 @@ public struct Session: Sendable {
     return AnalysisResult(
       analysis: analysis,
       warnings: warnings + SettingCheck.diagnostics(spec, in: file, knowledge: knowledge)
+        + GuaranteeCheck.diagnostics(spec, in: file, knowledge: knowledge)
         + AcceptedRiskCheck.diagnostics(analysis) + analysis.commentWarnings
         + RetiredRewrites.warnings(in: knowledge))
   }
@@ -80,12 +81,12 @@ public struct Session: Sendable {
   /// - Throws: Errors in the additional knowledge.
   public func validate(_ sources: [SourceFile]) throws(DiagnosticError) -> Validation {
     let file = try joined(sources)
-    var (draft, problems) = SystemDescription.readDraft(file, uses: .expanding(blueprints))
-    problems = ChoiceMeanings.added(to: problems)
+    var (draft, problems) = readDraft(file)
     guard let spec = draft.take() else { return Validation(spec: nil, diagnostics: problems) }
     let isValid = !problems.contains { $0.severity == .error }
     let knowledge = try knowledge(products: spec.productNames)
     problems += SettingCheck.diagnostics(spec, in: file, knowledge: knowledge)
+    if isValid { problems += GuaranteeCheck.diagnostics(spec, in: file, knowledge: knowledge) }
     if isValid, !spec.acceptedRisks.isEmpty {
       problems += AcceptedRiskCheck.diagnostics(
         Analyzer(knowledge: knowledge).analyze(spec, in: file))
@@ -166,9 +167,22 @@ public struct Session: Sendable {
 
   private func read(_ file: SourceFile) throws(DiagnosticError) -> (SystemDescription, [Diagnostic])
   {
-    let (spec, diagnostics) = SystemDescription.read(file, uses: .expanding(blueprints))
-    guard let spec else { throw DiagnosticError(ChoiceMeanings.added(to: diagnostics)) }
+    let (spec, diagnostics) = readDraft(file)
+    guard let spec, !diagnostics.contains(where: { $0.severity == .error }) else {
+      throw DiagnosticError(diagnostics)
+    }
     return (spec, diagnostics)
+  }
+
+  /// Reads as much of a spec as possible, and adds the help that needs more than the format.
+  private func readDraft(_ file: SourceFile) -> (SystemDescription?, [Diagnostic]) {
+    var (draft, problems) = SystemDescription.readDraft(file, uses: .expanding(blueprints))
+    if let draft, problems.contains(where: { $0.strayKey != nil }),
+      let knowledge = try? knowledge(products: draft.productNames)
+    {
+      problems = problems.map(MisplacedSettings(spec: draft, knowledge: knowledge).explaining)
+    }
+    return (draft, ChoiceMeanings.added(to: problems))
   }
 }
 

@@ -138,26 +138,10 @@ struct ProductStage: @unchecked Sendable {
     }
   }
 
-  private func statedGuarantees(_ store: StoreNode) -> ProvidedFacts {
-    var provided = ProvidedFacts()
-    guard let stated = store.value.guarantees?.value else { return provided }
-    func set(_ fact: ProvidedFact, _ value: String?) { if let value { provided[fact] = value } }
-    set(.reads, stated.reads?.value.rawValue)
-    set(.writes, stated.writes?.value.rawValue)
-    set(.isolation, stated.isolation?.value.rawValue)
-    set(.replication, stated.replication?.value.rawValue)
-    set(.flush, stated.flush?.value.rawValue)
-    set(.failsOver, stated.failsOver?.value.rawValue)
-    set(.minorityReads, stated.localReads.map { $0.value ? "stale" : "refuse" })
-    set(.writeQuorum, stated.quorum?.write.map { "\($0.value)" })
-    set(.readQuorum, stated.quorum?.read.map { "\($0.value)" })
-    set(.copies, stated.quorum?.replicas.map { "\($0.value)" })
-    return provided
-  }
-
   func applyGuarantees(_ store: StoreNode) {
-    guard store.value.guarantees?.value != nil else { return }
-    let stated = statedGuarantees(store)
+    guard let guarantees = store.value.guarantees?.value else { return }
+    var stated = ProvidedFacts()
+    for entry in guarantees.facts { stated[entry.fact] = entry.stated.value }
     // Infer `loses_acknowledged` if it is unknown or if the declared replication or flush policy
     // differs from the profile. A guarantee that only repeats the profile changes nothing else.
     let differs = [ProvidedFact.replication, .flush].contains { fact in
