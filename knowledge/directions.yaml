@@ -241,17 +241,23 @@ directions:
     rules: [one-observer-promotes, observers-fall-with-a-copy, two-observers-cannot-agree]
     do: have a majority of independent observers decide
     why: One observer cannot tell a broken link from a failed node
-    drill: cut only the link between % and the node that it watches
+    drill: cut only the link between % and its failure detector
   - topic: detection
     rules: [detection-below-round-trips, election-timeout-below-round-trips]
     categories: [failover-too-aggressive]
     do: suspect a failure less eagerly
     why: A pause or a short partition looks like a failure
-    drill: pause the node behind % briefly, and check that nothing fails over
+    drill: pause a node of % briefly, and check that nothing fails over
   - topic: detection
     categories: [gray-failure-blind]
     do: check health from the side of the clients
     why: A stalled node can still answer a shallow check
+  - topic: detection
+    categories: [recovery-time-infeasible]
+    for: failure_detection
+    do: detect a failure and recover sooner
+    why: Detection and takeover both count toward the recovery time
+    drill: stop an instance of % without warning, and time the recovery
   - topic: detection
     categories: [recovery-time-infeasible]
     do: detect a failure and recover sooner

@@ -193,6 +193,10 @@
   when:
     - operation.retries.attempts > 2
     - operation.calls.exists(s, size(s.operations) > 0 && s.operations.all(o, o.retries.attempts > 2))
+  harm:
+    - if: size(retrying_callees[0].operations[0].calls) > 0
+      say: Retries from {operation.name} can prolong an outage of {names(retrying_callees[0].operations[0].calls)}.
+    - say: Retries from {operation.name} can prolong an outage of {retrying_callees[0].name} and its stores.
   message:
     - if: is_exact
       say: >-

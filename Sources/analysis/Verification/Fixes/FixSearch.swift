@@ -2,6 +2,8 @@ import Diagnostics
 import Knowledge
 import Parallel
 import SystemModel
+import SystemGraph
+import TextFormatting
 
 /// Edits to the spec under which a finding has no counterexample and no check gets worse.
 package struct VerifiedFix: Sendable {
@@ -14,8 +16,17 @@ package struct VerifiedFix: Sendable {
   /// The number of states explored to confirm that the check passes.
   package let states: Int
 
-  /// The steps as imperative sentences.
-  package var steps: [String] { parts.map(\.summary) }
+  /// The steps as imperative sentences. The same step for several operations is one sentence.
+  package var steps: [String] {
+    parts.groups(by: \.summary).map { alike in
+      let paths = alike.flatMap(\.edits).map(\.keys).filter {
+        $0.count > 1 && $0[0] == "operations"
+      }
+      let operations = unique(paths.map { code($0[1]) })
+      guard alike.count > 1, operations.count > 1 else { return alike[0].summary }
+      return "In \(English.list(operations)), \(English.lowercasingFirst(alike[0].summary))"
+    }
+  }
   package var edits: [SpecEdit] { parts.flatMap(\.edits) }
   package var summary: String { steps.joined(separator: " ") }
   var isPatch: Bool { parts.allSatisfy(\.isPatch) }

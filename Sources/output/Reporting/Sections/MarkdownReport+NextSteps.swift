@@ -112,11 +112,19 @@ extension MarkdownReport {
 
   // MARK: Drill
 
+  /// What a step's drill disturbs. For a failure detector, that is the component that it watches.
+  private func drilled(in step: PresentedFinding) -> String {
+    let subject = step.first.subject
+    let detector =
+      subject.kind == .failureDetection ? analysis.description.failureDetection[subject.name] : nil
+    return detector?.value.watches?.value.text ?? step.culprits[0]
+  }
+
   /// The exercises for the first steps, or else for the largest failure that must be survived.
   private var drill: String? {
     let own = steps.filter { $0.severity >= .medium }.compactMap {
       step -> (text: String, subject: String)? in
-      analysis.direction(of: step.first)?.drill.map { ($0, step.culprits[0]) }
+      analysis.direction(of: step.first)?.drill.map { ($0, drilled(in: step)) }
     }.groups(by: \.text).prefix(limit(1)).map {
       $0[0].text.replacing("%", with: MarkdownText.code($0[0].subject))
     }
