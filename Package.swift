@@ -106,6 +106,7 @@ let testTargets: [Target] = [
   folder(
     "Tests/support",
     module("TestScale"),
+    module("SchemaChecking", ["JSONDocument"]),
     tests("Diagnostics", ["TextFormatting"]),
     tests("Parallel"),
     tests("YAMLDocument"),
@@ -124,7 +125,8 @@ let testTargets: [Target] = [
     tests("Simulation", ["SimulationHarness"]),
     tests("Benchmarks")),
   folder(
-    "Tests/model", tests("SystemModel"), tests("Knowledge"), tests("Deployments"),
+    "Tests/model", tests("SystemModel", ["SchemaChecking"]), tests("Knowledge"),
+    tests("Deployments"),
     tests("ProtocolModel")),
   folder(
     "Tests/analysis",
@@ -141,7 +143,7 @@ let testTargets: [Target] = [
   folder(
     "Tests/interfaces",
     executable("fuzz", ["DSDesignKit"], in: "Fuzz"),
-    tests("DSDesignKit"),
+    tests("DSDesignKit", ["SchemaChecking"]),
     tests("Coherence", of: "DSDesignKit", ["GeneratedSpecs"]),
     tests("Command", of: "dsdesign")),
 ].flatMap { $0 }

@@ -66,6 +66,13 @@ public struct AnalysisResult: Sendable {
       report.evidence = EvidenceSource(report).evidence(
         options, withCounterexamples: format == .json)
     }
+    return try pieces(of: report, format, options: options, triage: triage)
+  }
+
+  /// Renders a report that already has the target and the evidence that its format shows.
+  func pieces(of report: Report, _ format: ReportFormat, options: ReportOptions, triage: Triage)
+    throws -> any Sequence<String>
+  {
     let paths = RepositoryPaths(options.repositoryPaths)
     switch format {
     case .json:

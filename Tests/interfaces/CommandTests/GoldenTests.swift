@@ -25,7 +25,7 @@ import TestScale
     let outcome = try Tool.run(
       "analyze", "templates/systems/\(starter).yaml", "--format", "json", "--today", "2026-01-01")
     #expect(outcome.code == 0, "\(outcome.errors)")
-    // One report is recorded in full. `JSONReportTests` validates all of them against the schema.
+    // One report is recorded in full. `StarterOutputTests` validates all of them against the schema.
     if starter == "order-platform" {
       try expectGolden(outcome.output, "analyze/\(starter).json")
     } else {

@@ -1,5 +1,6 @@
 import Diagnostics
 import JSONDocument
+import SchemaChecking
 import SystemModel
 import Testing
 import YAMLDocument

@@ -1,14 +1,14 @@
 import Foundation
 import JSONDocument
 
-/// Validates values against the subset of JSON Schema that our schema uses.
-struct SchemaChecker {
+/// Validates values against the subset of JSON Schema that our schemas use.
+package struct SchemaChecker {
   let root: JSONValue
 
-  init(_ root: JSONValue) { self.root = root }
+  package init(_ root: JSONValue) { self.root = root }
 
   /// The violations in a value, each as a path and the violated keyword.
-  func problems(of value: JSONValue) -> [String] { problems(of: value, root, at: "") }
+  package func problems(of value: JSONValue) -> [String] { problems(of: value, root, at: "") }
 
   private func problems(of value: JSONValue, _ schema: JSONValue, at path: String) -> [String] {
     guard case .object(let keywords) = schema else { return ["\(path): no schema"] }
@@ -74,7 +74,7 @@ struct SchemaChecker {
       }
     case ("additionalProperties", _, .object(let object)):
       let others = object.members.filter { !isKnown($0.key, in: schema) }
-      if demand == .bool(false) { return unless(others.isEmpty) }
+      if demand == .bool(false) { return others.map { "\(path).\($0.key): \(keyword)" } }
       return others.flatMap { problems(of: $0.value, demand, at: "\(path).\($0.key)") }
     case ("pattern", _, _), ("minLength", _, _), ("items", _, _), ("minItems", _, _),
       ("maxItems", _, _), ("minProperties", _, _), ("required", _, _), ("properties", _, _),
@@ -88,7 +88,8 @@ struct SchemaChecker {
   private func has(_ value: JSONValue, _ type: JSONValue) -> Bool {
     switch (value, type) {
     case (.null, "null"), (.bool, "boolean"), (.string, "string"), (.array, "array"),
-      (.object, "object"), (.int, "integer"), (.int, "number"), (.double, "number"):
+      (.object, "object"), (.int, "integer"), (.int, "number"), (.uint, "integer"),
+      (.uint, "number"), (.double, "number"):
       true
     default: false
     }
