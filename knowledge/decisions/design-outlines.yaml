@@ -190,7 +190,7 @@
         - {if: repeats, say: "Call $callee outside any transaction, with a timeout of $timeout."}
         - &record-outcome In one transaction, record the outcome unless the row already has one, and finish or release the rest.
         - >-
-          A timeout, throttling or an outage is not a rejection. Every $interval, a job repeats steps 2 and 3 for the
+          A timeout, throttling or an outage is not a rejection. Every $interval, a job calls again and records the outcome for the
           attempts that have been open for $age, with exponential backoff and jitter.
       rules:
         - if: [window, lookup]
@@ -204,18 +204,18 @@
         - {if: [pause, keyed], say: "A process that resumes after a pause of $pause only repeats the same call."}
         - &webhooks
           if: webhooks
-          say: If the outcome arrives through $webhooks, an accepted call is not yet a success, and the webhook can come before step 3.
+          say: If the outcome arrives through $webhooks, an accepted call is not yet a success, and the webhook can come before the response.
         - &too-slow
           if: [slow, request]
           say: >-
-            Waiting for $slow misses the latency target of $target. To meet it, respond with "pending" after step 1, and
+            Waiting for $slow misses the latency target of $target. To meet it, respond with "pending" after the first commit, and
             leave the call to the job.
         - *tested
         - *rivals
         - *events
         - *no-two-phase
       decide:
-        - &phases {if: writes, say: "Which writes to $writes belong in step 1, which in step 3, and what a rejection undoes."}
+        - &phases {if: writes, say: "Which writes to $writes come before the call, which after it, and what a rejection undoes."}
         - &late-success
           if: rivals
           say: What happens if the call succeeds after $shared changed, such as by a cancellation or an expiry.
@@ -228,7 +228,7 @@
           if: polled
           say: >-
             Whether a row of $polled stands for one call or recurs. If it stands for one, its own columns can replace
-            $table. If it recurs, set its next due time in step 1.
+            $table. If it recurs, set its next due time before the call.
         - {if: unlimited, say: When to give up. Set `retries.max_elapsed`.}
       confirm: [*assumed-window]
     at-most-once-send:
@@ -336,8 +336,8 @@
           $identity.
         - Make the writes in each other store together with that ID, so that a repeat changes nothing.
         - >-
-          Close the row. Every $interval, a job repeats step 2 for the rows that have been open for $age. If another store
-          refuses its writes, the job undoes those of step 1.
+          Close the row. Every $interval, a job repeats the other stores' writes for the rows that have been open for $age. If another store
+          refuses its writes, the job undoes those in the first store.
       rules: [Others can see the first store's change before the rest., *events]
       decide: ["Which of $stores commits first, and what undoes its writes. It should be the one that can refuse the request."]
 

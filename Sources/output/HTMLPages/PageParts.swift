@@ -98,7 +98,8 @@ package struct PageParts {
       guard report.hasSpec else { continue }
       figures[tag.excerpt] = SourceExcerpt.html(finding.places.map(\.location))
     }
-    let brief = FindingPresenter(report, isBrief: true).all()
+    // The page of a proposal has no findings to link to.
+    let brief = report.isProposal ? [] : FindingPresenter(report, isBrief: true).all()
     figures[Review.overview] = FindingsOverview(findings: brief, hasIDs: hasIDs).html
     let filter = FilterControls(
       severities: Severity.allCases.reversed().filter { severity in
