@@ -28,6 +28,8 @@ parameters:
     with: acts_on
   partitions: {asks: "How many independent things each need their own active process?", type: count, example: 64, need: true}
 figures:
+  # The name of the use, also inside a section that has a `name` of its own.
+  use_name: name
   pause: time(otherwise(system.pause, 30.0))
   poll: time(about(takeover / 4.0))
   lease: time(takeover - poll)

@@ -2,6 +2,7 @@
 #   work        the table, and `job`, the noun for one row
 #   callees     the services. With several, a row's `kind` is the position of its service.
 #   call_rate   the rows per second at peak
+# A row's `key` is its reference at the callee, which other uses can share, so it must include the name of the use.
 # It defines the procedure `on-WORK-finished`, which runs in the transaction that records :result, and the partial
 # `one-job`, whose moves leave exactly one due row. The figures of the first group are its options.
 figures:
