@@ -1,5 +1,5 @@
 # What gives a use its work. The blueprint names its entry point in `entry`: a procedure that runs inside the caller's
-# transaction, with :key, :event, :subject, :owner, :at, :amount and :payload.
+# transaction, with :key, :event, :subject, :owner, :at, :amount and :payload. It starts with the partial `in-transaction`.
 # With `rechecks`, it can ask the view `wanted`.
 parameters:
   after:
