@@ -35,7 +35,7 @@ figures:
   lease: time(takeover - poll)
   renewal: time(about(lease / 3.0))
   stop_after: time(about(0.8 * lease))
-  # A frozen leader keeps its lock for one statement and one idle timeout at most, which must fit into the lease.
+  # A frozen leader keeps its lock for one statement and one idle or TCP timeout at most, which must fit into the lease.
   transaction_wait: time(min(5.0, renewal))
   timeout_ms: number(floor(1000.0 * transaction_wait))
   lease_count: otherwise(partitions, 1.0)
