@@ -33,6 +33,7 @@ figures:
   is_ordered: in_order
   rechecks: recheck
   skips: recheck
+  can_withdraw: recheck
 checks:
   - if: recheck && source != null && source.events.exists(e, e.current == null)
     at: recheck

@@ -56,6 +56,7 @@ figures:
   call_rate: rate(peak * step_count)
   calls_daily: daily * step_count
   skips: undo_after != null || can_cancel
+  can_withdraw: can_cancel
   rows_written: 4.0 * step_count
   described: >-
     steps.map(s, {'do': s.do, 'service': s.by.name, 'undo': s.position < pivot ? s.undo : null,
@@ -67,6 +68,8 @@ figures:
     + undoable.filter(s, s.position < pivot).map(s, {'goal': s.undo, 'run': s.position + 2.0, 'is_step': false, 'gets_stuck': true, 'is_last': false,
       'earlier': steps.filter(e, e.position <= s.position + 1.0).map(e, {'run': e.position, 'is_rejected': e.position > s.position})})
   repairs: paths.filter(p, p.gets_stuck)
+  # The steps that a cancellation stops even after a claim.
+  withdrawals: paths.filter(p, can_cancel && !p.gets_stuck && routes.exists(r, r.kind == p.goal && r.lookup))
   past_escalation: time(otherwise(escalate_after, 0.0) + 1.0)
   test_outage: time(max(past_window, past_escalation))
   row_size: 300.0 * (1.0 + step_count)

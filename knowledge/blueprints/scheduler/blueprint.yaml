@@ -57,6 +57,7 @@ figures:
   drops: after_pause == 'drop'
   has_own_skips: drops || !recurs
   skips: has_own_skips || rechecks
+  can_withdraw: drops
   # Whether callers choose the keys, and whether each request has its own rule.
   has_keys: source == null || has_callers
   takes_rule: recurs && source == null

@@ -46,6 +46,7 @@ figures:
   job: "'processing job'"
   has_fallback: processes && fallback != null
   skips: "true"
+  can_withdraw: "true"
   is_public: audience == 'public'
   is_large: file_size >= 100000000.0
   objects_stored: bytes(about(daily * sized_for / 86400.0 * file_size))

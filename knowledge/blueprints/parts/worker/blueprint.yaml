@@ -18,6 +18,8 @@ figures:
   # Whether the blueprint has the views `unwanted_WORK` and `deferred_WORK`, which list IDs.
   skips: "false"
   defers: "false"
+  # Whether it has the partial `withdraw`, whose moves make the row of `one-job` unwanted.
+  can_withdraw: "false"
   # Whether the work is the user's own code, which can renew its lease.
   is_local: "false"
   longest_backoff: time(300.0)
@@ -55,6 +57,10 @@ figures:
   lease: "tidy(is_local ? 60.0 : 2.0 * call_timeout + (waits_for_quiet ? pause + late_effect : max(10.0, 30.0 - 2.0 * call_timeout)))"
   can_expire: give_up != null || most_attempts != null && may_repeat
   can_stop: skips || give_up != null || most_attempts != null
+  # With keys, a retry does not wait for an earlier call to arrive, but stopping the row must.
+  waits_to_stop: can_stop && is_careful && !may_drop && !waits_for_quiet && routes.exists(r, r.lookup)
+  stop_wait: tidy(past_lease + quiet)
+  relies_on_quiet: waits_for_quiet || waits_to_stop
 
   quota: rate(smallest(callees.map(c, c.quota)))
   paced_service: callees.filter(c, c.quota == quota)[0].name
@@ -93,6 +99,7 @@ figures:
   past_callback: time(max(past_backoff, completes_within) + 1.0)
   past_window: time(largest(routes.map(r, r.window)) + past_backoff)
   past_quiet: time(lease + quiet + 1.0)
+  past_stop_wait: time(stop_wait + 1.0)
   past_give_up: time(otherwise(give_up, 0.0) + 1.0)
   # The attempts that a script spends, if a limit ends the row.
   test_attempts: >-
@@ -101,4 +108,5 @@ figures:
   # No job runs during a wait up to this long.
   test_outage: time(max(past_window, past_give_up))
   test_pause: "time(waits_for_quiet ? pause : min(past_lease + pause, quiet))"
+  tests_withdrawal: can_withdraw && is_careful && !may_drop && route.lookup
   stalls_past_lease: test_pause > past_lease
