@@ -45,6 +45,8 @@ figures:
   sold: "'orders'"
   attempt_time: time(min(pay_within, 600.0))
   handles_reversals: reversals
+  skips: reversals
+  can_withdraw: reversals
   payments_stored: bytes(about(max(1000000.0, 400.0 * daily * sized_for / 86400.0)))
   payment_rate: peak
   call_rate: rate(peak / 20.0)
@@ -57,4 +59,4 @@ events:
     current: SELECT id, CAST(NULL AS timestamptz) FROM orders WHERE status = 'paid'
   refunded: {means: "Money for a paid order has gone back. The amount is negative. With chargebacks, the total can exceed the price.", by: refund, share: "0.05"}
   returned: {means: Money that came too late for its order has gone back., by: refund, share: "0.001"}
-  refund-failed: {means: "A refund was rejected, or its result is unknown.", by: refund, share: "0.001"}
+  refund-failed: {means: "A refund was rejected or no longer fits after a reversal, or its result is unknown.", by: refund, share: "0.001"}
