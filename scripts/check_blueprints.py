@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the protocols of the blueprints' examples on PostgreSQL.
+"""Runs the protocols of the blueprints' examples, and of the variants in Tests/Fixtures/blueprints, on PostgreSQL.
 
 Usage: check_blueprints.py DSDESIGN scripts|search|mutate [--postgres DIR] [BLUEPRINT ...]
 
@@ -72,8 +72,8 @@ def problems(example: Path) -> list[str]:
 
 
 def main() -> int:
-    folder = Path("knowledge/blueprints")
-    examples = sorted(path for name in NAMES or ["*"] for path in folder.glob(f"{name}/examples/*"))
+    patterns = ["knowledge/blueprints/{}/examples/*", "Tests/Fixtures/blueprints/{}/variants/*"]
+    examples = sorted(path for name in NAMES or ["*"] for each in patterns for path in Path().glob(each.format(name)))
     try:
         # A search uses every core, but scripts use one.
         with ThreadPoolExecutor(2 if MODE == "scripts" else 1) as pool:

@@ -36,6 +36,7 @@ from typing import Any
 
 BLUEPRINTS = Path("knowledge/blueprints")
 NOBODY = 65534
+DEFAULT_PORT = 5432
 GROWTH = 3
 # The planner rightly scans a smaller table, even if it has an index.
 LARGE_TABLE = 5000
@@ -96,10 +97,11 @@ class Database:
     socket: str
     name: str = "postgres"
     search_path: str = "public"
+    port: int = DEFAULT_PORT
 
     def run(self, sql: str) -> str:
         command = [str(self.programs / "psql"), "-XqAt", "-h", self.socket, "-U", "postgres", "-d", self.name]
-        command += ["-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse"]
+        command += ["-p", str(self.port), "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse"]
         script = f"SET search_path TO {self.search_path};\n{sql}"
         done = subprocess.run(command, input=script, env={}, text=True, capture_output=True, check=False)
         if done.returncode:
@@ -118,7 +120,8 @@ def installation() -> Path | None:
 
 
 @contextlib.contextmanager
-def temporary_server(programs: Path) -> Iterator[Database]:
+def temporary_server(programs: Path, port: int | None = None) -> Iterator[Database]:
+    """Starts a server on a Unix socket. With a port, it also listens on the loopback interface."""
     with tempfile.TemporaryDirectory(prefix="dsdesign-plans-") as folder:
         options: dict[str, Any] = {"cwd": folder, "env": {}, "stdout": subprocess.DEVNULL}
         if os.geteuid() == 0:
@@ -127,6 +130,8 @@ def temporary_server(programs: Path) -> Iterator[Database]:
         initdb = [str(programs / "initdb"), "-N", "-A", "trust", "-U", "postgres", "-E", "UTF8", "--no-locale", "data"]
         subprocess.run(initdb, check=True, **options)
         command = [str(programs / "postgres"), "-D", "data", "-k", folder, *(f"--{each}" for each in SETTINGS)]
+        if port:
+            command += ["-h", "127.0.0.1", "-p", str(port)]
         log = Path(folder, "log")
         with log.open("w") as file, subprocess.Popen(command, stderr=file, **options) as server:
             try:
@@ -134,7 +139,7 @@ def temporary_server(programs: Path) -> Iterator[Database]:
                     if server.poll() is not None:
                         sys.exit(f"plans: PostgreSQL did not start: {log.read_text()}")
                     time.sleep(0.05)
-                yield Database(programs, folder)
+                yield Database(programs, folder, port=port or DEFAULT_PORT)
             finally:
                 server.send_signal(signal.SIGQUIT)
 

@@ -69,6 +69,7 @@ integration)
   stage "protocol tester" swift_tests --filter "$database_tests"
   stage protocols scripts/check_protocols.py "$dsdesign"
   stage "blueprint scripts" scripts/check_blueprints.py "$dsdesign" scripts
+  stage "printed blueprints" scripts/check_printed_sql.py "$dsdesign"
   stage "real servers" run_lab lab --short
   stage "model checker and real databases" run_lab lab.races --short
   stage "generated SQL" run_lab lab.workflows --short
