@@ -182,6 +182,7 @@ public struct Session: Sendable {
     {
       problems = problems.map(MisplacedSettings(spec: draft, knowledge: knowledge).explaining)
     }
+    problems += draft.map(blueprints.warnings) ?? []
     return (draft, ChoiceMeanings.added(to: problems))
   }
 }

@@ -6,7 +6,7 @@ import Testing
   private static let folder = Tool.root.appending(path: "knowledge/blueprints")
   private static let names =
     ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? [])
-    .filter { $0 != "parts" }.sorted()
+    .filter { !$0.hasPrefix("parts") }.sorted()
   private static let examples = names.flatMap { name in
     ((try? FileManager.default.contentsOfDirectory(
       atPath: folder.appending(path: "\(name)/examples").path)) ?? [])
@@ -153,7 +153,7 @@ import Testing
 
   @Test func `every blueprint says when not to build it`() throws {
     for name in try FileManager.default.contentsOfDirectory(atPath: Self.folder.path)
-    where name != "parts" {
+    where !name.hasPrefix("parts") {
       #expect(
         try Tool.run("explain", "blueprint:\(name)").output.contains("When not to build it"),
         "\(name)")

@@ -11,6 +11,7 @@ does_not_fit:
   - Keeping a tenant available while its own region is down
   - Moving a tenant to another region, and records that tenants in two regions share
 outlines: [saga]
+parts_version: 3
 includes: {volume: "true"}
 parameters:
   data:

@@ -10,6 +10,7 @@ does_not_fit:
   - Devices that sync directly with each other
   - A limit that must hold while devices are offline, unless each gets its own share
 outlines: [keyed-call]
+parts_version: 3
 includes: {volume: "true", outbox: "true"}
 parameters:
   records:

@@ -1,5 +1,6 @@
 # One payment for each thing that is sold, with its refunds. It needs the part `worker`. The blueprint sets `sold` to its
 # table and `attempt_time` to the time that a customer has to pay, and defines the view `payable (id, price, currency)` and the procedure `on-paid`, which sets :accepted.
+parts_version: 3
 parameters:
   provider_delay:
     asks: "How long after a timeout can the provider still carry out a request?"
