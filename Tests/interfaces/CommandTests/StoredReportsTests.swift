@@ -10,6 +10,8 @@ import Testing
     let report: String
     /// Optional fields that the comparison must reach, so that it cannot pass vacuously.
     let covers: Set<String>
+    /// The findings whose fixes have been withdrawn, as `rule subject`.
+    var withdrawnFixes: Set<String> = []
 
     var testDescription: String { report }
   }
@@ -30,14 +32,24 @@ import Testing
       covers: [recommended, harm, trace, reason]),
     StoredReport(
       spec: "project/system.yaml", report: "project/baseline.json",
-      covers: [recommended, harm, trace, reason]),
+      covers: [recommended, harm, trace, reason],
+      withdrawnFixes: [
+        "lease-shorter-than-a-pause shipping-scheduler", "lock-without-fencing shipping-scheduler",
+      ]),
     StoredReport(
       spec: "ee7e495f/system.yaml", report: "ee7e495f/baseline.json",
-      covers: [recommended, harm, trace, reason]),
+      covers: [recommended, harm, trace, reason],
+      withdrawnFixes: [
+        "uniqueness-does-not-merge handle", "invariant-needs-one-decision claim-handle",
+        "configuration-takes-effect-unchecked ranking-settings",
+      ]),
     StoredReport(
       spec: "4594b5ab/system.yaml", report: "4594b5ab/baseline.json", covers: [harm, reason]),
     StoredReport(
       spec: "8207c9f4/system.yaml", report: "8207c9f4/baseline.json", covers: [harm, trace]),
+    StoredReport(
+      spec: "9d5fcc58/system.yaml", report: "9d5fcc58/baseline.json",
+      covers: [recommended, harm, trace, reason, "findings.fix: object"]),
   ]
 
   @Test(arguments: reports)
@@ -50,6 +62,7 @@ import Testing
       in: Self.stored)
     let after = try json(outcome.output)
     var compared: Set<String> = []
+    var withdrawn: Set<String> = []
     for (section, keys) in [
       ("operations", ["name"]), ("findings", ["rule", "subject"]),
       ("decisions", ["topic", "subject"]),
@@ -63,14 +76,17 @@ import Testing
       #expect(pairs.count >= max(1, least), "\(section)")
       for (old, new) in pairs {
         let name = keys.map { JSONWriter.text(old[$0] ?? .null) }.joined(separator: " ")
-        // A release can also withdraw a wrong patch.
-        let lost = lostFields(of: old, in: new, at: section).filter {
-          !$0.hasPrefix("findings.violation.fix")
+        var lost = lostFields(of: old, in: new, at: section)
+        for fix in ["findings.fix", "findings.violation.fix"] where lost.contains("\(fix): object")
+        {
+          withdrawn.insert(name.replacing("\"", with: ""))
+          lost.removeAll { $0.hasPrefix(fix) }
         }
         #expect(lost == [], "\(name)")
         compared.formUnion(fields(of: old, at: section))
       }
     }
+    #expect(withdrawn == stored.withdrawnFixes)
     #expect(stored.covers.subtracting(compared) == [])
   }
 
@@ -92,8 +108,6 @@ import Testing
   private func lostFields(of old: JSONValue, in new: JSONValue, at path: String) -> [String] {
     // These fields exist only under a condition that a correct analysis can change.
     var conditional = ["findings.told_with", "findings.premises[].location"]
-    // A patch is withdrawn if it would miss a requirement.
-    if new["fix"] == nil { conditional.append("findings.fix") }
     if new["violation"] != nil { conditional += ["findings.premises[]", "findings.remedy"] }
     if old["choice"] != new["choice"] || old["current"] != new["current"] {
       let ofOption = ["migration:", "migration.", "saga:", "saga.", "because[].sources[]"]

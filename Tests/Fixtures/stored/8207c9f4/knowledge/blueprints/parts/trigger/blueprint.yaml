@@ -1,0 +1,15 @@
+# What gives a use its work. The blueprint names its entry point in `entry`: a procedure that runs inside the caller's
+# transaction, with :key, :event, :subject, :owner, :at and :amount. With `rechecks`, it can ask the view `wanted`.
+parameters:
+  after:
+    asks: "What starts it? Name your operations, which then queue the work in their own transactions, and events of one other use, as USE.EVENT."
+    type: triggers
+    example: [my-operation]
+    need: true
+figures:
+  rechecks: "false"
+  wanted: "'subjects_of_' + work"
+  has_callers: size(trigger.callers) > 0
+  test_event: "source == null ? 'saved' : source.events[0].name"
+  # How far ahead the test's records lie.
+  test_lead: time(86400.0)
