@@ -14,6 +14,7 @@ struct BlueprintScript {
     -- The procedures of the blueprints follow, inside comments, in the notation of `dsdesign test`. A :name is a
     -- parameter, and the first row of a statement sets the parameters that it names. \\if, \\for and \\include are
     -- control flow for your code, and \\call and \\lookup are its calls to other services. Use READ COMMITTED.
+    -- Set statement_timeout, idle_in_transaction_session_timeout and tcp_user_timeout to 5 s in every session.
     -- A :subject is a bigint. If your IDs are text, change the type of those columns and casts.
     """
 

@@ -232,7 +232,7 @@ package struct BuildSteps {
     let sessions =
       target.blueprints.contains { $0.fit == .tested }
       ? [
-        "Run the blueprints' transactions at READ COMMITTED, and make no call inside one. Set `statement_timeout` and `idle_in_transaction_session_timeout` to 5 s, so that a frozen process cannot keep its locks.",
+        "Run the blueprints' transactions at READ COMMITTED, and make no call inside one. Set `statement_timeout`, `idle_in_transaction_session_timeout` and `tcp_user_timeout` to 5 s, so that a frozen process cannot keep its locks.",
         "Run each job on at least two instances. Check that the caller owns the rows that a request names.",
       ] : []
     return Step("Add the routine safeguards", [bullets(sessions + lines + advice)])
