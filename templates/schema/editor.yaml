@@ -275,6 +275,7 @@ words:
     position: The client sends the position of its last write with each read.
     sticky: The client always uses the same replica.
     none: There is no such mechanism.
+    overlay: The client merges its own writes into what it reads.
   operation.guard: &guards
     none: There is no concurrency control.
     constraint: The store checks a constraint.
@@ -313,6 +314,7 @@ words:
   data-item.data_loss:
     none: No acknowledged write may be lost (RPO 0).
     any: All of the data may be lost.
+  data-item.tombstones: {forever: A tombstone is never removed.}
   data-item.keep_for: {forever: The items are permanent.}
   destinations.concurrency: {unbounded: One destination can occupy any number of workers.}
   operation.tolerates: &tolerances
@@ -346,6 +348,7 @@ words:
     retry: Retry the call.
     undo: Treat the timeout as a failure and compensate the earlier steps.
     reconcile: Ask the callee what happened, then continue or compensate.
+    escalate: Never repeat the call. A person finds out what happened, also after a crash.
   operation.fires_on:
     one-instance: A scheduler starts each run once.
     loop: Every process runs a loop, which waits for `every` only if there is no work.

@@ -98,7 +98,7 @@ let fullDescription = """
       deployment: {platform: cluster, storage: persistent, memory_limit: 2GiB, memory: 1GiB, bounds_memory: true, spread: required, disruption_budget: true, max_unavailable: 1, voters: 3, metadata_replicas: 3, replicates: true, stops_in_minority: true, overlaps: false, singleton: false, stable_identity: true, restarts: true, runs_every: 5m, has_deadline: true, base_backups: true, deletion_protection: true, final_snapshot: true, backup_retention: 7d, holds_dead_letters: false, source_retention: 4d, dead_letter_cycle: false, max_receives: 5, fixed_capacity: false}
     events: {product: kafka, backups: none}
   data:
-    order: {store: orders-db, class: order, type: register, invariants: [unique], conflict: reject, timestamps: hybrid, written_in: [us-east], home: per-item, resident: false, size: 10GB, items: 1000, expires_after: 10m, hottest_key: 10%, pruned: true, states: [open, paid], transient: [open], belongs_to: {data: ledger, state: kept}, reserves: ledger, item_size: 2KB, key: order-id, escrow: false, data_loss: any, keep_for: forever, compression: 2.5, largest_tenant: 20%}
+    order: {store: orders-db, class: order, type: register, invariants: [unique], conflict: reject, timestamps: hybrid, written_in: [us-east], home: per-item, resident: false, size: 10GB, items: 1000, expires_after: 10m, hottest_key: 10%, pruned: true, states: [open, paid], transient: [open], belongs_to: {data: ledger, state: kept}, reserves: ledger, item_size: 2KB, key: order-id, escrow: false, data_loss: any, keep_for: forever, tombstones: 30d, compression: 2.5, largest_tenant: 20%}
     ledger: {states: [kept], invariants: [upper-bound]}
     feed: {stores: [orders-db, events], derived_from: [order]}
   operations:
@@ -107,7 +107,7 @@ let fullDescription = """
       reads: [order]
       writes: {order: {from: open, to: paid, otherwise: stop, update: overwrite, guard: version, fields: [total], rows: 2}}
       calls: [card-processor, checkout]
-      steps: [{do: a, reads: {order: {state: open, otherwise: retry, query: list, by: [user-id], rows: 20}}, writes: [feed], tolerates: [loss], once_per: order, when: error, of: [b], on_error: fail, lookup: false, reverses: true, publishes: {E: events}, calls: card-processor, undo: c, undo_reliable: true, idempotent: true, retriable: true, duration: 5ms, transaction: t1, update: overwrite, guard: version, idempotency_key: {name: order-id, per: order, window: 1d}, on_timeout: reconcile, fan_out: 2}, {do: b}]
+      steps: [{do: a, reads: {order: {state: open, otherwise: retry, query: list, by: [user-id], rows: 20}}, writes: [feed], tolerates: [loss], once_per: order, when: error, of: [b], on_error: fail, lookup: false, confirms: [], hit_ratio: 90%, reverses: true, publishes: {E: events}, calls: card-processor, undo: c, undo_reliable: true, idempotent: true, retriable: true, duration: 5ms, transaction: t1, update: overwrite, guard: version, idempotency_key: {name: order-id, per: order, window: 1d}, on_timeout: reconcile, fan_out: 2}, {do: b}]
       coordinated_by: 2pc
       progress: durable
       session_by: leader
@@ -155,6 +155,7 @@ let fullDescription = """
       on_error: fail
       tolerates: [duplicate]
       once_per: order
+      caused_by: []
       optional: [events]
     browse: {}
   coordination:

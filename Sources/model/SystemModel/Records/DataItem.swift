@@ -28,6 +28,7 @@ public struct DataItem: Record {
   package var dataLoss: Stated<ToleratedLoss>?
   package var resident: Stated<Bool>?
   package var keepFor: Stated<Retention>?
+  package var tombstones: Stated<Retention>?
   package var compression: Stated<Double>?
   package var largestTenant: Stated<Percentage>?
 
@@ -68,6 +69,9 @@ public struct DataItem: Record {
       "hottest_key", \.hottestKey, bounds: .positive,
       "Fraction of the item's peak traffic that goes to one key, row or document.")
     Field("item_size", \.itemSize, bounds: .positive, "Size of one item or message.")
+    Field(
+      "tombstones", \.tombstones,
+      "Time for which a deleted row leaves a marker that rejects older writes, or `forever`.")
     Field("pruned", \.pruned, "Whether old items are deleted, evicted or archived.")
     Field(
       "states", \.states,

@@ -20,7 +20,7 @@ public struct Operation: Record {
   public var steps: StatedList<Step> = .init()
   public var coordinatedBy: Stated<StepCoordination>?
   public var progress: Stated<ProgressStorage>?
-  public var sessionBy: Stated<SessionMechanism>?
+  package var sessionKind: Stated<SessionKind>?
   public var isolation: Stated<ModelName>?
   package var guardKind: Stated<GuardKind>?
   public var publishes: NamedMap<Publication> = .init()
@@ -46,6 +46,7 @@ public struct Operation: Record {
   package var update: Stated<UpdateKind>?
   package var duration: Stated<RunTime>?
   package var follows: StatedList<String> = .init()
+  package var causedBy: StatedList<String> = .init()
   package var repairs: StatedList<String> = .init()
   package var notBefore: NamedMap<Duration> = .init()
   package var notAfter: NamedMap<Duration> = .init()
@@ -86,7 +87,7 @@ public struct Operation: Record {
     Field(
       "progress", \.progress,
       "Where completed steps are recorded; with `durable`, a restart repeats the last step.")
-    Field("session_by", \.sessionBy, "Mechanism that ensures that a client reads its own writes.")
+    Field("session_by", \.sessionKind, "Mechanism that ensures that a client reads its own writes.")
     Field("isolation", \.isolation, "Isolation level that the operation's transaction requests.")
     Field("guard", \.guardKind, "Concurrency control for a write that depends on an earlier read.")
     Field("consumes", \.consumes, "Events that trigger the operation, by name.")
@@ -145,6 +146,10 @@ public struct Operation: Record {
     Field(
       "follows", \.follows,
       "Operations that the same user runs just before this one, such as the write before a redirect."
+    )
+    Field(
+      "caused_by", \.causedBy,
+      "For a webhook, the calls that make its sender send it: `OPERATION.STEP`, or `OPERATION` if the whole operation must succeed first."
     )
     Field("repairs", \.repairs, "Operations whose partial work this one completes or rolls back.")
     Field(

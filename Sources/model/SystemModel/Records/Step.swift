@@ -32,6 +32,8 @@ public struct Step: Record {
   package var handledSteps: StatedList<String> = .init()
   package var onError: Stated<ErrorHandling>?
   package var lookup: Stated<Bool>?
+  package var confirms: StatedList<String> = .init()
+  package var hitRatio: Stated<Percentage>?
   package var reverses: Stated<Bool>?
   package var publishes: NamedMap<Publication> = .init()
 
@@ -65,7 +67,7 @@ public struct Step: Record {
     Field("idempotency_key", \.key, "Key that deduplicates retries of this step.")
     Field(
       "on_timeout", \.onTimeout,
-      "What the operation does when this step's call times out; `reconcile` queries the callee.")
+      "What the operation does when this step's call times out; `reconcile` queries the callee, and `escalate` waits for a person.")
     Field(
       "fan_out", \.fanOut, bounds: .atLeast(1),
       "Number of parallel calls that the step makes, all of which are awaited.")
@@ -84,6 +86,13 @@ public struct Step: Record {
       "Whether the call only asks if an earlier call to the service took effect; it is rejected if none did."
     )
     Field(
+      "confirms", \.confirms,
+      "For a lookup, the calls that it asks about, written as in `caused_by`; by default, any call to the service."
+    )
+    Field(
+      "hit_ratio", \.hitRatio,
+      "Fraction of requests that skip the step's calls, because a cache has the answer.")
+    Field(
       "reverses", \.reverses,
       "Whether the call undoes earlier calls to the service; this is the default with `when`."
     )
@@ -93,7 +102,7 @@ public struct Step: Record {
 
 /// The action that an operation takes when a call times out and its outcome is unknown.
 package enum TimeoutHandling: String, Vocabulary {
-  case retry, undo, reconcile
+  case retry, undo, reconcile, escalate
 }
 
 /// The condition under which a step runs, if it does not always run.

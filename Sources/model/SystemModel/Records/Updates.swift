@@ -31,12 +31,6 @@ extension Operation {
   /// The concurrency control for a write that depends on an earlier read.
   public var `guard`: Stated<WriteGuard>? {
     get { guardKind.map { Stated($0.value.writeGuard, at: $0.span, key: $0.keySpan) } }
-    set {
-      guardKind = newValue.flatMap { stated in
-        GuardKind(rawValue: stated.value.rawValue).map {
-          Stated($0, at: stated.span, key: stated.keySpan)
-        }
-      }
-    }
+    set { guardKind = newValue?.converted() }
   }
 }

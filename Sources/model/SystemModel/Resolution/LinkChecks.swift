@@ -64,6 +64,7 @@ struct LinkChecks {
         help: "add `every: 1h`, or remove `fires_on`")
     }
     OutcomeChecks(description: description, operation: entry.value).check(reportingTo: &reader)
+    CallReference.check(entry.value, in: description, reportingTo: &reader)
     for publication in entry.value.publishes.entries {
       guard let when = publication.value.when, let via = publication.value.via?.value,
         via != .dualWrite, via != .transaction

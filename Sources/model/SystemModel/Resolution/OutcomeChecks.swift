@@ -24,7 +24,7 @@ struct OutcomeChecks {
   private func checkCall(of step: Step, _ reader: inout DescriptionReader) {
     let keys = [
       ("on_timeout", step.onTimeout?.keySpan), ("lookup", step.lookup?.keySpan),
-      ("reverses", step.reverses?.keySpan),
+      ("reverses", step.reverses?.keySpan), ("hit_ratio", step.hitRatio?.keySpan),
     ]
     for case (let key, let span?) in keys where step.calls == nil {
       reader.warn(
@@ -44,7 +44,7 @@ struct OutcomeChecks {
     where description.services[callee.value.text]?.value.statusLookup?.value == false {
       reader.report(
         "'\(clipped(callee.value.text))' offers no status lookup", at: question,
-        help: "record the unknown outcome in a step with `when: timeout` instead")
+        help: "use `on_timeout: escalate`, or record the unknown outcome in a step with `when: timeout`")
     }
   }
 
