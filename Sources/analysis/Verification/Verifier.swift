@@ -161,6 +161,9 @@ package final class VerificationReport: Sendable {
   /// Sentences that describe what the search could not check.
   package var gaps: [String] { checker.planner.gaps(in: checks) }
 
+  /// The services that are assumed to repeat a refusal for the same idempotency key.
+  package var servicesRepeatingRefusals: [String] { checker.planner.servicesRepeatingRefusals }
+
   /// The amounts, branches and further rows that the model leaves out, as noun phrases.
   package var unmodeled: [String] { checker.design.unmodeled }
 

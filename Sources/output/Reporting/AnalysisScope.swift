@@ -140,6 +140,9 @@ package struct AnalysisScope {
       clause(unenforced.map(\.subject.name)) {
         "the worst-case staleness of \($0) (bound not enforced)"
       },
+      clause(analysis.verification.servicesRepeatingRefusals) {
+        "that a refusal by \($0) is final for its idempotency key (assumed)"
+      },
       unmodeled.isEmpty
         ? nil
         : ViolationSections.markdown(unmodeled.joined(separator: "; "))

@@ -131,6 +131,8 @@ struct AbstractDesign: Sendable {
     /// Whether the service deduplicates requests by their idempotency key.
     var deduplicates: Bool?
     var offersLookup: Bool?
+    /// How long the service remembers a key.
+    var keyWindow: Duration?
 
     /// The cell that represents the service's state, if a data item is derived from the service.
     var cell: Int?
@@ -263,6 +265,16 @@ struct AbstractDesign: Sendable {
 
   func isCache(_ cell: Int) -> Bool {
     !cells[cell].sources.isEmpty && stores[cells[cell].store].role == .cache
+  }
+
+  /// Whether a sweep repeats the operation's calls only after the service has forgotten their keys.
+  func outlivesKeys(_ index: Int, of service: Int) -> Bool {
+    guard let window = services[service].keyWindow else { return false }
+    let sweeps = [index] + operations[index].consumes.flatMap { pollingPublishers[$0.event] ?? [] }
+    return sweeps.lazy.map { operations[$0] }.contains {
+      $0.selection != nil
+        && ($0.olderThan?.inSeconds ?? 0) + ($0.period?.inSeconds ?? 0) > window.inSeconds
+    }
   }
 
   /// Returns the operations whose events or writes trigger the given operation.

@@ -74,7 +74,7 @@ struct DesignReader: Sendable {
         name: entry.name, isExternal: stated.external?.value == true,
         hasSeveralProcesses: stated.hasSeveralProcesses,
         concurrency: stated.concurrency?.value, deduplicates: entry.deduplicates.value,
-        offersLookup: stated.statusLookup?.value)
+        offersLookup: stated.statusLookup?.value, keyWindow: stated.idempotencyWindow?.value)
     }
   }
 

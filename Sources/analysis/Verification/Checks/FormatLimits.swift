@@ -27,6 +27,14 @@ extension Witness {
     if group.property.isEventual, !late.isEmpty {
       sentences.append("A repair by \(names(late, in: design)) would miss the `deadline`.")
     }
+    if [.atMostOnce, .oncePerEntity].contains(group.property), let last = counterexample.decisive,
+      let service = action(last).service,
+      participants.contains(where: { design.outlivesKeys($0, of: service) })
+    {
+      sentences.append(
+        "The sweep can come after the `idempotency_window` of \(code(design.services[service].name))."
+      )
+    }
     return sentences
   }
 

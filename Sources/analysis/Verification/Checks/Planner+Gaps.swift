@@ -2,6 +2,14 @@ import SystemModel
 import TextFormatting
 
 extension Planner {
+  /// The external services that a handler of a refusal relies on to repeat it.
+  var servicesRepeatingRefusals: [String] {
+    plans.flatMap {
+      $0.actions.filter { $0.instruction.mayBeRefused && $0.instruction.keyMemory == .outcome }
+    }
+    .compactMap(\.service).uniqued().map { design.services[$0].name }
+  }
+
   /// Describes the checks that a user might expect but that the spec or the model does not support.
   func gaps(in checks: [Check]) -> [String] {
     let checked = Set(checks.map(\.id))
@@ -61,6 +69,9 @@ extension Planner {
     }
     report(unknown.map { design.stores[$0].name }) {
       "Replica lag and delivery order in \($0) follow only the spec: the product is not in the catalog."
+    }
+    report(servicesRepeatingRefusals) {
+      "Refusals by \($0): a retry with the same key is assumed to be refused too."
     }
     return gaps
       + design.unmodeled.map {

@@ -28,14 +28,18 @@ extension Compiler {
     switch step.onTimeout ?? (retriesCall(step, isSafe: isSafe) ? .retry : .reconcile) {
     case .retry: action.instruction.onTimeout = .retry
     case .undo: action.instruction.onTimeout = operation.isRepaired ? .ignored : .undo
-    case .reconcile: break
+    case .reconcile, .escalate: break
     }
     if action.instruction.onTimeout != .ignored {
       let isSlow = operation.lateCallees.contains(service)
       action.instruction.timeout = isSlow ? .ordinary : .fault
     }
     action.instruction.mayFail = mayBeRejected(position)
-    action.instruction.isKeyedByEntity = isSafe && isKeyedByEntity(step: position)
+    action.instruction.isKeyedByEntity =
+      isSafe && !design.outlivesKeys(index, of: service) && isKeyedByEntity(step: position)
+    if isSafe, step.hasKey || operation.hasKey, callee.deduplicates != false {
+      action.instruction.keyMemory = callee.isExternal ? .outcome : .success
+    }
     if step.undo == nil, !plan.isRepaired, !operation.handlesErrors,
       !step.tolerates.contains(.duplicate)
     {

@@ -60,6 +60,11 @@ extension Compiler {
         instruction.onTimeout = .raise
       }
     }
+    // Throttling and "in progress" say nothing about the outcome, so only a general handler gets them.
+    if instruction.keyMemory != .nothing, instruction.mayError, handlers.contains(.rejected) {
+      instruction.mayBeRefused = true
+      instruction.mayError = handlers.contains(.error)
+    }
     if instruction.opcode == .call, handlers.contains(.timeout), step?.onTimeout != .undo {
       instruction.retriesTimeout = instruction.retriesTimeout || step?.onTimeout == .retry
       instruction.onTimeout = step?.onTimeout == .reconcile ? .ignored : .handle

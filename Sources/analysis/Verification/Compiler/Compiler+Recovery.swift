@@ -9,7 +9,7 @@ extension Compiler {
     var effects: UInt8 = 0
     for position in plan.actions.indices where plan.actions[position].instruction.isEffect {
       plan.actions[position].instruction.effect = effects
-      effects += 1
+      effects += plan.actions[position].instruction.keyMemory == .outcome ? 2 : 1
     }
     let finish = plan.finish
     for position in plan.actions.indices.dropFirst(finish) {

@@ -25,9 +25,11 @@ extension ModelBuilder {
       instruction.accessCount = UInt16(truncatingIfNeeded: accesses.count)
       program.accesses += accesses
       instruction.enables = programs { enables(action, of: role, $0) }
+      instruction.sharedKey = sharedKey(of: action, role: role)
       instruction.isRemembered =
         !instruction.isEffect || lookedUp.contains(instruction.effect) || operation.isSaga
         || [.skips, .stops].contains(instruction.onRepeat)
+        || instruction.mayBeRefused
         || instruction.mayFail && !operation.ignoresErrors
         || isWatched && instruction.onRepeat != .harmless
         || group.property == .atMostOnce && instruction.sends != 0

@@ -107,7 +107,8 @@ struct ModelBuilder {
       instruction.performs | instruction.begins | instruction.reverts | instruction.excuses
     let cells =
       instruction.rows | instruction.appended | instruction.modified | instruction.validated
-    let services = instruction.reaches | instruction.withdraws | instruction.asks
+    let services =
+      instruction.reaches | instruction.withdraws | instruction.asks | instruction.sharedKey
     let isFenced = plans.contains { $0.actions.contains { $0.instruction.fencing == .token } }
     return
       (instruction.isEffect && !instruction.isRemembered

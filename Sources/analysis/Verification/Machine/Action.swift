@@ -10,6 +10,8 @@ enum RunEvent: UInt8, Sendable {
   case arrive, overtake
   /// A step fails once. After `fail`, in contrast, a retry would fail too.
   case error
+  /// A callee refuses a call that has an idempotency key.
+  case refuse
   /// A call times out and is retried, is the last attempt, or never reached the callee.
   case timeOutAndRetry, timeOutLast, timeOutUnsent
   /// A lookup finds no call, where the model does not determine the answer.
@@ -33,7 +35,7 @@ enum RunEvent: UInt8, Sendable {
   /// The kind of fault, as a raw value of `Faults`. The value is 0 for crashes and normal steps.
   var hazard: UInt8 {
     switch self {
-    case .timeOut, .timeOutAndRetry, .timeOutLast, .timeOutUnsent, .fail, .error:
+    case .timeOut, .timeOutAndRetry, .timeOutLast, .timeOutUnsent, .fail, .error, .refuse:
       Faults.failedStep.rawValue
     case .loseResponse: Faults.lostResponse.rawValue
     case .overlap: Faults.overlap.rawValue

@@ -30,12 +30,36 @@ extension Machine {
         effects.pointee = newValue ? effects.pointee | effectBit : effects.pointee & ~effectBit
       }
     }
-    private var effectBit: UInt8 { 1 &<< (instruction.pointee.effect & 7) }
-    private var effects: State {
+    /// Whether a call with the instruction's idempotency key has succeeded.
+    var isAccepted: Bool {
+      isApplied || state[Global.acceptedKeys] & instruction.pointee.sharedKey != 0
+    }
+
+    /// Whether the callee has stored a refusal under the instruction's idempotency key.
+    var isRefused: Bool {
+      guard storesRefusal else { return false }
+      return state[Global.refusedKeys] & instruction.pointee.sharedKey != 0
+        || byte(refusal).pointee & bit(refusal) != 0
+    }
+
+    func storeRefusal() {
+      guard storesRefusal else { return }
+      state[Global.refusedKeys] |= instruction.pointee.sharedKey
+      byte(refusal).pointee |= bit(refusal)
+    }
+
+    private var storesRefusal: Bool {
+      instruction.pointee.mayBeRefused && instruction.pointee.keyMemory == .outcome
+    }
+    private var refusal: UInt8 { instruction.pointee.effect &+ 1 }
+    private var effectBit: UInt8 { bit(instruction.pointee.effect) }
+    private var effects: State { byte(instruction.pointee.effect) }
+    private func bit(_ effect: UInt8) -> UInt8 { 1 &<< (effect & 7) }
+    private func byte(_ effect: UInt8) -> State {
       let start =
         instruction.pointee.isKeyedByEntity
         ? state + job.pointee.entityEffects : fields + JobField.effects
-      return start + Int(instruction.pointee.effect >> 3)
+      return start + Int(effect >> 3)
     }
   }
 
@@ -99,6 +123,9 @@ extension Machine {
       note(.leaseExpired, context)
     case .timeOut, .timeOutAndRetry, .timeOutLast, .timeOutUnsent: return timeOut(context)
     case .fail, .error: return fail(context)
+    case .refuse:
+      guard !context.isAccepted, !context.isRefused else { return false }
+      refuseCall(context)
     case .missLookup: lookUp(context, finds: false)
     case .loseWebhook: loseWebhook(context)
     case .loseResponse:

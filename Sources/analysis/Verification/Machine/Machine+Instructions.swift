@@ -41,6 +41,9 @@ extension Machine {
         context.state[Global.firstStamped] = context.intent
       }
       note(.stamped, context)
+    case .call where context.isRefused:
+      refuseCall(context)
+      return true
     case .call:
       guard applyEffect(context) else { return true }
     case .publish:
@@ -255,6 +258,7 @@ extension Machine {
     if property == .invariant { decide(context) }
     record(context)
     context.isApplied = true
+    context.state[Global.acceptedKeys] |= instruction.pointee.sharedKey
   }
 
   /// Updates the sets of the subject's effects.

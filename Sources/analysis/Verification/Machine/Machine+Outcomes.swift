@@ -19,6 +19,7 @@ extension Machine {
     let position = context.position
     let move = context.action.move
     let handling = context.instruction.pointee.onTimeout
+    guard !context.isRefused || move == .timeOutUnsent else { return false }
     if context.instruction.pointee.opcode == .commit {
       guard !context.isApplied, commit(context), context.position > position else { return false }
       jump(to: position, context)
@@ -41,12 +42,14 @@ extension Machine {
     let failure: Outcome = isCall ? .rejected : .failed
     if context.action.move == .error {
       note(.failed, context)
-      // A lookup that fails leaves the outcome unknown.
-      raise(instruction.pointee.isLookup ? .timedOut : failure, context, isTransient: true)
+      // A lookup that fails leaves the outcome unknown, and so does a call with a key.
+      let error: Outcome = instruction.pointee.mayBeRefused ? .failed : failure
+      raise(instruction.pointee.isLookup ? .timedOut : error, context, isTransient: true)
       return true
     }
     // A step that has succeeded once is not rejected when it is repeated.
-    if instruction.pointee.isEffect, context.isApplied { return false }
+    if instruction.pointee.isEffect, context.isAccepted { return false }
+    context.storeRefusal()
     note(.rejected, context)
     if instruction.pointee.opcode == .compensate {
       jump(to: context.position + 1, context)
@@ -54,6 +57,13 @@ extension Machine {
       raise(failure, context, isTransient: false, isLast: true)
     }
     return true
+  }
+
+  /// A refusal is final if the callee stores it under the key.
+  func refuseCall(_ context: Context) {
+    context.storeRefusal()
+    note(.failed, context)
+    raise(.rejected, context, isTransient: !context.isRefused)
   }
 
   /// A lookup that finds no call is rejected. In an error step, it turns the failure into a rejection.

@@ -109,6 +109,7 @@ extension Machine {
       offerHazard(.overlap, job.pointee.delivery.overlap)
     }
     if instruction.pointee.mayFail { offerHazard(.fail, error) }
+    if instruction.pointee.mayBeRefused { offerHazard(.refuse, error) }
     if instruction.pointee.mayError { offerHazard(.error, error) }
     guard hasFaults, run[RunField.isAbandoned] == 0 else { return }
     if instruction.pointee.opcode == .finish, job.pointee.delivery.repeatsOnLostResponse {

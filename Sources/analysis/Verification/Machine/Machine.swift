@@ -58,7 +58,10 @@ final class Machine: TransitionSystem {
     static var reached: Int { 24 }
     /// Whether the subject has discarded work in the way that the model's concern describes.
     static var isDiscarded: Int { 25 }
-    static var cells: Int { 26 }
+    /// The shared idempotency keys whose call has succeeded, and those whose call was refused.
+    static var acceptedKeys: Int { 26 }
+    static var refusedKeys: Int { 27 }
+    static var cells: Int { 28 }
   }
 
   /// Offsets from the start of a job.
@@ -174,7 +177,8 @@ final class Machine: TransitionSystem {
     var offset = timers + (model.workflow == nil ? 0 : cellCount)
     let effectBytes = model.programs.map { program in
       let effects = program.code.filter { $0.isRemembered && $0.effect != Instruction.absent }
-      return effects.map { Int($0.effect) / 8 + 1 }.max() ?? 0
+      return effects.map { (Int($0.effect) + ($0.keyMemory == .outcome ? 1 : 0)) / 8 + 1 }.max()
+        ?? 0
     }
     var entityEffects: [Int] = []
     for (program, bytes) in zip(model.programs, effectBytes) {

@@ -48,7 +48,7 @@ struct Outcome: OptionSet, Hashable, Sendable {
 
   static var rejected: Outcome { Outcome(rawValue: 1) }
   static var timedOut: Outcome { Outcome(rawValue: 2) }
-  /// A write or a publication has failed.
+  /// A write or a publication has failed, or a call with a key was throttled.
   static var failed: Outcome { Outcome(rawValue: 4) }
   /// No attempt is left.
   static var exhausted: Outcome { Outcome(rawValue: 8) }
@@ -205,6 +205,14 @@ struct Instruction: Equatable, Sendable {
     case token, unfenced
   }
 
+  /// What a callee answers again if it gets the same idempotency key.
+  enum KeyMemory: UInt8, Sendable {
+    case nothing
+    /// A refusal rolls the key back, so a later attempt can succeed.
+    case success
+    case outcome
+  }
+
   /// The value of an index field that refers to nothing.
   static var absent: UInt8 { .max }
 
@@ -273,6 +281,12 @@ struct Instruction: Equatable, Sendable {
   var isRemembered = true
   /// Whether the effect's idempotency key is the same for all intents.
   var isKeyedByEntity = false
+  var keyMemory = KeyMemory.nothing
+  /// The bit of a key that other programs send too.
+  var sharedKey: UInt8 = 0
+  /// Whether the operation tells a refusal of a call with a key from other errors. `effect + 1`
+  /// records that refusal.
+  var mayBeRefused = false
   var fencing = Fencing.exempt
 
   var onTimeout = Timeout.ignored
