@@ -170,6 +170,10 @@ extension AbstractDesign {
 
     var retries: Bool { (attempts ?? 1) > 1 }
 
+    var isWebhookSentOnce: Bool {
+      if case .webhook = trigger { attempts == 1 && !acknowledgesFirst } else { false }
+    }
+
     /// What each write, call and event tolerates.
     var tolerances: [[Tolerance]] {
       let effects =

@@ -186,8 +186,12 @@ struct AbstractDesign: Sendable {
 
     var cell: Int { cells.lowerBound }
 
+    /// Whether each row claims a value. A counter that hands out unique numbers is a single row instead.
+    var holdsClaims: Bool {
+      dataClass == .uniqueness && type != .counter && invariants != [.sequentialID]
+    }
     var isUnique: Bool {
-      dataClass == .uniqueness || invariants.contains { [.unique, .exactlyOne].contains($0) }
+      holdsClaims || invariants.contains { [.unique, .exactlyOne].contains($0) }
     }
     /// Whether the rows are fixed units, such as seats, that a request takes by changing the state.
     var isAllocatedByState: Bool {

@@ -154,7 +154,8 @@ struct DesignReader: Sendable {
     -> Bool
   {
     guard store < spec.stores.count, let per = spec.stores.entries[store].value.per?.value,
-      item.isBounded || item.isUnique, Set(stated.writtenIn.values.map(\.region)).count != 1
+      item.isBounded && stated.escrow?.value != true || item.isUnique,
+      Set(stated.writtenIn.values.map(\.region)).count != 1
     else { return false }
     let places = spec.stores.entries[store].value.replicas.values.map(\.place.value)
     return (per == .zone ? Set(places).count : Set(places.map(\.region)).count) > 1

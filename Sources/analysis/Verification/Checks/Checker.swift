@@ -284,7 +284,7 @@ struct Checker: Sendable {
           group.roles[group.subject].operation == reader
             && design.cells[group.cells[0]].item == item
         case .unlistedRead(_, let item), .writtenBack(_, let item), .indexOnOtherItem(_, let item),
-          .versionOfOneRow(_, let item):
+          .versionOfOneRow(_, let item), .insertByClass(_, let item):
           [.noLostUpdate, .invariant].contains(group.property)
             && design.cells[group.cells[0]].item == item
         case .defaultReads: !group.ignoresDefaultLag && witness.counterexample.contains(.readStale)

@@ -8,8 +8,27 @@ extension Witness {
     let limits = [branch(in: design), amount(in: design), sharedRow(in: design)].compactMap(\.self)
     let sentence =
       "This assumes that \(limits.joined(separator: ", and that ")). A spec cannot say otherwise, but `dsdesign test` can run the real statements."
-    return inferences.map { $0.text(in: design) } + uncovered(in: design)
+    return inferences.map { $0.text(in: design) } + defaults(in: design) + uncovered(in: design)
       + (limits.isEmpty ? [] : [sentence])
+  }
+
+  /// Names the default without which a repeated write would be harmless.
+  private func defaults(in design: AbstractDesign) -> [String] {
+    guard [.atMostOnce, .oncePerEntity].contains(group.property),
+      let last = counterexample.decisive,
+      last.kind == .committed, let operation = group.roles[last.program].operation,
+      design.operations[operation].isIdempotent != false
+    else { return [] }
+    let repeated = action(last).writes.filter { !$0.isIdempotent }
+    guard let write = repeated.first, design.item(of: write.cell).defaultUpdate != .overwrite,
+      repeated.allSatisfy({
+        $0.kind != .modify && $0.details.update == nil && design.item(of: $0.cell).type == nil
+      })
+    else { return [] }
+    let kind = write.kind == .insert ? "an insert" : "an increment"
+    return [
+      "Without `update`, the class of \(code(design.item(of: write.cell).name)) makes that write \(kind)."
+    ]
   }
 
   /// Says why a safeguard that the spec declares does not prevent the violation.

@@ -93,6 +93,7 @@ extension Planner {
           let preceding = operation.predecessors + design.upstream(of: reader)
           writers = preceding.uniqued().filter { design.operations[$0].writes(source) }
         }
+        writers.removeAll { acceptsOldState(reader, of: source, before: $0) }
         for writer in representatives(writers, cell: source) {
           let copy = source == cell ? read.cache : cell
           guard var group = readGroup(writer, reader, source: source, copy: copy) else { continue }
@@ -103,6 +104,20 @@ extension Planner {
       if operation.requiresReadYourWrites { groups += queuedWriteGroups(reader, of: cell) }
     }
     return groups
+  }
+
+  /// Whether the writer changes only the state, and the reader does the same for the old and the new one.
+  private func acceptsOldState(_ reader: Int, of cell: Int, before writer: Int) -> Bool {
+    guard !design.operations[reader].requiresReadYourWrites,
+      let accepted = design.operations[reader].steps.first(where: { $0.reads.contains(cell) })?
+        .readTests[cell],
+      accepted.isSelective
+    else { return false }
+    return plans[writer].actions.flatMap(\.writes).filter { $0.cell == cell }.allSatisfy { write in
+      let old = write.details.from ?? write.acceptedStates
+      return write.details.writesOnlyState && !write.details.creates && !old.isEmpty
+        && old.isSubset(of: accepted.states) && accepted.states.has(write.details.to)
+    }
   }
 
   /// Returns the groups in which a request has responded, but has left its write to a consumer.

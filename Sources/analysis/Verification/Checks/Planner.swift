@@ -198,7 +198,8 @@ struct Planner: Sendable {
     let plan = plans[operation]
     if subject.toleratesLoss { return [] }
     let canLose =
-      anyPlan(of: operation, \.acknowledgesFirst) || subject.ignoresErrors && plan.effectCount > 0
+      anyPlan(of: operation, \.acknowledgesFirst)
+      || (subject.ignoresErrors || subject.isWebhookSentOnce) && plan.effectCount > 0
     switch subject.trigger {
     case .request where !canLose: return []
     case .schedule where !canLose || subject.testsState, .poll(_, nil) where subject.testsState:

@@ -10,7 +10,9 @@ extension Compiler {
     }
     let item = design.item(of: cell)
     let details = step.details(of: cell)
-    let cannotViolate = details.update == .increment && item.invariants == [.nonNegative]
+    let cannotViolate =
+      details.update == .increment && item.invariants == [.nonNegative]
+      || details.update == .decrement && item.invariants == [.upperBound]
     // Without a guard, a bound or a unique value is violated whether or not it was read, unless the
     // runs exclude each other.
     let dependsOnRead =

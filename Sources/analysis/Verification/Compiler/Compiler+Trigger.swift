@@ -21,9 +21,11 @@ extension Compiler {
       plan.actions.append(PlannedAction(.acknowledge))
     case .request: compileRequest()
     case .webhook:
-      plan.delivery.afterCrash = .always
-      plan.delivery.repeatsOnLostResponse = true
-      plan.delivery.overlap = isSlowerThanCaller ? .ordinary : .fault
+      if !operation.isWebhookSentOnce {
+        plan.delivery.afterCrash = .always
+        plan.delivery.repeatsOnLostResponse = true
+        plan.delivery.overlap = isSlowerThanCaller ? .ordinary : .fault
+      }
       if operation.steps.flatMap(\.writes).contains(where: {
         !design.item(of: $0).transient.isEmpty
       }) {

@@ -21,11 +21,11 @@ extension Compiler {
     guard operation.hasKey else { return nil }
     let written = operation.steps.flatMap(\.writes).filter { !design.item(of: $0).isEntity }
     return written.first { cell in
-      design.item(of: cell).dataClass == .uniqueness
+      design.item(of: cell).holdsClaims
         && written.contains { design.cells[$0].store != design.cells[cell].store }
     }
       ?? written.first { cell in
-        design.item(of: cell).dataClass == .uniqueness && written.count > 1
+        design.item(of: cell).holdsClaims && written.count > 1
           && operation.steps.contains { $0.transaction != nil && $0.writes == [cell] }
       }
   }
@@ -43,7 +43,7 @@ extension Compiler {
     if item.type == .log { return true }
     // A compare-and-set or version guard applies to an existing row, so the write is not an insert.
     if [.compareAndSet, .version].contains(details.guardKind) { return false }
-    if item.dataClass == .uniqueness { return true }
+    if item.holdsClaims { return true }
     // In a SQL store, each member of a set is a row. Neither snapshot isolation nor certification
     // finds a conflict between two transactions that count the members and then each add one.
     if item.type == .set, item.invariants.contains(.upperBound), operation.reads(cell),
@@ -165,10 +165,23 @@ extension Compiler {
     }
     let isHarmless = details.isExclusive || step.tolerates.contains(.duplicate)
     if isInsert(cell, step: step) {
+      // Only the class says that there is no row to lock.
+      if details.update == nil, details.guardKind == .rowLock, operation.reads(cell),
+        item.holdsClaims,
+        item.invariants.isEmpty, item.type == nil
+      {
+        plan.inferences.append(.insertByClass(operation: index, item: design.cells[cell].item))
+      }
       return Write(cell: cell, kind: .insert, isIdempotent: isHarmless)
     }
     if details.writesAllFields, plan.actions.contains(where: { $0.cell == cell }) {
-      return Write(cell: cell, kind: .modify, isIdempotent: true)
+      // Two deliveries of the event that ends a lifecycle save the same values.
+      let isFinal = details.to != 0 && item.successors[Int(details.to)].isEmpty
+      return Write(
+        cell: cell, kind: .modify, isIdempotent: true,
+        isConstant: isFinal && !accumulates && operation.trigger != .request
+          && !operation.isPeriodic
+          && (step.isIdempotent ?? operation.isIdempotent) != false)
     }
     if details.writesOnlyState || details.update == .delete {
       return Write(cell: cell, kind: .update, isIdempotent: true)

@@ -57,6 +57,12 @@ extension ModelBuilder {
       workflow.ownerTransient = design.item(of: owner.cell).transient
     }
     workflow.awaited = programs[group.subject].accesses.first { !$0.early.isEmpty }
+    // If setting a state is all that the event does, any other operation can do that for it.
+    if plans[group.subject].effectCount == 1,
+      let write = programs[group.subject].accesses.first(where: { $0.to != 0 })
+    {
+      workflow.awaited?.test.subtract(StateSet(states: [write.to]))
+    }
     if let item = group.cells.first.map(design.item) {
       workflow.successors = item.successors
       workflow.transient = item.transient
@@ -158,6 +164,12 @@ extension ModelBuilder {
       arrival.first =
         program.accesses.isEmpty || isLate || abandonsWebhook(role) ? .optional : .certain
       arrival.later = arrival.first
+      // A run without any input cannot carry data from before a delete.
+      if operation.trigger == .schedule,
+        operation.steps.allSatisfy({ $0.reads.isEmpty && $0.calls.isEmpty })
+      {
+        arrival.recreates = created.reduce(0) { $0 | 1 << $1 }
+      }
     }
     guard let first = program.accesses.first else {
       // Without a row in common, the effects of a second request have nothing to do with the first.

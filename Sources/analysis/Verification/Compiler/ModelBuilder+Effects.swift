@@ -81,6 +81,22 @@ extension ModelBuilder {
         program.code[position].reverts = isAtomicity ? original.begins : original.performs
       }
     }
+    if isAtomicity, program.delivery.isSubject {
+      linkSuperseded(watched, into: &program, role: role)
+    }
+  }
+
+  /// A run that tests for the state that it has set owes nothing more if the row has moved on.
+  private func linkSuperseded(_ watched: [Effect], into program: inout Program, role: Int) {
+    for (position, instruction) in program.code.enumerated().prefix(plans[role].finish) {
+      for index in (0..<Int(instruction.accessCount)).map({ $0 + Int(instruction.firstAccess) }) {
+        let access = program.accesses[index]
+        program.accesses[index].superseded = watched.mask {
+          $0.position < position && $0.identity.target == .cell(group.cells[access.cell])
+            && $0.identity.state != 0 && $0.direction == 0 && access.test.has($0.identity.state)
+        }
+      }
+    }
   }
 
   private func link(

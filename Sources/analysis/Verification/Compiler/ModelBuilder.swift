@@ -82,7 +82,9 @@ struct ModelBuilder {
     where group.isWorkflow || program.code[position].opcode == .finish {
       program.code[position].isUnobservable = isUnobservable(program.code[position], in: program)
     }
-    var followsEffect = false
+    // A webhook that is sent once is used up when it arrives.
+    var followsEffect =
+      group.property == .noLostMessage && operation(role)?.isWebhookSentOnce == true
     for (position, instruction) in program.code.enumerated() where instruction.opcode != .skip {
       let isRepaired =
         plan.isRepaired && group.property.isEventual

@@ -196,11 +196,12 @@ enum Inference: Hashable, Sendable {
   case versionOfOneRow(operation: Int, item: Int)
   case orderOfOtherKey(operation: Int, item: Int)
   case closedAggregate(operation: Int, item: Int)
+  case insertByClass(operation: Int, item: Int)
 
   /// Whether the guess is that a declared safeguard does not cover the item.
   var limitsSafeguard: Bool {
     switch self {
-    case .writtenBack, .indexOnOtherItem, .versionOfOneRow, .orderOfOtherKey: true
+    case .writtenBack, .indexOnOtherItem, .versionOfOneRow, .orderOfOtherKey, .insertByClass: true
     default: false
     }
   }

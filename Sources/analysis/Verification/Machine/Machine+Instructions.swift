@@ -201,6 +201,8 @@ extension Machine {
       } else if instruction.pointee.evicted & bit != 0 {
         value.pointee = History.missing
       } else if instruction.pointee.copied & bit != 0 {
+        // A copy in the commit of its source gets the new value.
+        if written & 1 != 0 { registers[0] = context.state[Global.cells] }
         // For an empty cache, compare against the source's version, as if the cache remembered the
         // version that invalidated its entry.
         let stored = value.pointee == History.missing ? context.state[Global.cells] : value.pointee

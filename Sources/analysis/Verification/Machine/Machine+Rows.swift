@@ -22,6 +22,10 @@ extension Machine {
         uncommitted = uncommitted & ~(0xFF &<< shift) | next &<< shift
       } else if access.otherwise != .skip {
         log?.rows.append(RowChange(cell: access.cell, old: status, new: status))
+        // A stale read says nothing about the row.
+        if status != 0, status == context.state[statuses + access.cell], access.otherwise == .stop {
+          context.begun.pointee &= ~access.superseded
+        }
         // Nothing is owed to a row that another operation has deleted.
         if status == 0, property == .atomicity, context.job.pointee.delivery.isSubject,
           access.test == .present, access.change == .update,

@@ -66,6 +66,8 @@ struct RowAccess: Hashable, Sendable {
   var test = StateSet.any
   /// The subject's effects that this access performs unless it is skipped.
   var performs: UInt64 = 0
+  /// The subject's earlier changes of state that another operation has replaced if the test fails.
+  var superseded: UInt64 = 0
   /// The states in which a failed test means that the work has come too early.
   var early: StateSet = []
   var cell: Int

@@ -72,6 +72,9 @@ extension Inference {
     case .closedAggregate(let closer, let index):
       return
         "\(operation(closer)) is assumed to rely on seeing every row of \(item(index)); list that condition under `invariants`."
+    case .insertByClass(let writer, let index):
+      return
+        "Because of its class, \(operation(writer)) is assumed to insert \(item(index)), and a lock needs an existing row; if it changes one, set `update: overwrite`."
     case .unpublishedChange(let writer, let copy):
       return "\(operation(writer)) lists no event that leads to \(item(design.cells[copy].item)); "
         + "list its events under `publishes`."
@@ -96,6 +99,7 @@ extension Inference {
     case .versionOfOneRow: "isolation: serializable"
     case .orderOfOtherKey: "key: FIELD"
     case .unlistedRead: "update: increment"
+    case .insertByClass: "update: overwrite"
     case .keyLocation: "transaction: NAME"
     case .defaultStaleness: "requirements: {staleness: DURATION}"
     case .defaultReads: "reads_from: leader"

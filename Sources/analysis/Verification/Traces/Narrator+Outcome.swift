@@ -126,6 +126,9 @@ extension Narrator {
         "A run of \(list(names)) that has lost \(lock) still deletes it when it ends, which releases the lock of its successor."
     case .lostMessage where witness.kind == .lostInMemory:
       return "\(subjectName) takes its messages from process memory, so a crash loses the work."
+    case .lostMessage
+    where witness.failure?.kind == .crashed && subjectOperation?.isWebhookSentOnce == true:
+      return "The sender does not retry its webhook, so a crash of \(subjectName) loses the event."
     case .lostMessage where witness.failure?.kind == .crashed:
       return
         "\(subjectName) acknowledges a \(unit) before processing it, so a crash loses the work."
@@ -310,7 +313,9 @@ extension Narrator {
         $0.instruction.isEffect && !$0.isImplicit
       }
       let isInMemory = witness.queueInMemory(of: cause.program, in: design) != nil
-      let start = isInMemory ? "taking its message" : "its early acknowledgment"
+      let start =
+        isInMemory || operation.isWebhookSentOnce
+        ? "taking its message" : "its early acknowledgment"
       return "\(name) crashes after \(last.map(effect) ?? start)"
     case .timedOut:
       return
