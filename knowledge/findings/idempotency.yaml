@@ -603,7 +603,7 @@
     write leaves no record, and the called service treats the retry as a new request.
   instead: >-
     Before retrying the call, query the called service for its status by your own reference ID. If the service cannot be
-    queried, record the outcome as unknown and reconcile it manually.
+    queried, record the outcome as unknown and have a person resolve it (`on_timeout: escalate`).
   except: This is safe if the downstream call is idempotent.
   points: [operation.idempotency_key, operation.calls, operation.steps]
   sources: [{cite: helland07}, {cite: helland09}]

@@ -626,6 +626,7 @@
   instead: >-
     If another operation creates the rows, have {operation.name} use a plain update, and stop if no row matches. If it
     must create them too, keep a tombstone with the deleted version, and reject only writes that are not newer.
+    Keep it for longer than a write can be late, and declare that time as `tombstones` on the item.
   sources: [{cite: klep17, at: "ch. 5"}]
   milestone: consistency
   examples:

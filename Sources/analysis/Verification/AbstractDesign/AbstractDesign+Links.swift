@@ -32,6 +32,7 @@ extension AbstractDesign {
   /// Fills in the reverse references and the inferred links, once all parts have been added.
   mutating func link() {
     for index in operations.indices { addReferences(from: index) }
+    for operation in operations where !operation.causes.isEmpty { markCauses(of: operation) }
     linkEntities()
     for index in operations.indices {
 
@@ -44,6 +45,15 @@ extension AbstractDesign {
     for index in operations.indices
     where ![.request, .schedule].contains(operations[index].trigger) {
       inferSources(writtenBy: index)
+    }
+  }
+
+  /// A call that causes a webhook has an effect.
+  private mutating func markCauses(of webhook: Operation) {
+    guard case .webhook(let sender) = webhook.trigger else { return }
+    for cause in webhook.causes where cause.step != nil {
+      let step = operations[cause.operation].steps.firstIndex { $0.position == cause.step }
+      if let step { operations[cause.operation].steps[step].sideEffects[sender] = true }
     }
   }
 

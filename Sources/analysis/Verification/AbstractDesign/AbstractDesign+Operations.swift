@@ -54,6 +54,10 @@ extension AbstractDesign {
     var handledSteps: [Int] = []
     var ignoresErrors = false
     var isLookup = false
+    /// The calls that a lookup asks about. An empty array means any call to the service.
+    var confirms: [CallReference] = []
+    /// Whether a run skips the calls if a cache has the answer.
+    var callsOnlyOnMiss = false
     /// Whether the calls undo earlier calls to the same services.
     var reverses = false
 
@@ -101,6 +105,10 @@ extension AbstractDesign {
     var publishes: [Publication] = []
     var consumes: [Consumption] = []
     var follows: [Int] = []
+    /// The calls that cause a webhook. An empty array means any call to its sender.
+    var causes: [CallReference] = []
+    /// The longest time that the spec allows between an event and a run's write.
+    var longestDelay = Duration.zero
     /// The operations that have responded to the same user before this one runs, through any calls.
     var predecessors: [Int] = []
     var coordination: StepCoordination?
@@ -132,7 +140,7 @@ extension AbstractDesign {
     var guardKind: GuardKind?
     var statesIsolation = false
     var readsFrom: ReadTarget?
-    var sessionBy: SessionMechanism?
+    var sessionBy: SessionKind?
     var lock: Int?
     /// The lock that protects the data that this operation writes, if no operation declares `holds`
     /// for that lock.
@@ -169,6 +177,9 @@ extension AbstractDesign {
     var staleness: Duration?
 
     var retries: Bool { (attempts ?? 1) > 1 }
+
+    /// The operations whose calls cause this one, or that its lookups ask about.
+    var namedCallers: [Int] { (causes + steps.flatMap(\.confirms)).map(\.operation) }
 
     var isWebhookSentOnce: Bool {
       if case .webhook = trigger { attempts == 1 && !acknowledgesFirst } else { false }

@@ -166,6 +166,8 @@ struct AbstractDesign: Sendable {
     /// Whether a constraint or unique index in the store enforces the item's invariants.
     var isEnforced = false
     var expiresAfter: Duration?
+    /// How long a deleted row rejects older writes.
+    var tombstones: Duration?
     var writers: [Int] = []
     var readers: [Int] = []
     var pollers: [Int] = []

@@ -97,12 +97,13 @@ extension DesignReader {
       plan.consumes.contains(where: node.lacksRedelivery)
       || plan.publishes.contains { $0.via.value == .outbox && node.lacksOutbox(for: $0) }
     operation.follows = stated.follows.values.compactMap(spec.operations.position)
+    operation.causes = stated.causedBy.values.compactMap { CallReference($0, in: spec) }
     operation.coordination = stated.coordinatedBy?.value
     operation.progress = stated.progress?.value
     operation.guardKind = plan.guardKind.value
     operation.statesIsolation = node.requestedIsolation != nil
     operation.readsFrom = stated.readsFrom?.value
-    operation.sessionBy = stated.sessionBy?.value
+    operation.sessionBy = stated.sessionKind?.value
     let lock = plan.lock.value.flatMap { spec.coordination.position(of: $0.name) }
     if plan.lock.isAssumed { operation.likelyLock = lock } else { operation.lock = lock }
     operation.isIdempotent = stated.idempotent?.value
@@ -157,6 +158,16 @@ extension DesignReader {
     operation.outlastsPeriod = node.duration ?? .zero > node.period?.value ?? .endless
     operation.notBefore = links(stated.notBefore)
     operation.notAfter = links(stated.notAfter)
+    guard node.writes.contains(where: { $0.value.tombstones != nil }) else { return }
+    var delays = [node.workTime, design.longestPause, stated.retries?.value.maxElapsed?.value]
+    delays += spec.topology?.value.links.values.map { $0.outage?.value } ?? []
+    for consumption in operation.consumes {
+      delays.append(
+        consumption.visibilityTimeout
+          ?? consumption.broker.flatMap { design.stores[$0].redeliversAfter })
+      delays += spec.operations.map { $0.value.publishes[consumption.event]?.value.delay?.value }
+    }
+    operation.longestDelay = delays.compactMap(\.self).max() ?? .zero
   }
 
   func position(_ store: StoreNode) -> Int { spec.stores.position(of: store.name)! }
@@ -226,6 +237,8 @@ extension DesignReader {
     step.ignoresErrors = listed?.onError?.value == .ignore
     step.multiRowWrites = planned.writes.filter { $0.rows.value ?? 1 > 1 }.flatMap(cells)
     step.isLookup = listed?.lookup?.value == true
+    step.confirms = listed?.confirms.values.compactMap { CallReference($0, in: spec) } ?? []
+    step.callsOnlyOnMiss = listed?.hitRatio != nil
     step.isInTransaction = planned.transaction.value != nil
     step.cachedReads = planned.reads.filter { $0.cache.value != nil }.flatMap(cells)
     for read in planned.reads where read.query.value != nil || !read.queryFields.isEmpty {

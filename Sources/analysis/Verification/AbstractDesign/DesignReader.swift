@@ -115,6 +115,7 @@ struct DesignReader: Sendable {
           || isCheckedPerSite(item, stated, in: stores[0]))
       item.keepsLastWrite = stated.conflict?.value == .lastWriterWins
       if item.isSplit { item.hasConcurrentWriters = true }
+      item.tombstones = stated.tombstones?.value.duration
       item.expiresAfter = stated.expiresAfter?.value
       if let lifecycle = stated.states?.value {
         item.states = lifecycle.states

@@ -277,7 +277,7 @@ struct Checker: Sendable {
     }
     let guesses =
       earlyArrival(in: witness) + [witness.undeclaredTransition(in: design)].compactMap(\.self)
-    return given + guesses + group.cells.compactMap { transitions[$0] }
+    return given + guesses + webhookCauses(in: witness) + group.cells.compactMap { transitions[$0] }
       + witness.plans.flatMap(\.inferences).uniqued().filter { inference in
         switch inference {
         case .unlistedRead(let reader, let item) where group.property == .readYourWrites:
@@ -292,6 +292,20 @@ struct Checker: Sendable {
         default: false
         }
       }
+  }
+
+  /// The webhooks whose arrival in the trace depends on which call causes them.
+  private func webhookCauses(in witness: Witness) -> [Inference] {
+    let (group, trace) = (witness.group, witness.counterexample)
+    guard group.isWorkflow, ![.atMostOnce, .reconciliation].contains(group.property) else {
+      return []
+    }
+    let linker = ModelBuilder(design: design, group: group, plans: witness.plans)
+    return group.roles.indices.filter(linker.hasSeveralCauses).filter { webhook in
+      // A webhook's own failure or duplicate follows any cause.
+      guard trace.cause?.program != webhook || witness.culpritRole != webhook else { return false }
+      return trace.occurrences.contains { $0.program == webhook }
+    }.compactMap { group.roles[$0].operation }.map { .webhookCause(operation: $0) }
   }
 
   /// The spec does not say when a webhook is sent, unless it answers a call or competes with another webhook.

@@ -54,6 +54,13 @@ extension Witness {
         "The sweep can come after the `idempotency_window` of \(code(design.services[service].name))."
       )
     }
+    if group.property == .noResurrection, let culprit,
+      let lifetime = design.item(of: group.cells[0]).tombstones
+    {
+      sentences.append(
+        "A tombstone lasts \(lifetime.notation), but the write can be \(design.operations[culprit].longestDelay.notation) late."
+      )
+    }
     return sentences
   }
 

@@ -29,7 +29,9 @@ extension Planner {
   private func isLinked(_ index: Int, to other: Int) -> Bool {
     let operation = design.operations[index]
     let candidate = design.operations[other]
-    let earlier = operation.notBefore.map(\.operation) + operation.notAfter.map(\.operation)
+    let earlier =
+      operation.notBefore.map(\.operation) + operation.notAfter.map(\.operation)
+      + operation.namedCallers
     let publishers = operation.trigger == .message ? design.upstream(of: index) : []
     if (operation.follows + operation.repairers + earlier + publishers).contains(other) {
       return true

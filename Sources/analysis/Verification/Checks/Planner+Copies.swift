@@ -79,6 +79,12 @@ extension Planner {
     guard !operation.predecessors.isEmpty || operation.trigger == .message || isInferred else {
       return []
     }
+    // The client corrects what it shows, but not what the server decides from a stale read.
+    if operation.sessionBy == .overlay, operation.trigger == .request,
+      plans[reader].effectCount == 0
+    {
+      return []
+    }
     var groups: [Group] = []
     for read in plans[reader].actions where read.service == nil {
       guard let cell = read.cell else { continue }

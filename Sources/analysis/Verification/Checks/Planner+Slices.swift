@@ -40,7 +40,7 @@ extension Planner {
     let members = core.map { design.operations[$0] }
     let isLinked = members.contains { member in
       let earlier = member.notBefore.map(\.operation) + member.notAfter.map(\.operation)
-      return (member.follows + member.repairers + earlier).contains(index)
+      return (member.follows + member.repairers + member.namedCallers + earlier).contains(index)
     }
     let services = members.flatMap { member in
       if case .webhook(let sender) = member.trigger {

@@ -162,7 +162,7 @@ extension Planner {
       let operation = design.operations[members[next]]
       track(operation.steps.flatMap(\.testedCells))
       add(operation.consumes.flatMap { design.publishers[$0.event] ?? [] })
-      add(operation.follows + operation.repairers)
+      add(operation.follows + operation.repairers + operation.namedCallers)
       add(operation.notBefore.map(\.operation) + operation.notAfter.map(\.operation))
       var senders = operation.steps.filter(\.isLookup).flatMap(\.calls)
       if case .webhook(let sender) = operation.trigger { senders.append(sender) }

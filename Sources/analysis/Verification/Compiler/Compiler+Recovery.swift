@@ -18,6 +18,7 @@ extension Compiler {
     }
     resolveDuplicateChecks()
     markRepairs()
+    markEscalations()
     markErrors()
     if plan.actions.contains(where: {
       $0.instruction.mayFail || $0.instruction.mayError || $0.instruction.onTimeout == .undo
@@ -31,10 +32,10 @@ extension Compiler {
       // A workflow repeats the step whose result it had not yet recorded when it crashed.
       let previous = plan.actions[position - 1]
       guard previous.instruction.opcode != .acknowledge else { continue }
-      // A step with `on_timeout: reconcile` asks the callee for the outcome instead of repeating
-      // the call.
+      // The callee or a person says what has happened, so the call is not repeated.
       let reconciles =
-        previous.service != nil && previous.step.map { operation.steps[$0].onTimeout } == .reconcile
+        previous.service != nil
+        && [.reconcile, .escalate].contains(previous.step.flatMap { operation.steps[$0].onTimeout })
       let start =
         previous.step.flatMap { step in
           plan.actions.firstIndex { $0.step ?? -1 >= transactions[step] }
@@ -138,6 +139,27 @@ extension Compiler {
           : false)
     else { return }
     for position in first + 1...last { plan.actions[position].isRepaired = true }
+  }
+
+  /// A person finds an unknown outcome by the row that was committed before the call, and resolves it
+  /// until the next commit records the result.
+  private mutating func markEscalations() {
+    let actions = plan.actions.prefix(plan.finish)
+    let commits = actions.indices.filter {
+      actions[$0].instruction.opcode == .commit && actions[$0].instruction.isRequired
+    }
+    for (call, action) in actions.enumerated()
+    where action.instruction.opcode == .call
+      && action.step.map({ operation.steps[$0].onTimeout }) == .escalate
+    {
+      let record = commits.last {
+        $0 < call && actions[$0].writes.contains { $0.details.to != 0 || $0.kind == .insert }
+      }
+      guard let record else { continue }
+      for position in record + 1...(commits.first { $0 > call } ?? call) {
+        plan.actions[position].awaitsPerson = true
+      }
+    }
   }
 
   private mutating func compileCompensations() {

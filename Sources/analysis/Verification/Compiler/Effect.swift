@@ -89,6 +89,7 @@ extension Plan {
         let step = action.step.map { operation.steps[$0] }
         effects[effects.count - 1].direction = step?.reverses == true ? -1 : 1
         effects[effects.count - 1].key = step?.entityKey
+        if step?.callsOnlyOnMiss == true { effects[effects.count - 1].isOwed = false }
       }
       for write in action.writes where action.instruction.opcode == .commit {
         let item = design.item(of: write.cell)

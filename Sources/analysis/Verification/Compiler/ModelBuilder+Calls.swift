@@ -1,3 +1,5 @@
+import SystemModel
+
 /// Links a call to the other calls with its key, to the lookups that ask about it, and to its webhooks.
 extension ModelBuilder {
   /// A call with an effect, in one role of the group.
@@ -55,5 +57,111 @@ extension ModelBuilder {
       $0.details.to != 0
     }
     .map { Effect.Identity(target: .cell($0.cell), state: $0.details.to) }
+  }
+
+  // MARK: Lookups
+
+  private struct Lookup: Hashable {
+    let service: Int?
+    let confirms: [CallReference]
+  }
+
+  private func lookup(by action: PlannedAction, role: Int) -> Lookup {
+    Lookup(service: action.service, confirms: step(of: action, role: role)?.confirms ?? [])
+  }
+
+  /// Whether the action is one of the named calls or, if none is named, any call to the service.
+  private func matches(
+    _ action: PlannedAction, role: Int, _ named: [CallReference], to service: Int?
+  ) -> Bool {
+    let isCall = action.instruction.opcode == .call && action.service == service
+    guard !named.isEmpty else { return isCall && step(of: action, role: role)?.reverses != true }
+    return named.contains { reference in
+      guard reference.operation == group.roles[role].operation else { return false }
+      guard let position = reference.step else { return action.instruction.opcode == .finish }
+      return isCall && step(of: action, role: role)?.position == position
+    }
+  }
+
+  /// Gives a bit to each lookup whose answer the group determines. Outside a workflow, two intents are
+  /// about different entities.
+  func linkLookups(of action: PlannedAction, role: Int, into instruction: inout Instruction) {
+    guard group.isWorkflow || group.roots.count == 1,
+      action.service != nil || [.compensate, .finish].contains(instruction.opcode)
+    else { return }
+    let lookups = plans.indices.flatMap { role in
+      plans[role].actions.filter(\.instruction.isLookup).map { lookup(by: $0, role: role) }
+    }.uniqued().filter { lookup in
+      plans.indices.contains { role in
+        plans[role].actions.contains {
+          matches($0, role: role, lookup.confirms, to: lookup.service)
+        }
+      }
+    }
+    func mask(where isIncluded: (Lookup) -> Bool) -> UInt8 {
+      lookups.indices.reduce(0) { isIncluded(lookups[$1]) ? $0 | 1 << $1 : $0 }
+    }
+    instruction.reaches = mask { matches(action, role: role, $0.confirms, to: $0.service) }
+    if instruction.isLookup {
+      instruction.asks = mask { $0 == lookup(by: action, role: role) }
+    } else if let undone = action.compensates {
+      instruction.withdraws = mask {
+        matches(plans[role].actions[undone], role: role, $0.confirms, to: $0.service)
+      }
+    } else if instruction.opcode == .call, step(of: action, role: role)?.reverses == true {
+      instruction.withdraws = mask { $0.service == action.service } & ~instruction.reaches
+    }
+  }
+
+  // MARK: Webhooks
+
+  /// Whether work for the other role can arrive after the action.
+  func enables(_ action: PlannedAction, of role: Int, _ other: Int) -> Bool {
+    guard let index = group.roles[role].operation, let enabled = operation(other) else {
+      return false
+    }
+    if action.instruction.opcode == .finish, enabled.causes.isEmpty {
+      return other != role && (enabled.follows + enabled.notAfter.map(\.operation)).contains(index)
+    }
+    guard case .webhook(let sender) = enabled.trigger,
+      matches(action, role: role, enabled.causes, to: sender)
+    else { return false }
+    return !enabled.causes.isEmpty
+      || design.operations[index].trigger != enabled.trigger
+        && !isTooLate(design.operations[index].steps.prefix(action.step ?? 0), for: enabled)
+  }
+
+  /// Whether a later call of the same run could be the real cause, so that nothing may rely on this one.
+  func mayNotCause(_ webhook: Int, at position: Int, of role: Int) -> Bool {
+    operation(webhook)?.causes.isEmpty == true
+      && plans[role].actions.prefix(plans[role].finish).dropFirst(position + 1).contains {
+        enables($0, of: role, webhook)
+      }
+  }
+
+  /// Whether the spec leaves open which of several different calls causes a webhook.
+  func hasSeveralCauses(_ webhook: Int) -> Bool {
+    guard group.isWorkflow, operation(webhook)?.causes.isEmpty == true else { return false }
+    let causes = calls.filter { enables($0.action, of: $0.role, webhook) }
+    return causes.contains { !repeats($0, causes[0]) }
+  }
+
+  /// Whether the steps leave the row past every state that the webhook accepts. A call after them,
+  /// such as a refund, is not the one that the webhook answers.
+  private func isTooLate(
+    _ steps: ArraySlice<AbstractDesign.Step>, for webhook: AbstractDesign.Operation
+  ) -> Bool {
+    guard let first = webhook.steps.first(where: { !$0.testedCells.isEmpty }) else { return false }
+    let cell = first.testedCells[0]
+    let item = design.item(of: cell)
+    let accepted = first.tests(of: cell)[0].states
+    let current = steps.reduce(StateSet.any) { states, step in
+      let to = step.details(of: cell).to
+      return to != 0
+        ? StateSet(states: [to]) : step.tests(of: cell).last(where: \.isSelective)?.states ?? states
+    }
+    return !item.states.isEmpty && !current.has(0)
+      && current.isDisjoint(
+        with: item.states { !item.reachable(from: $0).isDisjoint(with: accepted) })
   }
 }

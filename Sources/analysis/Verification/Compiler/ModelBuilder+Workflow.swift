@@ -25,6 +25,10 @@ extension ModelBuilder {
       instruction.accessCount = UInt16(truncatingIfNeeded: accesses.count)
       program.accesses += accesses
       instruction.enables = programs { enables(action, of: role, $0) }
+      let enabled = instruction.enables
+      instruction.allows = programs {
+        enabled >> $0 & 1 != 0 && mayNotCause($0, at: position, of: role)
+      }
       instruction.sharedKey = sharedKey(of: action, role: role)
       instruction.isRemembered =
         !instruction.isEffect || lookedUp.contains(instruction.effect) || operation.isSaga
@@ -148,6 +152,9 @@ extension ModelBuilder {
       access.raises =
         write.acceptedStates == .absent && access.test == .absent && details.otherwise == .stop
         && !operation.handlers(of: action).isEmpty
+      access.heedsTombstone =
+        [.upsert, .insert].contains(access.change)
+        && item.tombstones ?? .zero > operation.longestDelay
       access.restores = details.writesAllFields && write.kind == .modify
       access.startsTimer =
         (details.to != 0 || details.creates)
@@ -157,40 +164,6 @@ extension ModelBuilder {
         }
       return access
     }
-  }
-
-  private func enables(_ action: PlannedAction, of role: Int, _ other: Int) -> Bool {
-    guard let index = group.roles[role].operation, let enabled = operation(other) else {
-      return false
-    }
-    if action.instruction.opcode == .finish {
-      return other != role && (enabled.follows + enabled.notAfter.map(\.operation)).contains(index)
-    }
-    guard action.instruction.opcode == .call, let service = action.service,
-      action.step.map({ design.operations[index].steps[$0].reverses }) != true
-    else { return false }
-    return enabled.trigger == .webhook(sender: service)
-      && design.operations[index].trigger != enabled.trigger
-      && !isTooLate(design.operations[index].steps.prefix(action.step ?? 0), for: enabled)
-  }
-
-  /// Whether the steps leave the row past every state that the webhook accepts. A call after them,
-  /// such as a refund, is not the one that the webhook answers.
-  private func isTooLate(
-    _ steps: ArraySlice<AbstractDesign.Step>, for webhook: AbstractDesign.Operation
-  ) -> Bool {
-    guard let first = webhook.steps.first(where: { !$0.testedCells.isEmpty }) else { return false }
-    let cell = first.testedCells[0]
-    let item = design.item(of: cell)
-    let accepted = first.tests(of: cell)[0].states
-    let current = steps.reduce(StateSet.any) { states, step in
-      let to = step.details(of: cell).to
-      return to != 0
-        ? StateSet(states: [to]) : step.tests(of: cell).last(where: \.isSelective)?.states ?? states
-    }
-    return !item.states.isEmpty && !current.has(0)
-      && current.isDisjoint(
-        with: item.states { !item.reachable(from: $0).isDisjoint(with: accepted) })
   }
 
   func programs(where isIncluded: (Int) -> Bool) -> UInt16 {

@@ -92,6 +92,9 @@ struct ModelBuilder {
       // A crash just after a read or a lock is equivalent to a crash just before it.
       program.code[position].mayCrash =
         followsEffect && group.roles[role].operation != nil && !isRepaired
+      if plan.actions[position].awaitsPerson, group.property.isEventual {
+        program.code[position].mayCrash = false
+      }
       // The last commit of a poll completes its row, so a later selection is new work.
       if instruction.opcode == .finish, completesPolledRow(role) {
         program.code[position].mayCrash = false
@@ -127,32 +130,9 @@ struct ModelBuilder {
       && last.writes.contains { $0.cell == cell && $0.details.to != 0 }
   }
 
-  /// Returns the bit of a service that the group both calls and looks up, or else 0. Outside a
-  /// workflow, two intents are about different entities.
-  private func lookupBit(_ service: Int?) -> UInt8 {
-    guard let service, group.isWorkflow || group.roots.count == 1 else { return 0 }
-    let actions = plans.lazy.flatMap(\.actions)
-    let asked = Array(actions.filter(\.instruction.isLookup).compactMap(\.service)).uniqued()
-    guard let index = asked.firstIndex(of: service), index < UInt8.bitWidth,
-      actions.contains(where: { $0.instruction.opcode == .call && $0.service == service })
-    else { return 0 }
-    return 1 << index
-  }
-
   private func instruction(for action: PlannedAction, role: Int) -> Instruction {
     var instruction = action.instruction
-    if instruction.isLookup {
-      instruction.asks = lookupBit(action.service)
-    } else if instruction.opcode == .compensate {
-      instruction.withdraws = lookupBit(
-        action.compensates.flatMap { plans[role].actions[$0].service })
-    } else if instruction.opcode == .call {
-      if action.step.flatMap({ operation(role)?.steps[$0].reverses }) == true {
-        instruction.withdraws = lookupBit(action.service)
-      } else {
-        instruction.reaches = lookupBit(action.service)
-      }
-    }
+    linkLookups(of: action, role: role, into: &instruction)
     instruction.rows = mask(action.rows) & ~(group.property == .noDeadlock ? 0 : mask(action.keys))
     instruction.validated = mask(action.validated)
     instruction.sends = programs {

@@ -93,6 +93,8 @@ struct PlannedAction: Sendable {
   var isImplicit = false
   /// Whether a recovery mechanism completes the operation after a crash just before this action.
   var isRepaired = false
+  /// Whether a person completes the work after a crash just before this action.
+  var awaitsPerson = false
   /// For a compensation, the position of the action that it compensates.
   var compensates: Int?
 
@@ -196,6 +198,7 @@ enum Inference: Hashable, Sendable {
   case versionOfOneRow(operation: Int, item: Int)
   case orderOfOtherKey(operation: Int, item: Int)
   case closedAggregate(operation: Int, item: Int)
+  case webhookCause(operation: Int)
   case insertByClass(operation: Int, item: Int)
 
   /// Whether the guess is that a declared safeguard does not cover the item.

@@ -26,11 +26,16 @@ extension Candidates {
     }
     if trace.contains(.timedOut) { candidates += reconciliation }
     // A callee that does not support idempotency keys cannot deduplicate a repeated call, so the
-    // caller has to ask it for the outcome instead.
+    // caller has to ask it for the outcome instead. If it cannot, money is worth a person's time.
+    let movesMoney = steps.flatMap(\.writes).contains { design.item(of: $0).dataClass == .money }
     if let service = action.service, design.services[service].deduplicates == false,
-      hasLookup(service), let step = action.step, steps[step].position != nil
+      hasLookup(service) || movesMoney, let step = action.step, steps[step].position != nil
     {
-      var edits = [design.edit(operation: operation, step: step, "on_timeout", to: "reconcile")]
+      var edits = [
+        design.edit(
+          operation: operation, step: step, "on_timeout",
+          to: hasLookup(service) ? "reconcile" : "escalate")
+      ]
       if design.operations[operation].progress != .durable {
         edits.append(design.declaration(of: .durableProgress(operation: operation)))
       }
@@ -39,12 +44,18 @@ extension Candidates {
         edits.append(
           SpecEdit(["operations", design.operations[operation].name, "idempotency_key"], to: key))
       }
+      let resolution =
+        hasLookup(service)
+        ? "wait until that call cannot still be running, look up its outcome, and send it again only if it had no effect"
+        : "never repeat that call: alert a person, who finds out what happened"
+      let callee = code(design.services[service].name)
+      let record =
+        edits.count > 1
+        ? "Record each attempt durably, under \(meaning), before calling \(callee)"
+        : "Treat a call to \(callee) without a recorded result as unknown"
       candidates.append(
         Candidate(
-          summary:
-            "Record each attempt durably, under \(meaning), before calling "
-            + "\(code(design.services[service].name)). After a timeout or a crash, wait until that call cannot "
-            + "still be running, look up its outcome, and send it again only if it had no effect.",
+          summary: "\(record). After a timeout or a crash, \(resolution).",
           edits: edits))
     }
     // Pollers on every instance share the work and cover for each other, which one would not.

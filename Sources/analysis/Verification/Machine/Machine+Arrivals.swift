@@ -9,6 +9,8 @@ extension Machine {
     /// The row has no attempt left.
     static var isExhausted: UInt8 { 8 }
     static var hasRun: UInt8 { 16 }
+    /// The work is enabled, but may never arrive.
+    static var isOptional: UInt8 { 32 }
   }
 
   /// Returns the intents that have a run or a waiting message, as bits 1 to 3.
@@ -34,7 +36,8 @@ extension Machine {
       let arrival = job.pointee.arrival
       let flags = state[arrivals + program]
       program &+= 1
-      let certainty = flags & ArrivalFlag.hasArrived == 0 ? arrival.first : arrival.later
+      var certainty = flags & ArrivalFlag.hasArrived == 0 ? arrival.first : arrival.later
+      if certainty == .certain, flags & ArrivalFlag.isOptional != 0 { certainty = .optional }
       guard isReserve ? certainty == .certain : certainty != .never,
         isOpen(job, in: state), !isExcluded(job, in: state), !isPreceded(job, in: state)
       else { continue }
@@ -93,7 +96,8 @@ extension Machine {
       guard awaits &>> program & 1 != 0 else { continue }
       let isDue =
         other.pointee.arrival.first == .certain && !other.pointee.delivery.isPeriodic
-        && flags & ArrivalFlag.hasArrived == 0 && isOpen(other, in: state)
+        && flags & (ArrivalFlag.hasArrived | ArrivalFlag.isOptional) == 0
+        && isOpen(other, in: state)
       if isDue || hasWork(program, includingRuns: true, in: state) { return true }
     }
     return !hasPredecessor
@@ -161,6 +165,11 @@ extension Machine {
       programs &= programs &- 1
       guard context.run[RunField.otherRows] & jobs[program].arrival.subjects == 0 else { continue }
       let flags = context.state + (arrivals + program)
+      if context.instruction.pointee.allows &>> program & 1 == 0 {
+        flags.pointee &= ~ArrivalFlag.isOptional
+      } else if flags.pointee & ArrivalFlag.isEnabled == 0 {
+        flags.pointee |= ArrivalFlag.isOptional
+      }
       if isNewCall { flags.pointee &= ~(ArrivalFlag.hasArrived | ArrivalFlag.isClosed) }
       flags.pointee |= ArrivalFlag.isEnabled
     }

@@ -66,6 +66,7 @@ extension Machine {
     case .finish:
       note(.finished, context)
       finished |= 1 &<< context.job.pointee.program
+      context.state[Global.reached] |= instruction.pointee.reaches
       markProcessed(context)
       if concern == .failureMarkedDone, context.job.pointee.delivery.isSubject {
         context.state[Global.isDiscarded] = 0

@@ -54,7 +54,7 @@ final class Machine: TransitionSystem {
     static var owedEvents: Int { 22 }
     /// The cells whose row has been deleted.
     static var deleted: Int { 23 }
-    /// The services with a status lookup at which a call is in effect.
+    /// The lookups that would find a call in effect.
     static var reached: Int { 24 }
     /// Whether the subject has discarded work in the way that the model's concern describes.
     static var isDiscarded: Int { 25 }

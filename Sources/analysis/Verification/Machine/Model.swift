@@ -228,6 +228,8 @@ struct Instruction: Equatable, Sendable {
   /// The programs that the instruction triggers, and those whose work can arrive after it.
   var sends: UInt16 = 0
   var enables: UInt16 = 0
+  /// Those of `enables` whose work need not arrive.
+  var allows: UInt16 = 0
   /// The programs whose read-modify-write of cell 0 would overwrite this commit.
   var outdates: UInt16 = 0
   /// The instruction's range in `Program.accesses`.
@@ -305,13 +307,13 @@ struct Instruction: Equatable, Sendable {
   var step: UInt8 = 0
   /// Whether the commit of an error step makes a retry take the work for done.
   var marksDone = false
-  /// The services with a status lookup at which a call takes effect, or whose call it reverses.
+  /// The lookups that find a call after this instruction, and those that no longer do.
   var reaches: UInt8 = 0
   var withdraws: UInt8 = 0
   var isLookup = false
   /// Whether no other run can tell when the instruction is executed.
   var isUnobservable = false
-  /// The service that a lookup asks, or 0 if the model has no call to it.
+  /// The bit of a lookup, or 0 if the model has no call that it asks about.
   var asks: UInt8 = 0
   /// Whether the process can crash just before this instruction. After a crash, it resumes at
   /// `recovery` if that is set.

@@ -79,6 +79,8 @@ struct RowAccess: Hashable, Sendable {
   var children: UInt8 = 0
   /// Whether a failed test is an error, which the error steps handle.
   var raises = false
+  /// Whether the write leaves a deleted row deleted.
+  var heedsTombstone = false
   /// Whether the write stores the state that the run read.
   var restores = false
   /// Whether a poll with `older_than` selects the new state.

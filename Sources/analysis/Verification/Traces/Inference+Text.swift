@@ -75,6 +75,9 @@ extension Inference {
     case .insertByClass(let writer, let index):
       return
         "Because of its class, \(operation(writer)) is assumed to insert \(item(index)), and a lock needs an existing row; if it changes one, set `update: overwrite`."
+    case .webhookCause(let webhook):
+      return
+        "Several calls could cause the webhook to \(operation(webhook)); set `caused_by` to name the ones that do."
     case .unpublishedChange(let writer, let copy):
       return "\(operation(writer)) lists no event that leads to \(item(design.cells[copy].item)); "
         + "list its events under `publishes`."
@@ -100,6 +103,7 @@ extension Inference {
     case .orderOfOtherKey: "key: FIELD"
     case .unlistedRead: "update: increment"
     case .insertByClass: "update: overwrite"
+    case .webhookCause: "caused_by: [OPERATION.STEP]"
     case .keyLocation: "transaction: NAME"
     case .defaultStaleness: "requirements: {staleness: DURATION}"
     case .defaultReads: "reads_from: leader"
