@@ -135,7 +135,7 @@ package struct Check: Sendable {
   package let states: Int
   package let bound: SearchBound
   /// The best trace for each finding, most important first.
-  package let violations: [PropertyViolation]
+  package internal(set) var violations: [PropertyViolation]
   /// Whether its workflow has a violation even if only one run is in progress at a time.
   var failsSequentially = false
   /// For each operation of the check's workflows, whether any of its runs reached the end.

@@ -124,7 +124,11 @@ package struct AnalysisScope {
     let unenforced = operations.filter {
       if case .bool(false)? = $0.subject.record["age_bounded"] { true } else { false }
     }
+    let unfinished = analysis.verification.checks.filter { $0.result == .undecided }
     return [
+      clause(unique(unfinished.map(\.subject))) {
+        "\(Phrasing.count(unfinished.count, "undecided model check")) of \($0) (`dsdesign verify` lists the limits)"
+      },
       clause(verdict.unknownGuarantees) { "the consistency of \($0) (store guarantees unknown)" },
       clause(tooComplex.map(\.0.subject.name)) {
         "the availability of \($0) (too many components share failure domains)"

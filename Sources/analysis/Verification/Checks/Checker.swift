@@ -18,9 +18,26 @@ struct Checker: Sendable {
   /// Runs all checks, and returns them ordered by property and then by their order in the spec.
   func checks() -> [Check] {
     let first = eachCheck { run($0, limit: budget.firstLimit) }
-    return budget.deepen(first) { check, limit, allowance in
+    let deepened = budget.deepen(first) { check, limit, allowance in
       planner.check(check.id).map { run($0, limit: limit, allowance: allowance) } ?? check
     }
+    guard !deepened.allSatisfy(\.isComplete) else { return deepened }
+    return Chunks.map(deepened, smallest: 1) { $0.map(addingSmallSearches) }.flatMap(\.self)
+  }
+
+  /// Adds what the small parts of an unfinished check's workflow show. These searches use no budget.
+  private func addingSmallSearches(to check: Check) -> Check {
+    guard !check.isComplete, var planned = planner.check(check.id) else { return check }
+    var check = check
+    for group in planner.smallGroups(of: planned) {
+      planned.groups = [group]
+      check.violations += run(planned, limit: budget.firstLimit).violations
+    }
+    var seen: Set<FindingKey> = []
+    check.violations = check.violations.sorted { $0.outranks($1) }.filter {
+      seen.insert($0.key).inserted
+    }
+    return check
   }
 
   /// Runs all checks of an edited spec, to see whether it fixes some of the earlier checks and makes
@@ -28,10 +45,14 @@ struct Checker: Sendable {
   func checks(repeating earlier: [Check], for targets: Set<Check.ID>) -> [Check] {
     let limits = budget.limits(repeating: earlier, for: targets)
     let known = Set(earlier.map(\.id))
+    let foundInPart = Set(
+      earlier.filter { $0.violations.contains { $0.witness.group.active != nil } }.map(\.id))
     return eachCheck { check in
       guard known.contains(check.id) else { return run(check, limit: budget.limitOfNewCheck) }
-      return limits[check.id].map { run(check, limit: $0) }
+      let result =
+        limits[check.id].map { run(check, limit: $0) }
         ?? run(check.sequential, limit: budget.firstLimit)
+      return foundInPart.contains(check.id) ? addingSmallSearches(to: result) : result
     }
   }
 
@@ -76,7 +97,7 @@ struct Checker: Sendable {
       if group.isAlone, !best.isEmpty { continue }
       group.stateLimit = budget.firstLimit
       var search = search(group, assuming: .allAbsent)
-      if !search.outcome.isDecided, var slice = planner.slice(of: group) {
+      if !search.outcome.isDecided, group.active == nil, var slice = planner.slice(of: group) {
         slice.stateLimit = group.stateLimit
         let sliced = self.search(slice, assuming: .allAbsent)
         if sliced.outcome.isDecided, sliced.outcome.counterexamples.isEmpty {

@@ -62,6 +62,8 @@ struct Group: Sendable {
   /// group is searched only if the others have no violation.
   var isAlone = false
 
+  /// If only a part of a workflow is searched, the operations that run. Only the first has faults.
+  var active: [Int]?
   /// The number of states after which a search is undecided.
   var stateLimit = 0
 

@@ -91,8 +91,7 @@ extension Planner {
     return plans[operation].effectCount > 1 ? soloGroups(.oncePerEntity, operation: operation) : []
   }
 
-  private func writers(of cell: Int, where matches: (AbstractDesign.WriteDetails) -> Bool) -> [Int]
-  {
+  func writers(of cell: Int, where matches: (AbstractDesign.WriteDetails) -> Bool) -> [Int] {
     design.cells[cell].writers.filter { writer in
       design.operations[writer].steps.contains {
         $0.writes.contains(cell) && matches($0.details(of: cell))

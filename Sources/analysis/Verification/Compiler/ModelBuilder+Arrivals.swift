@@ -94,6 +94,20 @@ extension ModelBuilder {
     return workflow
   }
 
+  /// Delays the work of all other operations forever. That adds no behavior, so every trace is also one
+  /// of the whole workflow.
+  func restrict(_ programs: inout [Program], to active: [Int]) {
+    let running = self.programs { group.roles[$0].operation.map(active.contains) ?? true }
+    for role in programs.indices {
+      if running >> role & 1 == 0 { programs[role].arrival = Arrival() }
+      if group.roles[role].operation != active[0] { programs[role].delivery.hasFaults = false }
+      for position in programs[role].code.indices {
+        programs[role].code[position].sends &= running
+        programs[role].code[position].enables &= running
+      }
+    }
+  }
+
   /// Keeps work apart that the spec's times separate.
   private func linkOrder(of role: Int, into programs: inout [Program], triggered: [UInt16]) {
     guard let later = operation(role) else { return }

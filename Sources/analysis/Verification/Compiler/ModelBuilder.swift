@@ -25,6 +25,7 @@ struct ModelBuilder {
       owed: watched.mask(where: \.isOwed), concern: group.concern)
     if let runs = group.concurrentRuns {
       model.workflow = workflow(of: &model.programs, watching: watched, runs: runs)
+      if let active = group.active { restrict(&model.programs, to: active) }
     }
     if group.property == .convergence {
       model.copyIsRefreshed = copyIsRefreshed
