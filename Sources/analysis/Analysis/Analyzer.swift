@@ -114,18 +114,27 @@ public struct Analyzer: Sendable {
       ? matches.filter(\.finding.rule.refutedBy.isEmpty)
       : stage.withoutRefuted(matches, by: verification)
     let (found, describing) = filter.withoutRedundant(unrefuted, rules: knowledge.findings)
-    let violations = verification.findings(
-      given: found.prefix(describing).map {
-        FindingKey(rule: $0.finding.rule.id, subject: $0.finding.subject.name)
-      },
-      searchesFixes: options.screen == nil && options.remediesPerRule > 0)
     let locks = LockFindings(graph: graph, weights: knowledge.weights)
-    var merged = locks.rated(
-      filter.withoutRedundant(stage.merging(violations, into: found), rules: knowledge.findings)
-        .found)
-    merged = RequirementVerdicts(
-      graph, operations, findings: merged.map(\.finding), knowledge: knowledge
-    ).rated(merged)
+    func merging(withDoubts: Bool) -> FindingFilter.Found {
+      let violations = verification.findings(
+        given: found.prefix(describing).map {
+          FindingKey(rule: $0.finding.rule.id, subject: $0.finding.subject.name)
+        },
+        searchesFixes: options.screen == nil && options.remediesPerRule > 0, withDoubts: withDoubts)
+      let merged = locks.rated(
+        filter.withoutRedundant(stage.merging(violations, into: found), rules: knowledge.findings)
+          .found)
+      return RequirementVerdicts(
+        graph, operations, findings: merged.map(\.finding), knowledge: knowledge
+      ).rated(merged)
+    }
+    var merged = merging(withDoubts: false)
+    // Without a serious finding, an unlikely violation decides the verdict, and so needs a step.
+    if verification.checks.contains(where: { $0.violations.contains(where: \.isUnreportedDoubt) }),
+      !filter.applied(to: merged).reported.contains(where: \.finding.isSeriousProblem)
+    {
+      merged = merging(withDoubts: true)
+    }
     if !options.isQuick {
       let known = Set((candidates + merged).map(\.finding.fingerprint))
       let inferred = stage.inferred(for: operations, besides: known).filter {

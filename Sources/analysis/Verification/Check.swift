@@ -209,9 +209,9 @@ package struct PropertyViolation: Sendable {
   package let title: String
   /// The id of a category in `categories.yaml`.
   package let category: String
-  package let severity: Severity
+  package private(set) var severity: Severity
   /// Whether the violation passes the threshold for inclusion in the default report.
-  package let isReported: Bool
+  package private(set) var isReported: Bool
   /// Whether the trace has neither a fault nor an error. Such a violation is always a finding.
   package var needsNoFailure: Bool { witness.counterexample.cost == 0 && !isQuestion }
   /// Whether the spec may only have omitted the transition. Reports ask about it.
@@ -240,4 +240,14 @@ package struct PropertyViolation: Sendable {
   let hasSafeguard: Bool
 
   let witness: Witness
+
+  /// Whether it withholds approval, although it is below the threshold for a finding.
+  package var isUnreportedDoubt: Bool { matters && !isReported }
+
+  /// The violation as a finding to verify, if it is such a doubt.
+  var reportingDoubt: PropertyViolation {
+    var violation = self
+    if isUnreportedDoubt { (violation.isReported, violation.severity) = (true, .medium) }
+    return violation
+  }
 }

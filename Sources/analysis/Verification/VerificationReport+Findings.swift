@@ -6,8 +6,11 @@ extension VerificationReport {
   /// that passes the reporting threshold. The fix search skips all remaining violations.
   ///
   /// - Parameter found: The findings of the rules that have conditions.
-  package func findings(given found: [FindingKey], searchesFixes: Bool) -> [SearchFinding] {
-    let violations = violations
+  /// - Parameter withDoubts: Whether to report every violation that withholds approval.
+  package func findings(given found: [FindingKey], searchesFixes: Bool, withDoubts: Bool = false)
+    -> [SearchFinding]
+  {
+    let violations = withDoubts ? violations.map(\.reportingDoubt) : violations
     guard !violations.isEmpty else { return [] }
     var unclaimed = Dictionary(zip(found, found.indices)) { $1 }
     var matches: [FindingKey: [Int]] = [:]

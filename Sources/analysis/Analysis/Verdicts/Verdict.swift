@@ -53,7 +53,7 @@ package struct Verdict: Sendable {
     addChecks(of: analysis)
 
     let open = analysis.findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }
-    let serious = open.filter { $0.rule.severity >= .high && !$0.rule.isAnalysisGap }
+    let serious = open.filter(\.isSeriousProblem)
     // A serious finding to verify says what is in doubt.
     if !serious.isEmpty { unverified = [] }
     let isDecided =
@@ -120,4 +120,8 @@ package struct Verdict: Sendable {
       }
     }
   }
+}
+
+extension Finding {
+  var isSeriousProblem: Bool { !isAccepted && rule.severity >= .high && !rule.isAnalysisGap }
 }
