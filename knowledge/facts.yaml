@@ -487,6 +487,21 @@ data:
             - data.class in ['inventory', 'money', 'counter']
             - "!known(data.type) || data.type == 'register'"
             - data.has_limit
+  only_grows:
+    means: Every write increments it.
+    is: size(data.writers) > 0 && data.writers.all(o, data.name in o.incremented)
+  only_shrinks:
+    means: Every write decrements it.
+    is: size(data.writers) > 0 && data.writers.all(o, data.name in o.decremented)
+  can_cross_bound:
+    means: It has a lower or upper bound, and a write can move it toward that bound.
+    is: >-
+      'non-negative' in data.invariants && !data.only_grows || 'upper-bound' in data.invariants && !data.only_shrinks
+  is_kept_by_shares:
+    means: Each site spends only its own share (escrow), and it has no invariant other than a bound.
+    is: >-
+      known(data.escrow) && data.escrow && size(data.invariants) > 0 && data.invariants.all(i, i in ['non-negative',
+      'upper-bound'])
   has_limit:
     means: It has a lower bound, an upper bound or a sum to preserve.
     is: intersects(data.invariants, ['non-negative', 'upper-bound', 'sum-preserved'])
@@ -553,7 +568,7 @@ data:
   needs_one_decision:
     means: Whether it is available, or whether enough is left, must be decided only once.
     is: >-
-      data.allows_only_one || intersects(data.invariants, ['non-negative', 'upper-bound', 'sequential-id'])
+      data.allows_only_one || data.can_cross_bound || 'sequential-id' in data.invariants
   is_decided_at_home:
     means: >-
       Each item has a single owner that makes all decisions about it, although its stores accept writes everywhere. This
@@ -619,8 +634,9 @@ data:
       - data.concurrent_writes && !(known(data.type) && data.type == 'counter')
       - data.stores.exists(s, s.known_product && s.conflicts == 'last-writer-wins')
   breaks_if_decided_apart:
-    means: The two sides of a partition can violate one of its invariants, and no per-item owner prevents this.
+    means: The two sides of a partition can violate one of its invariants, and no owner or escrow prevents this.
     is:
+      - "!data.is_kept_by_shares"
       - any:
           - data.class in ['booking', 'uniqueness', 'coordination']
           - >-

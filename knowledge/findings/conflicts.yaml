@@ -17,7 +17,7 @@
     - data.is_original
     # Covered by bound-does-not-merge or plain-count-drifts.
     - none:
-        - intersects(data.invariants, ['non-negative', 'upper-bound'])
+        - data.can_cross_bound
         - data.class == 'counter' && size(data.invariants) == 0
     - none: data.is_written_by_agreement
   message: >-
@@ -356,7 +356,7 @@
   for: data
   when:
     - data.changes_apart && data.is_original
-    - intersects(data.invariants, ['non-negative', 'upper-bound'])
+    - data.can_cross_bound
     - data.last_writer_wins || data.conflict == 'merge'
     # Covered by each-place-decides-alone.
     - none: data.stores.exists(s, known(s.per))
@@ -414,6 +414,9 @@
         stores: {db: {product: dynamodb, settings: {global_tables: MREC}, replicas: [us, eu]}}
         data: {spent: {store: db, class: money, type: counter, invariants: [upper-bound]}}
         operations: {charge: {writes: [spent], from: [us, eu]}}
+      - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
+        data: {votes: {store: db, class: other, type: counter, invariants: [upper-bound], conflict: merge}}
+        operations: {vote: {writes: votes, update: increment}}
     allowed:
       - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
         data: {budget: {store: db, class: other, type: counter, invariants: [non-negative], conflict: merge, escrow: true}}
@@ -427,6 +430,9 @@
       - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
         data: {budget: {store: db, class: other, type: counter, invariants: [non-negative], conflict: application}}
         operations: {spend: {writes: [budget]}}
+      - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
+        data: {votes: {store: db, class: other, type: counter, invariants: [non-negative], conflict: merge}}
+        operations: {vote: {writes: votes, update: increment}}
 
 - id: sum-does-not-merge
   title: "Invariant violation: per-item merging breaks a multi-item sum"
@@ -567,7 +573,7 @@
   when:
     - data.is_mutable && matters && data.needs_one_decision
     - size(places_apart) > 0
-    - none: data.has_homes
+    - none: data.has_homes || data.is_kept_by_shares
   message:
     - if: data.allows_only_one
       say: >-
@@ -586,8 +592,9 @@
         to accept the item, check with one designated site first, and specify what happens while that site is
         unreachable.
     - say: >-
-        Give each site a share of {data.name} to spend without coordination, and rebalance unused shares between sites.
-        Alternatively, route every change through one site, and specify what happens while it is unreachable.
+        Give each site a share of {data.name} to spend without coordination, and rebalance unused shares between sites
+        (`escrow: true`). Alternatively, route every change through one site, and specify what happens while it is
+        unreachable.
   except: "Not a problem if each item is only ever used at one site. In that case, set `home: per-item`."
   points: [data.invariants, data.store]
   sources: [{cite: bailis15, at: "table 2"}, {cite: escrow86}, {cite: helland09}]
@@ -616,6 +623,10 @@
         stores: {counts: {product: redis, per: region, replicas: [us/a]}}
         data: {credit: {store: counts, class: money, type: counter, invariants: [non-negative]}}
         operations: {spend: {writes: [credit], guard: compare-and-set}}
+      - topology: {regions: {us: {zones: [a]}, eu: {zones: [a]}}}
+        stores: {counts: {product: redis, per: region, replicas: [us/a, eu/a]}}
+        data: {credit: {store: counts, class: money, type: counter, invariants: [non-negative], escrow: true}}
+        operations: {spend: {writes: [credit], from: [us, eu], guard: compare-and-set}}
 
 - id: spent-from-a-copy
   title: "Double spend: spending is checked against a stale balance"

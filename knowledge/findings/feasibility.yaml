@@ -793,14 +793,22 @@
   category: requirements-conflict
   severity: medium
   for: operation
+  let:
+    contested: >-
+      operation.writes.filter(d, !(d.invariants == ['non-negative'] && d.name in operation.incremented) &&
+      !(d.invariants == ['upper-bound'] && d.name in operation.decremented))
+    homed: operation.writes.filter(d, d.has_homes && intersects(d.invariants, ['unique', 'sequential-id']))
   when:
     - operation.must_go_on
     - operation.needs_agreement
-    - operation.writes.exists(d, d.breaks_if_decided_apart)
+    - contested.exists(d, d.breaks_if_decided_apart)
     - "!operation.is_safe_from_partitions"
-  message: >-
-    {operation.name} must stay available during a network partition, but disconnected replicas must not update
-    {names(operation.writes)} independently.
+  message:
+    - say: >-
+        {operation.name} must stay available during a network partition, but disconnected replicas must not update
+        {names(operation.writes)} independently.
+    - if: size(homed) > 0
+      also: A home for each row of {names(homed)} is not enough, because two homes can issue the same value.
   why: >-
     Both sides of a partition can allocate the same name, the last unit or the same turn. Each allocation looks valid
     locally, but together they violate the invariant. No merge can decide whose commitment to revoke.
@@ -835,12 +843,17 @@
           Have one leader or a majority quorum check each change to {names(operation.writes)} as it is written. Reject
           {operation.name} requests while that is unreachable, and set `on_partition: refuse`.
         cost: Clients on the other side get errors until the partition heals.
-      - if: size(operation.bounded_writes) > 0
+      - if: operation.bounded_writes.exists(d, !(known(d.escrow) && d.escrow))
         to: "Give each side a share of the limit in advance (`escrow: true`)."
         favours: availability
         stance: ap
         cost: A side rejects requests when its share runs out, even if others have some left.
-      - if: size(operation.bounded_writes) == 0
+      - if: homed.exists(d, 'unique' in d.invariants)
+        to: Derive each row's home from its unique value, and declare `exactly-one` in place of `unique`.
+        favours: availability
+        stance: ap
+        cost: Requests for the other side's values fail during a partition.
+      - if: size(operation.bounded_writes) == 0 && size(homed) == 0
         to: "Give each value one owning side, which alone stays available for it (`home: per-item`)."
         favours: availability
         stance: ap
@@ -859,6 +872,8 @@
         stores: {head: {product: postgresql, replicas: [centre/a]}}
         data: {receipt: {store: head, invariants: [sequential-id]}}
         operations: {sell: {service: till, writes: [receipt], from: [shop], requirements: {on_partition: continue}}}
+      - data: {handle: {class: uniqueness, invariants: [unique], home: per-item}}
+        operations: {claim: {writes: handle, requirements: {on_partition: continue}}}
     allowed:
       - topology: {regions: {shop: {zones: [a]}, centre: {zones: [a]}}}
         services: {till: {runs_in: [shop/a]}}
@@ -874,6 +889,10 @@
         operations: {hold: {writes: [seat], requirements: {on_partition: continue}}}
       - data: {cart: {class: cart, type: set, conflict: merge}}
         operations: {add: {writes: [cart], requirements: {on_partition: continue}}}
+      - data: {stock: {class: inventory, type: counter, invariants: [non-negative], escrow: true}}
+        operations: {change: {writes: stock, update: decrement, requirements: {on_partition: continue}}}
+      - data: {stock: {class: inventory, type: counter, invariants: [non-negative]}}
+        operations: {change: {writes: stock, update: increment, requirements: {on_partition: continue}}}
 
 - id: served-from-behind-the-cut
   title: "Unavailable during a partition: the service is in another region"

@@ -25,8 +25,8 @@
 
 - id: floor-needs-agreement
   for: operation
-  let: {amounts: "operation.writes.filter(d, 'non-negative' in d.invariants)"}
-  when: operation.writes.exists(d, 'non-negative' in d.invariants) && !operation.can_spend_shares
+  let: {amounts: "operation.writes.filter(d, 'non-negative' in d.invariants && !d.only_grows)"}
+  when: operation.writes.exists(d, 'non-negative' in d.invariants && !d.only_grows) && !operation.can_spend_shares
   requires: {consistency: linearizable, scope: per-key}
   why: >-
     Two replicas can each allow the last decrement of {names(amounts)}, making the merged value negative. One solution
@@ -47,8 +47,8 @@
 
 - id: ceiling-needs-agreement
   for: operation
-  let: {amounts: "operation.writes.filter(d, 'upper-bound' in d.invariants)"}
-  when: operation.writes.exists(d, 'upper-bound' in d.invariants) && !operation.can_spend_shares
+  let: {amounts: "operation.writes.filter(d, 'upper-bound' in d.invariants && !d.only_shrinks)"}
+  when: operation.writes.exists(d, 'upper-bound' in d.invariants && !d.only_shrinks) && !operation.can_spend_shares
   requires: {consistency: linearizable, scope: per-key}
   why: >-
     Two replicas can each allocate the last slot under the limit on {names(amounts)}, and together exceed it.

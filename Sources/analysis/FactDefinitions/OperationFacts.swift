@@ -113,6 +113,12 @@ package enum OperationFacts {
       "overwritten", .list(.record("data")),
       "The data in which it may replace a value, as opposed to only inserting, incrementing or deleting."
     ) { .records(written(by: $0.node) { [nil, .overwrite, .upsert].contains($0) }) },
+    .init("incremented", .list(.string), "The names of the data that it only increments.") {
+      .texts(changed(by: $0.node, onlyWith: .increment))
+    },
+    .init("decremented", .list(.string), "The names of the data that it only decrements.") {
+      .texts(changed(by: $0.node, onlyWith: .decrement))
+    },
     .init(
       "write_level", .string,
       "The setting, as `name: value`, that says how many replicas of a leaderless store in several regions its writes wait for; empty if there is none.",
@@ -293,6 +299,16 @@ package enum OperationFacts {
     -> [Expressions.Record]
   {
     unique(operation.plan.writes.filter { matches($0.update.value) }.map(\.item)).map(\.record)
+  }
+
+  /// A compensation changes the item in the opposite direction.
+  private static func changed(by operation: OperationNode, onlyWith kind: UpdateKind) -> [String] {
+    let steps = operation.plan.steps + operation.plan.errorSteps
+    let others = Set(
+      steps.flatMap { step in
+        step.writes.filter { $0.update.value != kind || step.listed?.undo != nil }.map(\.item.name)
+      })
+    return operation.writes.map(\.name).filter { !others.contains($0) }
   }
 
   private static func sideEffectingCalls(_ operation: OperationNode) -> [ServiceNode] {
