@@ -502,6 +502,11 @@ data:
     is: >-
       known(data.escrow) && data.escrow && size(data.invariants) > 0 && data.invariants.all(i, i in ['non-negative',
       'upper-bound'])
+  takes_single_inserts:
+    means: It is a log without invariants, and each writer only inserts into it.
+    is: >-
+      data.is_log && size(data.invariants) == 0 && size(data.writers) > 0 && data.writers.all(o, size(o.writes) == 1 &&
+      size(o.read_then_write) == 0 && known(o.update) && o.update == 'append')
   has_limit:
     means: It has a lower bound, an upper bound or a sum to preserve.
     is: intersects(data.invariants, ['non-negative', 'upper-bound', 'sum-preserved'])

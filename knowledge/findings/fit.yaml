@@ -394,7 +394,7 @@
       operation.written_stores.filter(s, s.is_original && (size(steps) == 0 ||
       steps.exists(t, t.writes.exists(d, d.stores.exists(x, x.name == s.name)))))
   when:
-    - size(steps) > 0 || known(operation.guard) && operation.guard == 'unique-index'
+    - size(steps) > 0 || known(operation.guard) && operation.guard == 'unique-index' && operation.declares_unique_index
     - operation.unsupported_guard == ''
     - size(stores) > 0 && stores.all(s, s.lacks_unique_constraints && s.conditional_write != '')
   harm: Two runs of {operation.name} can store the same unique value.
@@ -415,6 +415,7 @@
     allowed:
       - {stores: {db: {product: postgresql}}, data: *handles, operations: *claims}
       - {stores: {db: {product: dynamodb}}, data: *handles, operations: {claim: {writes: handle, guard: compare-and-set}}}
+      - {stores: {db: {product: redis}}, data: *handles, operations: {claim: {writes: handle, update: insert-if-absent}}}
 
 - id: outbox-not-offered
   title: "Dual write: the store cannot hold a transactional outbox"

@@ -643,13 +643,13 @@
   let:
     lone_data: >-
       store.data.filter(d, known(d.class) && d.stores.all(s, s.derived_only) && !(d.class in ['telemetry',
-      'analytics', 'search', 'feed', 'other', 'audit-log']))
+      'analytics', 'search', 'feed', 'other', 'audit-log']) && !d.takes_single_inserts)
   when:
     - store.role == 'source-of-truth'
     - store.derived_only
     - >-
       store.data.exists(d, d.stores.all(s, s.derived_only) && !(d.class in ['telemetry', 'analytics', 'search',
-      'feed', 'other', 'audit-log']))
+      'feed', 'other', 'audit-log']) && !d.takes_single_inserts)
   harm: "{names(lone_data)} can be lost or become inconsistent."
   message: >-
     {store.name} is the only store for {names(lone_data)}, but it has no multi-row or multi-document transactions and
@@ -672,6 +672,9 @@
       - stores: {ch: {product: clickhouse}}
         data: {payment: {store: ch, class: money}}
         operations: {pay: {writes: [payment]}}
+      - stores: {ch: {product: clickhouse}}
+        data: {fees: {store: ch, class: money, type: log, invariants: [unique]}}
+        operations: {meter: {writes: {fees: {update: insert}}}}
     allowed:
       - stores: {es: {product: elasticsearch, role: search-index}, db: {product: postgresql}}
         data: {order: {stores: [db, es], class: order}}
@@ -679,6 +682,9 @@
       - stores: {ch: {product: clickhouse}}
         data: {clicks: {store: ch, class: analytics}}
         operations: {count: {writes: [clicks]}}
+      - stores: {ch: {product: clickhouse}}
+        data: {fees: {store: ch, class: money, type: log}}
+        operations: {meter: {writes: {fees: {update: insert}}}}
 
 - id: lease-given-back-too-early
   title: "Early lease release: the holder is still working"

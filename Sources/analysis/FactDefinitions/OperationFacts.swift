@@ -136,6 +136,10 @@ package enum OperationFacts {
       "unsupported_guard", .string,
       "A declared `guard` that its stores do not offer; empty if there is none."
     ) { .string($0.node.unsupportedGuard?.kind.rawValue ?? "") },
+    .init(
+      "declares_unique_index", .bool,
+      "One of its writes has `guard: unique-index`, as opposed to only inserting if absent."
+    ) { .bool($0.node.plan.writes.contains { $0.guardKind.value == .uniqueIndex }) },
     .init("lacks_guard_in", .list(.string), "The stores that do not offer that guard.") {
       .texts($0.node.unsupportedGuard?.stores.map(\.name) ?? [])
     },
