@@ -842,9 +842,17 @@ store:
   may_meet_liars:
     means: Some of its nodes may be Byzantine, according to the fault model or the requirements of an operation.
     is: topology.fault_model == 'byzantine' || store.dependents.exists(o, o.requirements.byzantine)
+  data_nodes:
+    means: The number of its nodes that hold data, which excludes witnesses.
+    is: store.nodes - store.witnesses
+  data_zones:
+    means: The locations of its nodes that hold data.
+    is: >-
+      store.zones.filter(z, store.witnesses == 0 || store.replicas.exists(r, r.place == z && !(known(r.role) && r.role
+      == 'witness')))
   may_lag:
     means: Reads can be stale, because it has several nodes or is a cache.
-    is: store.nodes > 1 || store.role == 'cache'
+    is: store.data_nodes > 1 || store.role == 'cache'
   reads_unconfirmed:
     means: It is not derived from another store, but its reads can still miss an acknowledged write.
     is: store.role in ['source-of-truth', 'coordination'] && !implies(store.reads, 'linearizable')
@@ -955,7 +963,7 @@ store:
       It has one standby, and commits that are configured to wait for a named standby block until an operator
       intervenes.
     is:
-      - known(store.nodes) && store.nodes == 2 && !store.is_service
+      - known(store.nodes) && store.data_nodes == 2 && !store.is_service
       - "'synchronous_standby_names' in store.settings && !('synchronous_mode' in store.settings)"
   waits_for_some_copies:
     means: A write waits for some but not all replicas, and does not go through a consensus protocol.

@@ -9,7 +9,7 @@
     is_at_stake:
       any:
         - store.changed_by.exists(c, known(c.of) && c.of == 'data') && store.holds_irreplaceable_data
-        - size(system.priorities) > 0 && system.priorities[0] == 'durability' && known(store.nodes) && store.nodes == 2
+        - size(system.priorities) > 0 && system.priorities[0] == 'durability' && known(store.nodes) && store.data_nodes == 2
         # A spec that declares backups for other stores would have declared these too.
         - has_one_copy && store.role == 'blob' && system.stores.exists(s, known(s.backups.every))
   when: store.needs_backup
@@ -638,7 +638,7 @@
     - store.goes_back_to_a_backup
     - size(numbers) > 0
     # With three replicas, a restore is rarely needed.
-    - none: known(store.nodes) && store.nodes > 2
+    - none: known(store.nodes) && store.data_nodes > 2
   harm: After a restore, two different {names(numbers)} records can have the same number.
   message:
     - if: known(store.backups.point_in_time)

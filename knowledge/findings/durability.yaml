@@ -35,10 +35,10 @@
         Require at least two replicas to acknowledge each write to {store.name}, and allow only a replica that has the
         write to become leader.
     - if: >-
-        store.nodes == 2 && store.region_count == 2 &&
+        store.data_nodes == 2 && store.region_count == 2 &&
         store.operations.exists(o, known(o.requirements.survive) && o.requirements.survive == 'region')
       say: Add a standby of {store.name} in a third region, and make each commit wait for either standby.
-    - if: store.nodes == 2
+    - if: store.data_nodes == 2
       say: Add a second standby of {store.name}, and make each commit wait for either one.
     - say: Make each commit wait for either of two standbys in other failure domains.
     - if: store.role != 'broker' && !store.lacks_synchronous_standby

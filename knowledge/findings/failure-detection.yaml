@@ -203,7 +203,7 @@
     watched: failure_detection.watched_stores.filter(s, known(s.fails_over) && s.fails_over != 'majority' && s.zone_count > 1)
     # Replica sites that host all of the observers.
     beside: >-
-      watched.map(s, s.zones.filter(z, failure_detection.runs_in.all(p, (p + '/').startsWith(z + '/'))))
+      watched.map(s, s.data_zones.filter(z, failure_detection.runs_in.all(p, (p + '/').startsWith(z + '/'))))
   when:
     - failure_detection.on_suspect == 'failover'
     - size(failure_detection.runs_in) > 0
@@ -230,9 +230,15 @@
     caught:
       - {topology: {regions: {north: {}, south: {}}}, stores: {orders: {product: postgresql, replicas: [north, south], failover: {mode: automatic, fencing: stonith}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order]}}, failure_detection: {watch: {watches: orders, runs_in: [south], method: health-check, timeout: 30s, on_suspect: failover, observers: 3, quorum_of_observers: true}}}
       - {topology: {regions: {r: {zones: [a, b]}}}, stores: {orders: {product: mysql, replicas: [r/a, r/b], failover: {mode: automatic, fencing: stonith}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order]}}, failure_detection: {watch: {watches: orders, runs_in: [r/a], method: health-check, timeout: 30s, on_suspect: failover, observers: 3, quorum_of_observers: true}}}
+      - topology: {regions: {r: {zones: [a, b, c]}}}
+        stores: {orders: {product: postgresql, replicas: [r/a, r/b, {place: r/c, role: witness}], failover: automatic}}
+        failure_detection: {watch: {watches: orders, runs_in: [r/b], on_suspect: failover}}
     allowed:
       - {topology: {regions: {north: {}, south: {}, hill: {}}}, stores: {orders: {product: postgresql, replicas: [north, south], failover: {mode: automatic, fencing: stonith}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order]}}, failure_detection: {watch: {watches: orders, runs_in: [hill], method: health-check, timeout: 30s, on_suspect: failover}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: mysql, replicas: [r/a, r/b], failover: {mode: automatic, fencing: stonith}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order]}}, failure_detection: {watch: {watches: orders, runs_in: [r/a, r/b, r/c], method: health-check, timeout: 30s, on_suspect: failover, observers: 3, quorum_of_observers: true}}}
+      - topology: {regions: {r: {zones: [a, b, c]}}}
+        stores: {orders: {product: postgresql, replicas: [r/a, r/b, {place: r/c, role: witness}], failover: automatic}}
+        failure_detection: {watch: {watches: orders, runs_in: [r/c], on_suspect: failover}}
 
 - id: members-decide-who-owns
   title: "Split brain: two members can own the same item"

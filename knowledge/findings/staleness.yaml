@@ -8,7 +8,7 @@
   let:
     is_answered_by_quorum: known(operation.answered_by) && operation.answered_by == 'quorum'
     plain_writes_race: operation.read_stores.exists(s, s.plain_writes_race)
-    reads_a_copy: operation.reads_near && operation.read_stores.exists(s, s.nodes > 1)
+    reads_a_copy: operation.reads_near && operation.read_stores.exists(s, s.data_nodes > 1)
   when:
     - operation.requires_latest && operation.needs.coordination && !operation.is_write
     - "!operation.shows_latest"
@@ -107,7 +107,7 @@
     - >-
       !(known(operation.reads_from) && operation.reads_from == 'cache' && operation.read_stores.exists(s, s.role == 'cache') &&
       !changed.exists(d, d.stores.exists(s, s.role == 'cache')))
-    - changed.exists(d, d.stores.exists(s, s.role == 'source-of-truth' && s.nodes > 1))
+    - changed.exists(d, d.stores.exists(s, s.role == 'source-of-truth' && s.data_nodes > 1))
   unless: operation.guard != 'none'
   message:
     - if: is_sent_to_replicas
@@ -349,7 +349,7 @@
     - size(operation.reads) > 0 && !operation.is_write
     - size(locks) > 0
     - operation.reads_near
-    - locks.exists(c, c.store.nodes > 1)
+    - locks.exists(c, c.store.data_nodes > 1)
     - "!operation.shows_latest"
     # Covered by `current-read-from-unconfirmed-copy`.
     - "!(known(operation.requires_latest) && operation.requires_latest)"
@@ -715,7 +715,7 @@
   for: operation
   when:
     - operation.needs.ordering == 'causal' && operation.requirements.ordering == 'causal'
-    - operation.reads_near && operation.read_stores.exists(s, s.nodes > 1)
+    - operation.reads_near && operation.read_stores.exists(s, s.data_nodes > 1)
     - "!operation.shows_causes_first"
   harm: Users can see a reply before the question it answers.
   message: >-

@@ -103,7 +103,7 @@
     - any:
         - known(operation.coordinated_by) && operation.coordinated_by in ['local-transaction', 'database-transaction']
         - known(operation.isolation) && operation.isolation in ['repeatable-read', 'snapshot-isolation']
-    - operation.read_stores.exists(s, s.nodes > 1 && size(s.writers) > 0 && (s.reads_delay_cleanup || s.reads_stall_replay))
+    - operation.read_stores.exists(s, s.data_nodes > 1 && size(s.writers) > 0 && (s.reads_delay_cleanup || s.reads_stall_replay))
   harm:
     - if: size(bloated) > 0 && size(stalled) > 0
       say: "{operation.name} can bloat the {bloated[0].name} primary, and leave other readers of the standby with stale data."

@@ -180,6 +180,14 @@
         stores: *single
         data: *page
         operations: {show: {reads: [page], from: [r2], requirements: {on_partition: continue}}}
+      - topology: {regions: {hub: {}, tablet: {kind: device}}, links: [{between: [hub, tablet], rtt: 80ms}]}
+        stores:
+          db:
+            product: custom
+            replicas: [{place: hub, role: leader}, {place: tablet, role: follower}]
+            guarantees: {reads: eventual, writes: eventual, replication: async}
+        data: {note: {store: db, conflict: merge, written_in: [hub, tablet]}}
+        operations: {jot: {from: [tablet], writes: note, requirements: {on_partition: continue}}}
     allowed:
       - topology: *regions
         stores: *single
@@ -189,6 +197,14 @@
         stores: *single
         data: *page
         operations: {show: {reads: [page], from: [r1, r2], requirements: {on_partition: refuse}}}
+      - topology: {regions: {hub: {}, tablet: {kind: device}}, links: [{between: [hub, tablet], rtt: 80ms}]}
+        stores:
+          db:
+            product: custom
+            replicas: [{place: hub, role: leader}, {place: tablet, role: leader}]
+            guarantees: {reads: eventual, writes: eventual, replication: async}
+        data: {note: {store: db, conflict: merge, written_in: [hub, tablet]}}
+        operations: {jot: {from: [tablet], writes: note, requirements: {on_partition: continue}}}
 
 - id: requirements-contradict
   title: Contradictory requirements

@@ -197,6 +197,9 @@ struct ProductStage: @unchecked Sendable {
       if let writes = store.models(.writes) {
         assume(.multiWriter, writes.implies(.linearizable) ? "false" : "true")
       }
+    case "async" where hasSeveralLeaders(store):
+      assume(.multiWriter, "true")
+      assume(.minorityWrites, "accept")
     case "sync", "semi-sync", "async", "none":
       assume(.multiWriter, "false")
       assume(.conflicts, "none")
@@ -212,6 +215,12 @@ struct ProductStage: @unchecked Sendable {
       assume(.transactions, isTransactional(models) ? "true" : "false")
     }
     if store.models(.writes)?.implies(.linearizable) == true { assume(.compareAndSet, "true") }
+  }
+
+  /// Whether several leaders accept writes to one item. With linearizable writes, they lead shards.
+  private func hasSeveralLeaders(_ store: StoreNode) -> Bool {
+    store.product == nil && store.models(.writes)?.implies(.linearizable) != true
+      && store.nodes.nodes.count { $0.role == .leader } > 1
   }
 
   func scheme(of store: StoreNode) -> StoreNodes.Scheme {
