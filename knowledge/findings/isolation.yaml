@@ -470,12 +470,17 @@
   severity: high
   for: operation
   let:
-    others: >-
+    callers: >-
       system.operations.filter(o, o.name != operation.name && size(o.called_by) == 0 && !(o.name in operation.not_before) &&
       o.calls.exists(c, c.name in operation.called_by) && !(known(o.guard) && o.guard != 'none') &&
       (o.writes.exists(d, operation.writes.exists(w, w.name == d.name) && d.is_amount && !known(d.states)) ||
       o.read_then_write.exists(d, operation.writes.exists(w, w.name == d.name)) ||
       o.publishes.exists(p, operation.publishes.exists(q, q.event == p.event))))
+    # An operation that hands the row to the callback, or only sets its status, does no follow-up work.
+    others: >-
+      callers.filter(o, !(intersects(o.states_set, operation.states_tested) &&
+      !intersects(o.states_set, operation.states_set)) && !(size(o.writes) == 1 && size(o.states_set) > 0 &&
+      size(o.publishes) == 0 && size(o.effect_calls) == 0))
     shared: >-
       operation.writes.filter(d, others.exists(o, o.writes.exists(w, w.name == d.name)))
     pending: "shared.exists(d, known(d.states)) ? shared.filter(d, known(d.states)) : shared"
@@ -522,6 +527,21 @@
         operations:
           take-webhook: {called_by: [card-processor], writes: [order], idempotency_key: event id}
           start-payment: {calls: [card-processor], writes: [order], idempotency_key: order id}
+      - services: {psp: {external: true}}
+        stores: {db: {product: postgresql}, bus: {product: sqs}}
+        data: {order: {store: db, class: order, states: [open, paying, paid]}}
+        operations:
+          hook: {called_by: psp, guard: none, reads: {order: {state: paying}}, writes: {order: {to: paid}}, publishes: {Paid: bus}}
+          start: {reads: {order: {state: open}}, calls: psp, writes: {order: {to: paying}}}
+      - services: {psp: {external: true}}
+        stores: {db: {product: postgresql}, bus: {product: sqs}}
+        data: {order: {store: db, class: order, states: [open, paying, paid]}}
+        operations:
+          hook: {called_by: psp, guard: none, reads: {order: {state: paying}}, writes: {order: {to: paid}}, publishes: {Paid: bus}}
+          poll:
+            every: 1h
+            polls: {data: order, state: paying}
+            steps: [{do: ask, calls: psp, lookup: true}, {do: mark, writes: {order: {to: paid}}}]
     presumed:
       - services: {card-processor: {external: true}}
         stores: {db: {product: postgresql}}
@@ -529,6 +549,70 @@
         operations:
           take-webhook: {called_by: [card-processor], writes: [order], idempotency_key: event id}
           return-to-shop: {reads: [order], calls: [card-processor], writes: [order], idempotency_key: order id}
+
+- id: completion-without-event
+  title: "Lost event: one of two paths completes the work without publishing"
+  category: dual-write
+  severity: medium
+  for: operation
+  let:
+    # A callback makes up for the event, unless it is lost or stops at the new state.
+    callbacks: >-
+      system.operations.filter(o, operation.calls.exists(c, c.external && c.name in o.called_by) &&
+      size(o.states_set) > 0 && o.states_set.all(s, s in operation.states_set) &&
+      o.publishes.exists(p, !(known(p.via) && p.via == 'cdc')) &&
+      operation.writes.all(d, o.writes.exists(w, w.name == d.name)) &&
+      operation.effect_calls.all(c, c.name in o.called_by) &&
+      (known(operation.every) || size(o.states_tested) > 0 && !intersects(o.states_tested, o.states_set)))
+    events: callbacks[0].publishes.map(p, p.event)
+  when:
+    - size(operation.calls) > 0 && size(operation.states_set) > 0 && size(operation.publishes) == 0
+    - size(callbacks) > 0
+  harm: The work that follows {names(events)} may never start.
+  message: >-
+    {operation.name} completes {names(operation.writes)} as {callbacks[0].name} does, but without publishing
+    {names(events)}.
+  why: If the callback is lost, or finds the row already complete, nothing publishes the event.
+  instead: >-
+    Publish {names(events)} from {operation.name} too. In both paths, change the state with a conditional update, and
+    add the event to an outbox in the same transaction.
+  points: [operation.writes]
+  sources: [{cite: helland07}]
+  milestone: consistency
+  examples:
+    caught:
+      - services: {psp: {external: true}}
+        stores: {db: {product: postgresql}, bus: {product: sqs}}
+        data: {order: {store: db, class: order, states: [open, paying, paid]}}
+        operations:
+          hook: {called_by: psp, guard: none, reads: {order: {state: paying}}, writes: {order: {to: paid}}, publishes: {Paid: bus}}
+          poll:
+            every: 1h
+            polls: {data: order, state: paying}
+            steps: [{do: ask, calls: psp, lookup: true}, {do: mark, writes: {order: {to: paid}}}]
+      - services: {psp: {external: true}}
+        stores: {db: {product: postgresql}, bus: {product: sqs}}
+        data: {order: {store: db, class: order, states: [open, paying, paid]}}
+        operations:
+          hook: {called_by: psp, guard: none, reads: {order: {state: paying}}, writes: {order: {to: paid}}, publishes: {Paid: bus}}
+          back: {calls: psp, writes: {order: {to: paid}}}
+    allowed:
+      - services: {psp: {external: true}}
+        stores: {db: {product: postgresql}, bus: {product: sqs}}
+        data: {order: {store: db, class: order, states: [open, paying, paid]}}
+        operations:
+          hook: {called_by: psp, guard: none, reads: {order: {state: paying}}, writes: {order: {to: paid}}, publishes: {Paid: bus}}
+          poll:
+            every: 1h
+            polls: {data: order, state: paying}
+            steps: [{do: ask, calls: psp, lookup: true}, {do: mark, writes: {order: {to: paid}}}]
+            publishes: {Paid: bus}
+      - services: {psp: {external: true}}
+        stores: {db: {product: postgresql}, bus: {product: sqs}}
+        data: {order: {store: db, class: order, states: [open, paying, paid]}}
+        operations:
+          hook: {called_by: psp, guard: none, reads: {order: {state: paying}}, writes: {order: {to: paid}}, publishes: {Paid: bus}}
+          start: {reads: {order: {state: open}}, calls: psp, writes: {order: {to: paying}}}
 
 - id: hold-ends-before-the-sale
   title: "Overselling: a reservation can expire before the sale"

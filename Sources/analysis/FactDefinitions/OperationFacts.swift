@@ -171,6 +171,24 @@ package enum OperationFacts {
         located.node.writes.filter { item in claims.contains { $0.item === item } }.map(\.record))
     },
     .init(
+      "states_set", .list(.string),
+      "The states to which its normal steps move rows, as `ITEM.STATE`."
+    ) {
+      .texts(
+        unique(
+          $0.node.plan.writes.compactMap { write in
+            write.newState.map { "\(write.item.name).\($0)" }
+          }))
+    },
+    .init(
+      "states_tested", .list(.string),
+      "The states that its reads and writes require, as `ITEM.STATE`."
+    ) {
+      let accesses = $0.node.plan.reads + $0.node.plan.writes
+      return .texts(
+        unique(accesses.flatMap { access in access.states.map { "\(access.item.name).\($0)" } }))
+    },
+    .init(
       "blind_writes", .list(.record("data")),
       "The data in which it only overwrites named fields, with values that depend on no read."
     ) { located in
