@@ -748,6 +748,7 @@ store:
           - store.data.exists(d, d.needs.durability)
           - store.default_writers.exists(o, o.may_lose_nothing)
       - "!store.may_lose_recent_writes"
+      - "!store.is_swept"
   is_disposable:
     means: All of its data may be lost.
     is: size(store.data) > 0 && store.data.all(d, d.is_disposable) && store.may_lose_recent_writes
@@ -910,7 +911,7 @@ store:
   durable_writers:
     means: The operations that use the store's own settings to write data that must not be lost.
     is: >-
-      store.has_lossless_consumer ? store.default_writers.filter(o, o.needs.durability ||
+      store.is_swept ? [] : store.has_lossless_consumer ? store.default_writers.filter(o, o.needs.durability ||
       o.feeds_what_may_lose_nothing) : store.default_writers.filter(o, o.needs.durability)
   has_dead_letters:
     means: Messages that keep failing go to a dead-letter queue, according to its settings or one of its consumers.

@@ -6,6 +6,10 @@
   for: store
   let:
     write_rate: sum(store.durable_writers.filter(o, known(o.rate)).map(o, o.rate))
+    # Each message announces a row that waits in a transient state.
+    can_be_swept: >-
+      store.role == 'broker' && store.operations.exists(o, size(o.consumes) > 0) &&
+      store.operations.all(o, o.writes.exists(d, size(d.transient) > 0))
   when:
     - store.failover_loses_needed_writes
     # Without an explicit RPO of 0, `failover-loses-last-writes` covers it.
@@ -53,7 +57,13 @@
       also: >-
         First add a second standby in {store.leader_region}, so that commits can wait for either local standby.
         Otherwise, commits cross regions whenever the local standby is down.
+    - &sweeper
+      if: can_be_swept
+      also: >-
+        To keep {store.name} as it is, add a sweeper instead: a job that `polls` the unfinished rows, publishes their
+        messages again, and lists the consumer under `repairs`.
   caution:
+    - *sweeper
     - *far_standby
     - &second_standby
       if: store.would_wait_for_its_only_standby
@@ -70,12 +80,26 @@
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: postgresql, replicas: [r/a, r/b], failover: {mode: automatic}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: redis, settings: {appendonly: "yes"}, replicas: [r/a, r/b, r/c], failover: {mode: automatic}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: custom, replicas: [r/a, r/b], guarantees: {replication: async, flush: each-write, fails_over: any-replica}, failover: {mode: automatic}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
+      - topology: {regions: {r: {zones: [a, b]}}}
+        stores: {db: {product: aurora}, jobs: {product: sidekiq, replicas: [r/a, r/b], failover: automatic}}
+        data: {bill: {store: db, class: money, states: [queued, sent]}}
+        operations:
+          add: {writes: {bill: {update: insert}}, publishes: {Due: jobs}}
+          send: {consumes: {Due: jobs}, writes: {bill: {from: queued, to: sent}}, requirements: {data_loss: none}}
+          requeue: {every: 5m, polls: {data: bill, state: sent}, publishes: {Due: jobs}, repairs: send}
     allowed:
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: postgresql, settings: {synchronous_standby_names: "ANY 1 (b, c)"}, replicas: [r/a, r/b, r/c], failover: {mode: automatic}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: postgresql, replicas: [r/a, r/b], failover: {mode: automatic}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: 10s}}}}
       - {topology: {regions: {east: {}, west: {}}}, stores: {files: {product: s3, role: blob, settings: {replication: CRR}, replicas: [east, west]}}, data: {scan: {store: files}}, operations: {keep-scan: {writes: [scan], requirements: {data_loss: none, survive: region}}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: redis, role: cache, replicas: [r/a, r/b], failover: {mode: automatic}}}, data: {order: {store: orders}}, operations: {warm: {writes: [order]}}}
       - {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {orders: {product: mysql, settings: {rpl_semi_sync_source_enabled: "ON", rpl_semi_sync_source_timeout: 4294967295}, replicas: [r/a, r/b, r/c], failover: {mode: automatic, fencing: stonith}}}, data: {order: {store: orders}}, operations: {place-order: {writes: [order], requirements: {data_loss: none}}}}
+      - topology: {regions: {r: {zones: [a, b]}}}
+        stores: {db: {product: aurora}, jobs: {product: sidekiq, replicas: [r/a, r/b], failover: automatic}}
+        data: {bill: {store: db, class: money, states: [queued, sent]}}
+        operations:
+          add: {writes: {bill: {update: insert}}, publishes: {Due: jobs}}
+          send: {consumes: {Due: jobs}, writes: {bill: {from: queued, to: sent}}, requirements: {data_loss: none}}
+          requeue: {every: 5m, polls: {data: bill, state: queued}, publishes: {Due: jobs}, repairs: send}
 
 - id: failover-loses-last-writes
   title: "Data loss on failover: the last few seconds of writes are lost"

@@ -567,6 +567,10 @@ package enum StoreFacts {
       .records(unique($0.node.readers + $0.node.writers + $0.node.messaging).map(\.record))
     },
     .init(
+      "is_swept", .bool,
+      "It is a broker, and a sweeper publishes each lost message again from a row in another store."
+    ) { .bool($0.node.isRefilledBySweeper) },
+    .init(
       "redelivery_is_declared", .bool,
       "A consumer of the store declares a delivery guarantee, acknowledgment or dead-letter queue that needs stored messages."
     ) { located in

@@ -55,3 +55,43 @@ extension StoreNode {
       && events.allSatisfy { [.outbox, .cdc].contains($0.via.value) }
   }
 }
+
+extension StoreNode {
+  /// Whether the store is a broker whose messages only announce rows in other stores, and a sweeper
+  /// replaces each message that it loses.
+  package var isRefilledBySweeper: Bool {
+    guard role == .broker, data.isEmpty,
+      messaging.contains(where: { !$0.plan.repairers.timely.isEmpty })
+    else { return false }
+    let events = unique(
+      messaging.flatMap(\.publishes).filter { $0.store?.name == name }.map(\.event))
+    let received = messaging.flatMap(\.consumes).filter { $0.store?.name == name }.map(\.event)
+    return !events.isEmpty && Set(events) == Set(received)
+      && events.allSatisfy { event in
+        let publishers = messaging.filter { $0.publishes.contains { $0.event == event } }
+        return messaging.filter { $0.consumes.contains { $0.event == event } }.allSatisfy {
+          consumer in
+          consumer.plan.repairers.timely.contains { $0.sweeps(from: publishers, to: consumer) }
+        }
+      }
+  }
+}
+
+extension OperationNode {
+  /// Whether the job is one of the publishers, and polls a state that lasts from the write of each other
+  /// publisher until that of the consumer.
+  fileprivate func sweeps(from publishers: [OperationNode], to consumer: OperationNode) -> Bool {
+    guard case .poll(let item, nil) = plan.trigger, let states = value.polls?.value.state.values,
+      item.stores.contains(where: \.isSourceOfTruth),
+      publishers.contains(where: { $0.name == name })
+    else { return false }
+    func leavesPolled(_ operation: OperationNode) -> Bool? {
+      operation.plan.writes.filter { $0.item.name == item.name }.compactMap { write in
+        write.newState
+          ?? (write.update.value == .append ? item.value.states?.value.states.first : nil)
+      }.last.map { states.contains($0) }
+    }
+    return leavesPolled(consumer) == false
+      && publishers.allSatisfy { leavesPolled($0) ?? ($0.name == name) }
+  }
+}

@@ -148,7 +148,7 @@ final class SurvivalModel {
       func shape(_ index: Int) -> StoreShape? {
         if case .store(let shape) = shapes[route.components[index]] { shape } else { nil }
       }
-      let written = route.writtenStores + route.publishes
+      let written = route.writtenStores + route.publishes.filter { !route.refilled.contains($0) }
       // If a log loses messages, they are never processed, so the loss also affects the log's
       // consumers.
       let keeping = unique(written + route.consumes.filter { !route.refilled.contains($0) }).filter

@@ -190,6 +190,9 @@ struct ShapeTable: Sendable {
       nodes[$0] is StoreNode && abandoned.contains(identical: nodes[$0])
     }
     route.refilled = route.consumes.filter { (nodes[$0] as? StoreNode)?.isRefilledByOutbox == true }
+    route.refilled += nodes.indices.filter {
+      (nodes[$0] as? StoreNode)?.isRefilledBySweeper == true
+    }
     route.isInProcess = operation.isInProcess
     let own = overridden[ObjectIdentifier(operation)]
     route.components = nodes.map { own?[ObjectIdentifier($0)] ?? known[ObjectIdentifier($0)] ?? 0 }

@@ -161,13 +161,14 @@ struct RequirementCheck {
     guard needs.durability else {
       return required.dataLoss.map { _ in Verdict(kind: .dataLoss, status: .noFinding) }
     }
-    let stores =
+    let used =
       node.plan.writes.filter { $0.item.value.dataLoss?.value.limit.duration ?? .zero == .zero }
       .flatMap(\.authoritativeStores)
       + node.consumes.compactMap(\.store).filter { !$0.isRefilledByOutbox }
       + (node.writes.isEmpty ? node.publishes.compactMap(\.store) : [])
-    // An outbox sends again what the broker loses, and the operation stores nothing itself.
-    if stores.isEmpty, node.writes.isEmpty, node.publishes.isEmpty,
+    let stores = used.filter { !$0.isRefilledBySweeper }
+    // An outbox or a sweeper sends again what the broker loses, and the operation stores nothing itself.
+    if stores.isEmpty, node.writes.isEmpty, node.publishes.allSatisfy({ $0.store != nil }),
       node.consumes.allSatisfy({ $0.store != nil })
     {
       return Verdict(kind: .dataLoss, status: .noFinding)
