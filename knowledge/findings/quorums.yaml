@@ -883,6 +883,10 @@
         stores: {db: {product: custom, replicas: [r/a, r/b], guarantees: {replication: sync, flush: each-write, fails_over: any-replica}, failover: {mode: automatic, fencing: stonith}}}
         data: {order: {store: db, class: order}}
         operations: {place: {writes: [order], requirements: {survive: zone}}}
+      - topology: {regions: {r: {zones: [a, b]}}}
+        services: {app: {runs_in: [r/a, r/b], instances: 2}, meter: {runs_in: [r/a], instances: 2}}
+        operations:
+          show: {service: app, call_timeout: 1s, steps: [{do: tick, calls: meter, on_error: fail}], requirements: {survive: zone}}
     allowed:
       - topology: {regions: {r: {zones: [a, b, c]}}}
         services: {app: {runs_in: [r/a, r/b], instances: 2}}
@@ -909,6 +913,10 @@
         stores: {db: {product: aurora, replicas: [x/a, x/b, y/a], failover: {mode: automatic, region_mode: manual, cross_region: true, fencing: stonith}, failover_tested: 30d}}
         data: {entry: {store: db, class: content}}
         operations: {save: {writes: [entry], requirements: {survive: region, recovery_time: 30m}}}
+      - topology: {regions: {r: {zones: [a, b]}}}
+        services: {app: {runs_in: [r/a, r/b], instances: 2}, meter: {runs_in: [r/a], instances: 2}}
+        operations:
+          show: {service: app, call_timeout: 1s, steps: [{do: tick, calls: meter, on_error: ignore}], requirements: {survive: zone}}
 
 # Low severity, because without an RTO the spec may mean that only the data must survive.
 - id: outage-without-recovery-objective

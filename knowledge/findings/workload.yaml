@@ -129,11 +129,22 @@
           total: {every: 3m, reads: hourly, writes: views}
           show: *show
       - {data: *views, operations: {load: {consumes: [Viewed], batch: {wait: 10m}, writes: views}, show: *show}}
+      - stores: {db: {product: postgresql}}
+        data: {sale: {store: db}, total: {store: db, derived_from: sale}}
+        operations:
+          import: {every: 1h, writes: [sale, total], coordinated_by: local-transaction}
+          show: {reads: total, requirements: {staleness: 1s}}
+          sell: {writes: sale}
     allowed:
       - {data: *views, operations: {count: *count, flush: {every: 30s, reads: pending, writes: *move}, show: *show}}
       - data: {events: {}, views: {derived_from: events}}
         operations: {record: {writes: [events, views]}, repair: {every: 1d, reads: events, writes: views}, show: *show}
       - {data: *views, operations: {import: {every: 1d, writes: views}, show: *show}}
+      - stores: {db: {product: postgresql}}
+        data: {sale: {store: db}, total: {store: db, derived_from: sale}}
+        operations:
+          import: {every: 1h, writes: [sale, total], coordinated_by: local-transaction}
+          show: {reads: total, requirements: {staleness: 1s}}
 
 - id: buffered-writes-exceed-rpo
   title: "RPO violation: writes stay in memory for too long"

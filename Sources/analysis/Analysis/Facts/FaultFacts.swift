@@ -11,7 +11,7 @@ enum FaultFacts {
       "The services that it calls and cannot do without."
     ) {
       guard !$0.node.calls.isEmpty else { return .list([]) }
-      let optional = $0.node.optionalComponents
+      let optional = $0.node.optionalComponents + $0.node.ignoredComponents
       return .records($0.node.calls.filter { !optional.contains(identical: $0) }.map(\.record))
     },
     .init(
@@ -91,7 +91,7 @@ enum FaultFacts {
       // Without these keys, only derived copies are optional.
       let users = unique(store.readers + store.writers + store.messaging).filter {
         store.isSourceOfTruth && $0.value.fallback == nil && !$0.value.optionalDependencies.isStated
-          || !$0.optionalComponents.contains(identical: store)
+          || !($0.optionalComponents + $0.ignoredComponents).contains(identical: store)
       }
       store.record.set("required_by", .records(users.map(\.record)))
     }

@@ -11,7 +11,7 @@ package struct Dependency: Sendable {
 extension OperationNode {
   /// The direct dependencies, without the operation's own service.
   package var dependencies: [Dependency] {
-    let (used, optional) = (usedComponents, optionalComponents)
+    let (used, optional) = (usedComponents, optionalComponents + ignoredComponents)
     let lock = plan.needsLock ? plan.lock.value?.store : nil
     let locks: [ComponentNode] = lock.map { used.contains(identical: $0) ? [] : [$0] } ?? []
     // Process memory fails only together with the service.
@@ -57,10 +57,28 @@ extension OperationNode {
     return unique(optional)
   }
 
-  /// The dependencies whose outage does not fail the operation: the optional ones, and the services
-  /// that it can wait for.
+  /// The dependencies that only steps with `on_error: ignore` use. The operation survives their failure,
+  /// but it still waits for them, and they must meet its other requirements.
+  package var ignoredComponents: [ComponentNode] {
+    guard value.steps.contains(where: { $0.value.onError?.value == .ignore }) else { return [] }
+    var ignored: [ComponentNode] = []
+    var needed: [ComponentNode] = consumes.compactMap(\.store)
+    if let lock = plan.lock.value?.store { needed.append(lock) }
+    let stepEvents = Set(plan.steps.flatMap(\.publishes).map(\.event))
+    needed +=
+      publishes.filter { !stepEvents.contains($0.event) }.compactMap(\.store) as [ComponentNode]
+    for step in plan.steps {
+      let stores = (step.reads + step.writes).flatMap(\.stores) + step.publishes.compactMap(\.store)
+      let used = stores as [ComponentNode] + step.calls.map(\.service)
+      if step.listed?.onError?.value == .ignore { ignored += used } else { needed += used }
+    }
+    return unique(ignored).filter { !needed.contains(identical: $0) }
+  }
+
+  /// The dependencies whose outage does not fail the operation: the optional and ignored ones, and the
+  /// services that it can wait for.
   package var dispensableComponents: [ComponentNode] {
-    unique(optionalComponents + (canWait ? calls as [ComponentNode] : []))
+    unique(optionalComponents + ignoredComponents + (canWait ? calls as [ComponentNode] : []))
   }
 
   /// The store of its lock, if it cannot run without that store.

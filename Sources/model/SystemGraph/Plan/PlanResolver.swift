@@ -311,6 +311,12 @@ package struct PlanResolver: Sendable {
       call.hasSideEffect = .declared(false, at: lookup.span)
       return call
     }
+    if let first = call.handlers.invoked.first,
+      call.handlers.invoked.allSatisfy(\.operation.onlyReads)
+    {
+      call.hasSideEffect = .declared(false, at: first.count.span)
+      return call
+    }
     call.hasSideEffect = service.isReadOnly.map(!)
     guard service.isReadOnly.stated == nil else { return call }
     if let span = service.deduplicates.stated?.span ?? service.value.statusLookup?.span
@@ -406,6 +412,12 @@ extension StepCoordination {
 }
 
 extension OperationNode {
+  /// Whether the spec describes the operation's work, and none of it has a side effect.
+  fileprivate var onlyReads: Bool {
+    !reads.isEmpty && writes.isEmpty && publishes.isEmpty && value.idempotent?.value != false
+      && calls.allSatisfy { $0.isReadOnly.value == true }
+  }
+
   /// Returns the strictest RPO of the written items. The system's RPO applies to the items that have
   /// none, and to published events.
   fileprivate func dataLossOfItems(orElse shared: Stated<DataLoss>?) -> Stated<DataLoss>? {

@@ -44,6 +44,12 @@ struct UpdateDelays {
     let sources = item.value.derivedFrom.values.compactMap(graph.item)
     for source in sources { resolve(source, depth: depth + 1) }
     let upstream = sources.compactMap(\.lag).max { $0.seconds < $1.seconds } ?? []
+    if !sources.isEmpty, sources.count == item.value.derivedFrom.values.count,
+      sources.allSatisfy(item.commits)
+    {
+      item.lag = upstream.isEmpty ? nil : upstream
+      return
+    }
     let lags = item.writers.flatMap { writer in
       writer.plan.writes.filter { $0.item === item && $0.update.value != .delete }.map {
         write -> [Wait]? in
@@ -70,6 +76,24 @@ struct UpdateDelays {
 }
 
 extension DataNode {
+  /// Whether every write to a source updates this view in the same transaction.
+  fileprivate func commits(with source: DataNode) -> Bool {
+    guard stores.count == 1, source.stores.contains(identical: stores[0]), !source.writers.isEmpty
+    else { return false }
+    return source.writers.allSatisfy { writer in
+      writer.value.coordinatedBy?.value != .uncoordinated
+        && [writer.plan.steps, writer.plan.errorSteps].allSatisfy { steps in
+          let updating = steps.filter { $0.writes.contains { $0.item === self } }
+          let transactions = Set(updating.compactMap(\.transaction.value))
+          return steps.allSatisfy { step in
+            !step.writes.contains { $0.item === source }
+              || step.writes.contains { $0.item === self }
+              || step.transaction.value.map(transactions.contains) == true
+          }
+        }
+    }
+  }
+
   /// The job that empties the item into other items, if the item is only a buffer: other operations
   /// write it, and nothing else reads it.
   package var drainer: OperationNode? {

@@ -88,6 +88,7 @@ extension FailureRows {
     case "direct-call": "responds that the outcome is unknown"
     default:
       operation.value.optionalDependencies.values.contains { $0.text == service.name }
+        || operation.ignoredComponents.contains { $0 === service }
         ? "continues without it"
         : operation.plan.errorSteps.isEmpty ? "fails" : "runs its error steps"
     }

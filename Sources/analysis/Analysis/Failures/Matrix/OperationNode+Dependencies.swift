@@ -30,7 +30,9 @@ extension OperationNode {
   /// Whether a call times out by the deadline, and early enough to leave time for any fallback.
   var callsEndInTime: Bool {
     guard let callTimeout, let deadline else { return true }
-    let continues = value.fallback?.value.isPresent == true || !value.optionalDependencies.isEmpty
+    let continues =
+      value.fallback?.value.isPresent == true || !value.optionalDependencies.isEmpty
+      || !ignoredComponents.isEmpty
     return continues ? callTimeout < deadline : callTimeout <= deadline
   }
 
