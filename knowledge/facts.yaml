@@ -229,6 +229,12 @@ operation:
   shows_latest:
     means: Its reads see all previously acknowledged writes.
     is: known(operation.provided) && implies_all(operation.provided, 'linearizable')
+  has_overlay:
+    means: Its clients merge their own writes into what they read.
+    is: known(operation.session_by) && operation.session_by == 'overlay'
+  waives_session:
+    means: Its requirements specify a consistency model that does not include read-your-writes.
+    is: operation.settles_for_less && !implies(operation.requirements.consistency, 'read-your-writes')
   shows_own_writes:
     means: Clients see their own earlier writes (read-your-writes).
     is: implies_all(operation.provided, 'read-your-writes')

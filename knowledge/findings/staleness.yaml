@@ -454,9 +454,11 @@
   let:
     # An unknown store cannot compensate for one that is known to return stale values.
     has_a_weak_part:
-      - "!known(operation.provided) && !known(operation.session_by) && !known(operation.reads_from)"
+      - "!known(operation.provided) && (!known(operation.session_by) || operation.has_overlay) && !known(operation.reads_from)"
       - operation.read_stores.exists(s, known(s.reads) && s.reads == 'eventual' && known(s.multi_writer) && s.multi_writer)
-    missed: operation.requirements.session.filter(m, has_a_weak_part || !implies_all(operation.provided, m))
+    missed: >-
+      operation.requirements.session.filter(m, !(m == 'read-your-writes' && operation.has_overlay) &&
+      (has_a_weak_part || !implies_all(operation.provided, m)))
     only_goes_back: "'monotonic-reads' in missed && !('read-your-writes' in missed)"
     derived: operation.reads.filter(d, d.is_derived)
     late: "size(derived) > 0 ? derived : operation.reads"
@@ -480,17 +482,18 @@
     - if: operation.read_stores.exists(s, s.role == 'cache')
       say: >-
         Merge the client's own recent writes into its read results, because they may not have reached
-        {names(operation.read_stores)} yet.
+        {names(operation.read_stores)} yet (`session_by: overlay`).
       remedy: own-writes-on-top
     - if: size(indexes) > 0
       say: >-
         Have the client wait until {names(indexes)} {pick(indexes, 'has', 'have')} applied its last write (compare
-        sequence numbers or timestamps). Alternatively, overlay that write on the client's read results.
+        sequence numbers or timestamps). Alternatively, overlay that write on the client's read results
+        (`session_by: overlay`).
       remedy: carried-position
     - if: operation.read_stores.exists(s, known(s.multi_writer) && s.multi_writer)
       say: >-
         For a short time after a client writes, serve its reads in the region that took the write, or have the client
-        show its own change until the read includes it.
+        show its own change until the read includes it (`session_by: overlay`).
     - if: operation.read_stores.all(s, !s.known_product || s.positions)
       say: >-
         Have the client send the log position of its last write, and have the replica wait until it reaches that
@@ -498,7 +501,7 @@
       remedy: carried-position
     - say: >-
         For a few seconds after a client writes, serve its reads from the leader or a majority. Alternatively, overlay
-        that write on its read results.
+        that write on its read results (`session_by: overlay`).
     - if: "'monotonic-reads' in missed && !only_goes_back"
       also: >-
         To keep other clients' writes from disappearing once seen, pin the client to one replica, or have it reject data
@@ -520,6 +523,13 @@
       - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
         data: {profile: {store: db, class: content}}
         operations: {show: {reads: [profile], requirements: {session: [monotonic-reads]}}}
+      - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
+        data: {profile: {store: db, class: content}}
+        operations: {show: {reads: profile, session_by: overlay, requirements: {session: [monotonic-reads]}}}
+      - practices: {own_writes: true}
+        stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
+        data: {profile: {store: db, class: content}}
+        operations: {show: {reads: profile, session_by: none, requirements: {session: [read-your-writes]}}}
     allowed:
       - topology: {regions: {r: {zones: [a, b]}}}
         stores: {db: {product: custom, replicas: [r/a, r/b], guarantees: {reads: linearizable, writes: linearizable, replication: async}}}
@@ -538,6 +548,13 @@
         stores: {db: {product: custom, replicas: [r/a, r/b], guarantees: {reads: linearizable, writes: linearizable, replication: async}}}
         data: {issue: {store: db, class: content}}
         operations: {browse: {reads: [issue], reads_from: follower, requirements: {staleness: 1s}}}
+      - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
+        data: {profile: {store: db, class: content}}
+        operations: {show: {reads: profile, session_by: overlay, requirements: {session: [read-your-writes]}}}
+      - practices: {own_writes: true}
+        stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
+        data: {profile: {store: db, class: content}}
+        operations: {show: {reads: profile, requirements: {session: [read-your-writes]}}}
 
 - id: session-ends-with-the-region
   title: Read-your-writes is lost when a client changes region
@@ -557,7 +574,7 @@
     change region when a region fails, when routing changes, and when they travel.
   instead: >-
     Route each user to the same region for as long as it is up. After a region change, overlay the client's recent
-    writes on its read results, or wait out the replication lag.
+    writes on its read results (`session_by: overlay`), or wait out the replication lag.
   except: This is acceptable if users can tolerate it after a region change.
   points: [operation.session_by, operation.from]
   sources: [{cite: terry94}]

@@ -1,10 +1,13 @@
 # Session guarantees. They are a separate dimension: read-your-writes is a safety property and eventual
-# consistency is a liveness property, so neither implies the other.
+# consistency is a liveness property, so neither implies the other. A class is only a hint, so an operation that
+# declares a model without these guarantees overrides it.
 
 - id: own-preferences-are-seen
   for: operation
   let: {preferences: "operation.reads.filter(d, known(d.class) && d.class == 'preferences')"}
-  when: operation.can_be_called && operation.reads.exists(d, d.class == 'preferences' && size(d.writers) > 0)
+  when:
+    - operation.can_be_called && operation.reads.exists(d, d.class == 'preferences' && size(d.writers) > 0)
+    - "!operation.waives_session"
   requires: {session: [read-your-writes, monotonic-reads]}
   why: >-
     The user who reads {names(preferences)} is usually the one who made the last change. With eventual consistency
@@ -29,7 +32,7 @@
   let: {feeds: "operation.reads.filter(d, known(d.class) && d.class == 'feed')"}
   when: >-
     operation.reads.exists(d, d.class == 'feed' && d.stores.all(s, s.role == 'source-of-truth')
-    && d.writers.exists(w, size(w.from) > 0))
+    && d.writers.exists(w, size(w.from) > 0)) && !operation.waives_session
   requires: {session: [read-your-writes, monotonic-reads]}
   why: >-
     Readers of {names(feeds)} also write to it. Other users' posts may arrive late, but a user's own posts must be
@@ -60,7 +63,9 @@
 - id: own-session-is-seen
   for: operation
   let: {sessions: "operation.reads.filter(d, known(d.class) && d.class == 'session')"}
-  when: operation.reads.exists(d, d.class == 'session')
+  when:
+    - operation.reads.exists(d, d.class == 'session')
+    - "!operation.waives_session"
   requires: {session: [read-your-writes]}
   why: >-
     The same client both writes and reads {names(sessions)}. If a replica lacks the client's last write, the client is
@@ -84,6 +89,7 @@
   when:
     - operation.reads.exists(d, d.class == 'money' && size(d.writers) > 0)
     - size(operation.from) > 0 && !known(operation.requirements.staleness)
+    - "!operation.waives_session"
   requires: {session: [read-your-writes, monotonic-reads]}
   why: >-
     Clients of {operation.name} check {names(payments)} after paying. If a stale replica does not show the payment, they
@@ -106,3 +112,6 @@
       - topology: {regions: {r: {zones: [a]}}}
         data: {balance: {class: money}}
         operations: {pay: {writes: [balance], from: [r]}}
+      - topology: {regions: {r: {zones: [a]}}}
+        data: {balance: {class: money}}
+        operations: {audit: {reads: balance, from: [r], requirements: {consistency: consistent-prefix}}, pay: {writes: balance}}

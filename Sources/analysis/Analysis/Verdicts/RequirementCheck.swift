@@ -52,7 +52,8 @@ struct RequirementCheck {
   private func isStated(_ kind: RequirementKind) -> Bool {
     let uptime = node.isRequest ? required : node.value.requirements?.value
     return switch kind {
-    case .consistency: required.consistency != nil || !required.session.isEmpty
+    case .consistency:
+      (required.consistency != nil || !required.session.isEmpty) && !missesOnlyInferredModels
     case .staleness: required.staleness != nil
     case .ordering: ![nil, .unordered].contains(required.ordering?.value)
     case .atomicity: changesSomething && ![nil, .notRequired].contains(required.atomicity?.value)
@@ -76,6 +77,16 @@ struct RequirementCheck {
   }
 
   // MARK: Guarantees
+
+  private var missesOnlyInferredModels: Bool {
+    guard let provided = gap.provided, !gap.missingIDs.isEmpty else { return false }
+    return needs.because.filter { $0.rule == nil }.allSatisfy {
+      switch $0.need {
+      case .consistency(let model, _), .session(let model): provided.implies(model)
+      default: true
+      }
+    }
+  }
 
   private var consistency: Verdict? {
     guard !needs.consistency.isEmpty || !needs.session.isEmpty || needs.convergence else {

@@ -225,7 +225,7 @@ extension NeedsTable {
       return .met(
         ttl.map { "Cached entries expire after \(timeText($0))." } ?? "It reads current data.",
         figure: ttl ?? 0)
-    case .session where operation.value.sessionBy != nil:
+    case .session where operation.value.sessionKind != nil:
       return step(for: operation.name, topic: "read-source") ?? .yours("It relies on `session_by`.")
     case .consistency, .session:
       let source = operation.value.readsFrom.map { "`reads_from: \($0.value.rawValue)`" }

@@ -299,7 +299,7 @@ package enum PathGuarantee {
     // A client that stays with one follower still writes to the leader.
     case .sticky? where operation.value.readsFrom?.value == .follower: [.monotonicReads]
     case .leader?, .position?, .sticky?: [.readYourWrites, .monotonicReads]
-    default: nil
+    default: operation.plan.overlaysOwnWrites ? [.readYourWrites] : nil
     }
   }
 }

@@ -158,6 +158,8 @@ package struct OperationPlan: Sendable {
   package internal(set) var update = Resolved<UpdateKind>.unknown
   /// The key that deduplicates the whole operation.
   package internal(set) var idempotencyKey = Resolved<String>.unknown
+  /// Whether clients see their own writes, whichever copy serves the read.
+  var overlaysOwnWrites = false
   /// The connections to one store that a request holds at a time.
   package internal(set) var connections = Resolved<Int>.unknown
   package internal(set) var lock = Resolved<CoordinationNode>.unknown

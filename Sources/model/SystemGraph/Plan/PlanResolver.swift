@@ -104,6 +104,9 @@ package struct PlanResolver: Sendable {
     {
       plan.steps[0].reads[read].states = poll.state.values
     }
+    let isPractice = graph.description.practices?.value.ownWrites?.value == true
+    plan.overlaysOwnWrites =
+      value.sessionKind.map { $0.value == .overlay } ?? (isPractice && !operation.reads.isEmpty)
     if operation.calls.isEmpty { plan.readFanOut = Resolved(value.fanOut) }
     copies.addCacheFills(to: &plan, of: operation, routes: routes)
     assignTransactions(&plan.steps, value)
