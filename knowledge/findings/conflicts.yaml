@@ -480,6 +480,7 @@
     - data.changes_apart && data.is_original
     - "'referential' in data.invariants"
     - data.conflict in ['last-writer-wins', 'merge']
+  unless: known(data.tombstones) && data.tombstones > duration('0s')
   harm: "{data.name} can contain references to deleted items."
   message: >-
     One replica of {data.name} can delete an item while another accepts a
@@ -489,7 +490,7 @@
     still referenced is not safe, because it requires knowing every reference that was ever accepted.
   instead: >-
     Mark deleted items with a tombstone, and purge an item only after every replica has seen its tombstone.
-    Alternatively, route
+    Declare that lifetime as `tombstones`. Alternatively, route
     deletes and new references for an item through the same owner, or have readers treat a dangling reference as absent.
   except: If nothing is ever deleted, the invariant holds automatically.
   points: [data.invariants, data.conflict]
@@ -511,6 +512,71 @@
       - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
         data: {member: {store: db, class: identity, type: map, invariants: [referential], conflict: last-writer-wins, home: per-item}}
         operations: {leave: {writes: [member]}}
+      - stores: {db: {product: custom, guarantees: {reads: eventual, writes: eventual, replication: quorum}}}
+        data: {member: {store: db, class: identity, invariants: [referential], conflict: merge, tombstones: forever}}
+        operations: {leave: {writes: [member]}}
+
+- id: tombstone-expires-during-partition
+  title: "Deleted data returns: tombstones expire before a partition heals"
+  category: conflict-unresolved
+  severity: high
+  for: data
+  let:
+    purging: >-
+      data.stores.filter(s, 'gc_grace_seconds' in s.settings &&
+      !('tombstone_gc' in s.settings && s.settings['tombstone_gc'] in ['repair', 'disabled']))
+    lifetime: >-
+      known(data.tombstones) ? data.tombstones : duration(purging[0].settings['gc_grace_seconds'] + 's')
+    # The links between its replicas, and those of a region that writes to its own copy.
+    links: >-
+      topology.links.filter(l, known(l.outage) && l.outage > lifetime &&
+      (data.stores.exists(s, s.own_links.exists(k, k.between == l.between)) ||
+      l.between.exists(r, r in data.writing_regions) &&
+      l.between.all(r, r in data.writing_regions || data.stores.exists(s, r in s.regions))))
+  when:
+    - known(data.tombstones) || size(purging) > 0 && data.writers.exists(o, o.deleted.exists(d, d.name == data.name))
+    - size(links) > 0
+    # A follower replays the deletes of its leader.
+    - size(purging) > 0 || data.concurrent_writes
+  harm: Deleted rows of {data.name} can reappear.
+  message:
+    - say: >-
+        The tombstones of {data.name} last for {lifetime}, but the link between {names(links[0].between)} can be down
+        for {links[0].outage}.
+    - if: "!known(data.tombstones)"
+      also: That lifetime is the `gc_grace_seconds` of {purging[0].name}.
+  why: A replica that missed a delete still has the row. Once the tombstone is purged, that row looks like a new write.
+  instead:
+    - if: known(data.tombstones)
+      say: Set `tombstones` on {data.name} to more than the longest outage plus the time to synchronize.
+    - say: Set `gc_grace_seconds` on {purging[0].name} to more than the longest outage plus the time for a repair.
+    - also: Rebuild any replica that was disconnected for longer.
+  points: [data.tombstones, data.store]
+  sources: [{cite: cass-dyn}]
+  milestone: conflicts-and-merges
+  examples:
+    caught:
+      - topology: {regions: {port: {}, ship: {}}, links: [{between: [port, ship], rtt: 600ms, outage: 30d}]}
+        stores: {db: {product: cassandra, replicas: [port, ship]}}
+        data: {crate: {store: db}}
+        operations: {change: {writes: crate, update: delete}}
+      - topology: {regions: {port: {}, ship: {}}, links: [{between: [port, ship], rtt: 600ms, outage: 30d}]}
+        stores: {db: {product: couchdb, replicas: [port, ship]}}
+        data: {crate: {store: db, tombstones: 7d}}
+        operations: {change: {writes: crate, update: delete}}
+    allowed:
+      - topology: {regions: {port: {}, ship: {}}, links: [{between: [port, ship], rtt: 600ms, outage: 30d}]}
+        stores: {db: {product: cassandra, settings: {gc_grace_seconds: 5184000}, replicas: [port, ship]}}
+        data: {crate: {store: db}}
+        operations: {change: {writes: crate, update: delete}}
+      - topology: {regions: {port: {}, ship: {}}, links: [{between: [port, ship], rtt: 600ms, outage: 30d}]}
+        stores: {db: {product: cassandra, replicas: [port, ship]}}
+        data: {crate: {store: db}}
+        operations: {change: {writes: crate, update: insert}}
+      - topology: {regions: {port: {}, ship: {}}, links: [{between: [port, ship], rtt: 600ms, outage: 30d}]}
+        stores: {db: {product: couchdb, replicas: [port, ship]}}
+        data: {crate: {store: db, tombstones: forever}}
+        operations: {change: {writes: crate, update: delete}}
 
 - id: last-writer-turns-it-back
   title: "Monotonicity violation: last write wins can decrease the value"

@@ -168,7 +168,6 @@ settings:
     meaning: How long tombstones are kept. A replica that is not repaired within this time resurrects deleted rows.
     default: "864000"
     type: count
-    no_effect: The spec does not describe how often repairs run.
     sources: [{cite: cass-dyn}]
   read_repair:
     meaning: Whether a read that finds inconsistent replicas repairs them before responding (BLOCKING).

@@ -144,7 +144,6 @@ settings:
     meaning: How long tombstones are kept. A replica that is not repaired within this time resurrects deleted rows.
     default: "864000"
     type: count
-    no_effect: The spec does not describe how often repairs run.
     sources: [{cite: scylla-cl}]
   tablets:
     also: [tablets.enabled]
@@ -160,7 +159,6 @@ settings:
     default: {"2025.1": repair, "2000": timeout, "6.0": repair, before: timeout}
     default_where: [{when: "store.settings['tablets'] == 'false'", value: timeout}]
     values: [timeout, repair, disabled, immediate]
-    no_effect: The spec does not describe how often repairs run.
     sources: [{cite: scylla-cql}]
 profiles:
   - set:

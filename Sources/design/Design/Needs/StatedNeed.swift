@@ -19,7 +19,7 @@ package struct StatedNeed: Sendable {
     "data": [
       "store", "stores", "class", "type", "timestamps", "size", "items", "item_size", "pruned",
       "states",
-      "key", "compression",
+      "key", "compression", "tombstones",
     ],
     "operations": [
       "service", "reads", "writes", "calls", "publishes", "consumes", "steps", "session_by",
@@ -28,7 +28,7 @@ package struct StatedNeed: Sendable {
       "commutative", "timers", "timeout", "retries", "circuit_breaker", "fallback", "load_shedding",
       "ordering_by", "settings", "update", "duration", "duration_per", "repairs", "holds", "polls",
       "fires_on", "fan_out", "batch", "invokes", "call_timeout", "connections", "ack", "on_error",
-      "tolerates", "optional", "per_day",
+      "tolerates", "optional", "per_day", "caused_by",
     ],
     "services": [
       "runs_in", "instances", "external", "availability", "latency", "idempotency_keys", "legacy",
