@@ -407,11 +407,15 @@
         operations: {check: {rate: 30/s, calls: [geo], fan_out: 4}}
       - services: {geo: {external: true, rate_limit: 50/s}}
         operations: {check: {rate: 80/s, calls: [geo], timeout: 1s}}
+      - services: {maps: {external: true, rate_limit: 50/s}}
+        operations: {locate: {rate: 200/s, steps: [{do: ask, calls: maps, hit_ratio: 50%}]}}
     allowed:
       - services: {geo: {external: true, rate_limit: 50/s}}
         operations: {check: {rate: 5/s, calls: [geo], fan_out: 4}}
       - services: {geo: {external: true, rate_limit: 50/s}}
         operations: {check: {rate: 30/s, calls: [geo], timeout: 1s}}
+      - services: {maps: {external: true, rate_limit: 50/s}}
+        operations: {locate: {rate: 200/s, steps: [{do: ask, calls: maps, hit_ratio: 95%}]}}
 
 - id: stall-outlasts-retention
   title: "Message loss: a consumer can be down longer than the retention"
@@ -848,6 +852,8 @@
         stores: {cache: {product: redis, role: cache, cache: {hit_ratio: 99%}}}
         data: {forecast: {store: cache, derived_from: weather}}
         operations: {show: {rate: 2000/s, reads: [forecast]}}
+      - services: {maps: {external: true, rate_limit: 50/s}}
+        operations: {locate: {rate: 200/s, steps: [{do: ask, calls: maps, hit_ratio: 95%}]}}
     allowed:
       - services: {weather: {external: true, rate_limit: 50/s}}
         stores: {cache: {product: redis, role: cache, cache: {hit_ratio: 99%}}}

@@ -119,7 +119,10 @@ final class LoadFlow {
     for service in graph.services where !service.operations.isEmpty {
       for caller in model.callers(of: service) {
         guard let handlers = model.handlers(of: caller, in: service) else { continue }
-        var targets = handlers.invoked.map { ($0.operation, Estimate($0.count, "invokes") ?? .one) }
+        let share = model.invokingShare(of: caller, in: service, scenario)
+        var targets = handlers.invoked.map {
+          ($0.operation, (Estimate($0.count, "invokes") ?? .one) * share)
+        }
         if targets.isEmpty, let callee = handlers.callee {
           targets = [(callee, model.calls(from: caller, to: service, scenario))]
         }

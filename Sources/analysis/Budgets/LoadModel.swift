@@ -12,7 +12,9 @@ final class LoadModel {
   private var accessTimes: [String: (read: Time, write: Time)] = [:]
   private var losses: [String: InstanceLoss?] = [:]
 
-  private lazy var hasCache = graph.stores.contains { $0.isCache }
+  private lazy var hasCache =
+    graph.stores.contains { $0.isCache }
+    || graph.operations.contains { $0.plan.calls.contains { $0.hitRatio != nil } }
   private lazy var hasRetries = graph.operations.contains { $0.value.retries != nil }
   private lazy var hasStoreLatency = graph.stores.contains { $0.value.latency != nil }
 
@@ -132,12 +134,37 @@ final class LoadModel {
     return hits.with(low: 1 - hits.high, high: 1 - hits.low)
   }
 
+  /// Returns the fraction of requests that make a call, or `nil` if no cache applies.
+  func misses(of call: OperationPlan.Call) -> Estimate? {
+    Estimate(call.hitRatio, "hit_ratio").map { $0.with(low: 1 - $0.high, high: 1 - $0.low) }
+      ?? call.cache.map(missRatio)
+  }
+
+  /// Returns the fraction of requests that make the calls under `invokes`.
+  func invokingShare(of caller: OperationNode, in service: ServiceNode, _ scenario: Budget.Scenario)
+    -> Estimate
+  {
+    let calls = caller.plan.calls.filter { $0.service === service }
+    guard !calls.isEmpty, calls.allSatisfy({ $0.hitRatio != nil }) else { return .one }
+    return calls.reduce(.zero) { $0.raised(to: share(misses(of: $1), scenario)) }
+  }
+
+  /// Returns the mean time that a cold cache adds to a request, which then makes all of its calls.
+  func coldCacheDelay(of operation: OperationNode) -> Estimate {
+    plan(of: operation).calls.reduce(.zero) { delay, call in
+      guard let misses = call.misses else { return delay }
+      return delay + responseTime(of: call).mean
+        * misses.with(low: 1 - misses.high, high: 1 - misses.low)
+    }
+  }
+
   /// Returns the number of calls that one execution of an operation makes to a service.
   func calls(from caller: OperationNode, to service: ServiceNode, _ scenario: Budget.Scenario)
     -> Estimate
   {
     if let invoked = handlers(of: caller, in: service)?.invoked, !invoked.isEmpty {
       return invoked.compactMap { Estimate($0.count, "invokes") }.reduce(.zero, +)
+        * invokingShare(of: caller, in: service, scenario)
     }
     return plan(of: caller).calls.filter { $0.service === service }
       .reduce(.zero) { $0 + $1.count * share($1.misses, scenario) }
@@ -147,7 +174,9 @@ final class LoadModel {
   func calls(from caller: OperationNode, to handler: OperationNode) -> Estimate {
     guard let service = handler.service else { return .one }
     let invoked = handlers(of: caller, in: service)?.invoked.first { $0.operation === handler }
-    return Estimate(invoked?.count, "invokes") ?? calls(from: caller, to: service, .peak)
+    return Estimate(invoked?.count, "invokes").map {
+      $0 * invokingShare(of: caller, in: service, .peak)
+    } ?? calls(from: caller, to: service, .peak)
   }
 
   func handlers(of caller: OperationNode, in service: ServiceNode) -> CallHandlers? {

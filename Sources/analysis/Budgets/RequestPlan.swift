@@ -178,7 +178,7 @@ struct RequestPlan {
     let calls = step.calls.map {
       Call(
         service: $0.service, handlers: $0.handlers, count: count($0.fanOut),
-        misses: $0.cache.map(model.missRatio))
+        misses: model.misses(of: $0))
     }
     let writes = step.writes.compactMap {
       access($0, isWrite: true, locksRow: !operation.appends(to: $0.item, $0.update))

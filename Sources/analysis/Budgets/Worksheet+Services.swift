@@ -72,6 +72,9 @@ extension Worksheet {
       if operation.isRequest, operation.value.duration == nil, let latency {
         time = latency.raised(to: time)
       }
+      if scenario == .coldCache {
+        time += model.coldCacheDelay(of: operation) / model.batchPerDuration(of: operation)
+      }
       let rate = time.isZero ? Estimate.zero : model.executions(of: operation, scenario)
       sum.add(rate * time, littlesLaw(rate, time, operation))
     }

@@ -20,7 +20,7 @@ extension Worksheet {
     let plan = model.plan(of: operation)
     var fans = plan.calls.filter { $0.count.high > 1 }.compactMap { call in
       model.latency(of: call.service, call.handlers).map {
-        (call.service as Node, $0.1, call.count)
+        (call.service as Node, $0.1, call.count, call.misses?.high ?? 1)
       }
     }
     if let count = readCount {
@@ -28,7 +28,7 @@ extension Worksheet {
         TimeCurve(
           access.store.value.latency?.value.read?.value, path: access.store.path("latency.read")
         )
-        .map { (access.store, $0, count) }
+        .map { (access.store, $0, count, 1) }
       }
     }
     guard !fans.isEmpty else { return skip(.fanOutLatency, operation, needs: "latency") }
@@ -36,8 +36,10 @@ extension Worksheet {
     let cutoff = (hasFallback ? Estimate(value.timeout, "timeout") : nil) ?? .unlimited
     add(.fanOutLatency, operation) { _ in
       targets.flatMap { target in
-        fans.map { callee, curve, count in
-          let quantile = min(target.percent.fraction, 0.99999)
+        fans.compactMap { callee, curve, count, misses -> Budget? in
+          // Cache hits make no call, so they take up the lowest percentiles.
+          let quantile = (min(target.percent.fraction, 0.99999) - (1 - misses)) / misses
+          guard quantile > 0 else { return nil }
           let best = curve.quantile(quantile, slowestOf: count.low)
           let worst = curve.quantile(quantile, slowestOf: count.high)
           let demand = best.citing(count).with(low: best.low, high: worst.high).capped(at: cutoff)

@@ -260,7 +260,8 @@ extension Route.Stage {
       }
     }
     for call in step.calls {
-      misses[index(call.service)] = missRatio(call.cache)
+      misses[index(call.service)] =
+        call.hitRatio.map { 1 - $0.value.fraction } ?? missRatio(call.cache)
       fanOut[index(call.service)] = call.fanOut.stated?.value
     }
     misses = misses.filter { $0.value < 1 }

@@ -67,6 +67,8 @@ package struct OperationPlan: Sendable {
     package var hasSideEffect = Resolved<Bool>.unknown
     /// The cache that holds the responses. Only a miss makes the call.
     package var cache: StoreNode?
+    /// The fraction of requests that skip the call. It overrides the hit ratio of `cache`.
+    package var hitRatio: Stated<Percentage>?
     /// The operation that applies a repeated call again. It is assumed if the call may have another
     /// handler, or passes through an operation that may deduplicate it.
     package var nonIdempotentOperation = Resolved<OperationNode>.unknown

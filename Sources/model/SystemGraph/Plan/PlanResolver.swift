@@ -304,6 +304,7 @@ package struct PlanResolver: Sendable {
   {
     var call = OperationPlan.Call(
       service: service, handlers: routes.handlers(of: caller, in: service))
+    call.hitRatio = step.listed?.hitRatio
     call.fanOut = Resolved(step.listed?.fanOut ?? caller.value.fanOut)
     if let count = call.fanOut.value, caller.calls.count > 1,
       step.listed?.fanOut == nil

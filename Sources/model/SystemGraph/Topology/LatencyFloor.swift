@@ -118,7 +118,8 @@ package struct LatencyFloor {
     // With a fallback, the operation can respond without the services that it calls.
     if operation.value.fallback?.value.isPresent ?? false { return .zero }
     var times: [Duration] = []
-    for call in step.calls where call.cache == nil {
+    for call in step.calls
+    where call.hitRatio.map({ $0.value.fraction == 0 }) ?? (call.cache == nil) {
       guard let sites = callees[ObjectIdentifier(call.service)], !sites.isEmpty else { continue }
       let ways = sites.compactMap { site in hop(place, site.place).map { $0 + site.work } }
       guard let time = ways.min() ?? (call.service.places.isEmpty ? .zero : nil) else { return nil }
