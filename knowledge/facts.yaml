@@ -387,6 +387,11 @@ operation:
   has_effects:
     means: It changes data or makes a call that may have a side effect.
     is: operation.is_write || size(operation.effect_calls) > 0
+  repeatable_calls:
+    means: The external services that it can call again, which excludes those whose every call escalates.
+    is: >-
+      operation.external_calls.filter(c, !operation.steps.exists(s, s.escalates && s.calls.exists(x, x.name == c.name))
+      || operation.steps.exists(s, !s.escalates && s.calls.exists(x, x.name == c.name)))
   acts_twice_when_slow:
     means: >-
       A service that it calls often responds after the timeout, does not support idempotency keys, and repeats its side
@@ -396,15 +401,16 @@ operation:
         - operation.is_short_form && !operation.safe_to_repeat &&
           operation.effect_calls.exists(c, !c.idempotency_keys && operation.late_at.exists(l, l.name == c.name))
         - >-
-          operation.steps.exists(s, !s.idempotent && s.effect_calls.exists(c, !c.idempotency_keys && operation.late_at.exists(l, l.name == c.name)))
+          operation.steps.exists(s, !s.escalates && !s.idempotent &&
+          s.effect_calls.exists(c, !c.idempotency_keys && operation.late_at.exists(l, l.name == c.name)))
   reconciles_keyless_calls:
     means: >-
       It calls a service that does not support idempotency keys, and every non-idempotent step that does so looks up the
-      outcome after a timeout instead of calling again.
+      outcome after a timeout, or escalates it, instead of calling again.
     is:
       - operation.steps.exists(s, s.calls.exists(c, c.takes_no_keys))
       - >-
-        operation.steps.all(s, known(s.on_timeout) && s.on_timeout == 'reconcile' ||
+        operation.steps.all(s, known(s.on_timeout) && s.on_timeout == 'reconcile' || s.escalates ||
         known(s.idempotent) && s.idempotent || !s.calls.exists(c, c.takes_no_keys))
   only_replaces_values:
     means: It overwrites or upserts values that it has not read, so writing them again changes nothing.
@@ -1209,6 +1215,9 @@ service:
     is: known(service.health_check.seen_from) && service.health_check.seen_from == 'itself'
 
 step:
+  escalates:
+    means: Its call is never repeated, and a person resolves an unknown outcome.
+    is: known(step.on_timeout) && step.on_timeout == 'escalate'
   may_never_succeed:
     means: It changes state, and is not declared to eventually succeed.
     is: step.changes_state && !(known(step.retriable) && step.retriable)

@@ -309,7 +309,7 @@ needs:
     "via: cdc": "!operation.written_originals.exists(s, s.accepts_every_write)"
     # A restart repeats the last step.
     "progress: durable": >-
-      !operation.steps.exists(s, !(known(s.idempotent) && s.idempotent) && !('duplicate' in s.tolerates) &&
+      !operation.steps.exists(s, !(known(s.idempotent) && s.idempotent) && !('duplicate' in s.tolerates) && !s.escalates &&
       s.effect_calls.exists(c, c.external && c.takes_no_keys && !(known(c.status_lookup) && c.status_lookup)))
   coordination:
     # A third party checks no token.
@@ -417,6 +417,9 @@ costs:
   "reads_from: leader": The leader serves more reads.
   session_by: Clients must carry their last write position, or use the leader.
   "on_timeout: reconcile": The outcome is unknown until the lookup succeeds.
+  "on_timeout: escalate": A person must resolve each unknown outcome.
+  "session_by: overlay": Clients must keep their recent writes until a read includes them.
+  tombstones: Deleted rows take up space until their tombstones are purged.
   idempotency_key: Stored keys take up space and must outlast any duplicate.
   "via: outbox": You must run a relay, and events can be late or duplicated.
   "via: cdc": You must run a connector, and events can be late or duplicated.

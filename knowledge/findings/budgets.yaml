@@ -771,7 +771,7 @@
     - none: windows.exists(b, b.status == 'over')
     - >-
       operation.is_short_form ||
-      operation.steps.exists(s, size(s.calls) > 0 && !(known(s.on_timeout) && s.on_timeout == 'reconcile'))
+      operation.steps.exists(s, size(s.calls) > 0 && !s.escalates && !(known(s.on_timeout) && s.on_timeout == 'reconcile'))
     - keyed.exists(c, operation.retries.max_elapsed > c.idempotency_window)
   message:
     - if: lacks_a_window && callee.idempotency_window == duration('24h')

@@ -332,12 +332,12 @@
   let:
     outside_places: >-
       operation.written_stores.filter(s, s.role != 'cache' && !operation.consumes.exists(c, c.from.name ==
-      s.name)).map(s, s.name) + operation.external_calls.map(s, s.name)
+      s.name)).map(s, s.name) + operation.repeatable_calls.map(s, s.name)
   when:
     any:
       - operation.writes_beyond_the_broker
-      - operation.expects_exactly_once && size(operation.external_calls) > 0
-  unless: operation.safe_to_repeat && operation.external_calls.all(s, s.idempotency_keys)
+      - operation.expects_exactly_once && size(operation.repeatable_calls) > 0
+  unless: operation.safe_to_repeat && operation.repeatable_calls.all(s, s.idempotency_keys)
   message: >-
     {names(operation.messages)} {pick(operation.messages, 'is', 'are')} delivered exactly once only within the broker.
     After a crash, {operation.name} can repeat its side effect on {names(outside_places)}.
@@ -385,6 +385,10 @@
             consumes: {Paid: {from: events, delivery: exactly-once}}
             writes: [entry]
             idempotency_key: payment id
+      - services: {bank: {external: true, idempotency_keys: false}}
+        stores: {bus: {product: kafka}}
+        operations:
+          pay: {consumes: {Due: {from: bus, delivery: exactly-once}}, steps: [{do: send, calls: bank, on_timeout: escalate}]}
 
 - id: broker-redelivers
   title: "Duplicate delivery: the broker does not deliver exactly once"

@@ -49,6 +49,12 @@ struct ProcedureBuilder {
     addPublications(to: &procedure, isSaga: saga != nil)
     addRecalls(to: &procedure, groups)
     addKeys(to: &procedure, groups, isSaga: saga != nil)
+    for step in plan.steps
+    where step.listed?.onTimeout?.value == .escalate && saga?.isDurable != true {
+      procedure.notes += step.calls.map {
+        "Commit a record of the attempt before the call to \(Names.word($0.service.name)), and never repeat that call. An operator must resolve an attempt without an outcome. These statements do not enforce that."
+      }
+    }
     let acknowledging = saga?.isDurable == true ? 0 : groups.count - 1
     for step in plan.errorSteps where step.listed?.when?.value != .afterUndo {
       procedure.steps.append(

@@ -158,18 +158,22 @@ struct Saga {
     let next = index + 1 < groups.count ? procedure.steps[index + 1].name : nil
     let calls = step.actions.compactMap(\.call)
     // A call without a key must not be repeated, so the row says that its outcome is open.
+    let escalates = listed.contains { $0.onTimeout?.value == .escalate }
     let isUnsafe =
-      isDurable && calls.contains { $0.kind == .call && !$0.isKeyed }
-      && groups[index].steps.contains {
-        !$0.effectCalls.isEmpty && !$0.tolerates.contains(.duplicate)
-          && $0.listed?.idempotent?.value != true
-      }
+      isDurable && escalates
+      || isDurable && calls.contains { $0.kind == .call && !$0.isKeyed }
+        && groups[index].steps.contains {
+          !$0.effectCalls.isEmpty && !$0.tolerates.contains(.duplicate)
+            && $0.listed?.idempotent?.value != true
+        }
     let current = isUnsafe ? procedure.unusedName("check-\(step.name)") : step.name
     if isDurable { procedure.steps[index].lead(with: advance(from: current, to: next)) }
     if isUnsafe {
-      let canAsk = groups[index].steps.flatMap(\.calls).allSatisfy {
-        $0.service.value.statusLookup?.value != false
-      }
+      let canAsk =
+        !escalates
+        && groups[index].steps.flatMap(\.calls).allSatisfy {
+          $0.service.value.statusLookup?.value != false
+        }
       let lookups = procedure.steps[index].actions.map { action -> Procedure.Action in
         action.call.map { .call(.init(kind: .lookup, service: $0.service, subject: $0.subject)) }
           ?? action

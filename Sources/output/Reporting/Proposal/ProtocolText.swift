@@ -125,7 +125,11 @@ struct ProtocolText {
     guard step.listed?.lookup?.value != true else { return "ask \(callee) for the outcome" }
     let key =
       step.listed?.key.map { " with \(code($0.value.name.value)) as the idempotency key" } ?? ""
-    return "call \(callee)\(key)"
+    let action =
+      step.listed?.onTimeout?.value == .escalate
+      ? "record the attempt, then call \(callee) once\(key) (a person resolves an unknown outcome)"
+      : "call \(callee)\(key)"
+    return action
       + (step.listed?.undo == nil ? "" : ", and undo that if a later step fails")
   }
 

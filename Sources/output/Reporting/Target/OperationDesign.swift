@@ -56,6 +56,9 @@ struct OperationDesign {
     if value.steps.contains(where: { $0.value.onTimeout?.value == .reconcile }) {
       words.append("outcome lookup")
     }
+    if value.steps.contains(where: { $0.value.onTimeout?.value == .escalate }) {
+      words.append("manual resolution")
+    }
     let routes: [PublishingPattern: String] = [.outbox: "outbox", .cdc: "change data capture"]
     words += plan.publishes.map { $0.via.value.flatMap { routes[$0] } ?? "direct publish" }
     if plan.reads.contains(where: { $0.cache.value != nil }) {
