@@ -392,6 +392,11 @@ operation:
     is: >-
       operation.external_calls.filter(c, !operation.steps.exists(s, s.escalates && s.calls.exists(x, x.name == c.name))
       || operation.steps.exists(s, !s.escalates && s.calls.exists(x, x.name == c.name)))
+  tail_calls:
+    means: The called services that can determine its p99, because more than 1% of requests call them.
+    is: >-
+      operation.calls.filter(c, !operation.steps.exists(s, s.is_cached && s.calls.exists(x, x.name == c.name)) ||
+      operation.steps.exists(s, !s.is_cached && s.calls.exists(x, x.name == c.name)))
   acts_twice_when_slow:
     means: >-
       A service that it calls often responds after the timeout, does not support idempotency keys, and repeats its side
@@ -1215,6 +1220,9 @@ service:
     is: known(service.health_check.seen_from) && service.health_check.seen_from == 'itself'
 
 step:
+  is_cached:
+    means: At least 99% of requests skip its calls.
+    is: known(step.hit_ratio) && step.hit_ratio >= 0.99
   escalates:
     means: Its call is never repeated, and a person resolves an unknown outcome.
     is: known(step.on_timeout) && step.on_timeout == 'escalate'

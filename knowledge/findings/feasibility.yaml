@@ -82,11 +82,11 @@
   for: operation
   let:
     target: operation.requirements.latency['p99']
-    slow_calls: operation.calls.filter(s, known(s.latency) && 'p99' in s.latency && s.latency['p99'] > target)
+    slow_calls: operation.tail_calls.filter(s, known(s.latency) && 'p99' in s.latency && s.latency['p99'] > target)
     slowest_call: slow_calls.filter(s, slow_calls.all(t, t.latency['p99'] <= s.latency['p99']))[0]
   when:
     - operation.awaited
-    - operation.calls.exists(s, 'p99' in s.latency && s.latency['p99'] > target)
+    - operation.tail_calls.exists(s, 'p99' in s.latency && s.latency['p99'] > target)
   unless:
     - known(operation.timeout) && operation.timeout <= target
     - known(operation.fallback) && operation.fallback
@@ -131,6 +131,8 @@
         operations: {pay: {calls: [bank], requirements: {latency: {p99: 500ms}}}}
       - services: {shop: {}, stock: {latency: {p99: 400ms}}, rates: {latency: {p99: 50ms}}}
         operations: {show: {service: shop, calls: [rates, stock], timeout: 1s, requirements: {latency: {p99: 300ms}}}}
+      - services: {maps: {external: true, latency: {p50: 400ms, p99: 2s}}}
+        operations: {locate: {steps: [{do: ask, calls: maps, hit_ratio: 80%}], requirements: {latency: {p99: 200ms}}}}
     allowed:
       - services: {bank: {external: true, latency: {p50: 200ms, p99: 3s}}}
         operations: {pay: {calls: [bank], requirements: {latency: {p99: 4s}}}}
@@ -142,6 +144,8 @@
       - stores: {log: {product: kafka, role: broker}}
         services: {bank: {external: true, latency: {p50: 200ms, p99: 3s}}}
         operations: {pay: {calls: [bank], consumes: {Asked: {from: log}}, requirements: {latency: {p99: 500ms}}}}
+      - services: {maps: {external: true, latency: {p50: 400ms, p99: 2s}}}
+        operations: {locate: {steps: [{do: ask, calls: maps, hit_ratio: 99.9%}], requirements: {latency: {p99: 200ms}}}}
 
 - id: blocks-further-apart-than-the-target
   title: "Infeasible latency SLO: the block interval exceeds it"
@@ -457,7 +461,8 @@
   let:
     target: operation.requirements.latency['p99']
     estimate: operation.latency_p99
-    waits_for_a_slow_call: operation.calls.exists(s, known(s.latency) && 'p99' in s.latency && s.latency['p99'] > target)
+    waits_for_a_slow_call: >-
+      operation.tail_calls.exists(s, known(s.latency) && 'p99' in s.latency && s.latency['p99'] > target)
   when:
     - operation.awaited || known(operation.rate) && operation.rate >= 1.0
     - size(operation.consumes) == 0

@@ -138,7 +138,8 @@ extension Worksheet {
       guard let window = Estimate(step.key?.window, "window") else { continue }
       windows.append((operation, window, .ownKeys))
     }
-    for service in unique(operation.plan.steps.flatMap(\.effectCalls)) {
+    let repeated = operation.plan.steps.filter { $0.listed?.onTimeout?.value != .escalate }
+    for service in unique(repeated.flatMap(\.effectCalls)) {
       if let window = Estimate(service.value.idempotencyWindow, "idempotency_window") {
         windows.append((service, window, .callee))
       } else if hasKey, service.value.idempotencyKeys?.value == true {

@@ -35,7 +35,7 @@ struct Route: Hashable, Sendable {
   var stages: [Stage] = []
   /// The brokers that the operation waits for when it publishes.
   var publishes: [Int] = []
-  /// The brokers that lose nothing, because an outbox can send their events again.
+  /// The brokers that lose nothing, because an outbox or a sweeper can send their events again.
   var refilled: [Int] = []
   /// Whether the operation uses only process memory, so that it is a lookup within its caller's request.
   var isInProcess = false
