@@ -38,6 +38,8 @@ public struct KnowledgeBase: Sendable {
   public var articles: [Article] { chapters.flatMap(\.articles) }
   /// The handbook's tables of measured costs.
   public var costs: [CostTable] { lazyCosts.flatMap(\.value) }
+  /// The sound specs that the handbook shows.
+  package var patternSpecs: [PatternSpec] { lazyPatternSpecs.flatMap(\.value) }
   /// The checklist questions about failures, in the order in which they are asked.
   public internal(set) var checklist: [ChecklistItem] = []
   /// Simulations that compare options or demonstrate findings.
@@ -61,6 +63,7 @@ public struct KnowledgeBase: Sendable {
   var lazyTerms: [Once<[Term]>] = []
   var lazyChapters: [Once<Chapter>] = []
   var lazyCosts: [Once<[CostTable]>] = []
+  var lazyPatternSpecs: [Once<[PatternSpec]>] = []
   var lazyScenarios: [Once<[Scenario]>] = []
   var lazyMeasured: [Once<[MeasuredSetup]>] = []
   var lazyArchetypes: Once<ArchetypeCatalog>?

@@ -39,6 +39,34 @@ extension EntryReader {
     }
   }
 
+  func patternSpecs(_ node: YAMLNode) -> [PatternSpec] {
+    list(node, "a file of specs").map { node in
+      let keys = ["pages", "title", "spec", "safeguards"]
+      let fields = fields(node, of: "a pattern's spec", known: keys, required: keys)
+      let pages = references(fields["pages"], "pages")
+      pagesUsed += pages
+      return PatternSpec(
+        pages: pages.map(\.key), title: text(fields["title"], "a title") ?? "",
+        text: text(fields["spec"], "a spec") ?? "",
+        safeguards: list(fields["safeguards"], "safeguards").map(patternSafeguard))
+    }
+  }
+
+  private func patternSafeguard(_ node: YAMLNode) -> PatternSpec.Safeguard {
+    let fields = fields(
+      node, of: "a safeguard", known: ["is", "replace", "delete", "finds"],
+      required: ["is", "finds"])
+    var edits = entries(fields["replace"], "replace").map {
+      PatternSpec.Edit.replace($0.name, with: text($0.value, "a replacement") ?? "")
+    }
+    if let part = text(fields["delete"], "delete") { edits.append(.delete(part)) }
+    if edits.isEmpty { fail("a safeguard needs 'replace' or 'delete'", at: node) }
+    let rules = references(fields["finds"], "finds")
+    rulesUsed += rules
+    return PatternSpec.Safeguard(
+      summary: text(fields["is"], "is") ?? "", edits: edits, rules: rules.map(\.key))
+  }
+
   func costTables(_ node: YAMLNode) -> [CostTable] {
     named(node, "the list of costs").map { id, _, value in
       let keys = ["note", "columns", "rows"]

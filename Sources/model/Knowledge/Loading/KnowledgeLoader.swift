@@ -68,6 +68,7 @@ struct KnowledgeLoader {
     case .terms(let terms): base.lazyTerms.append(terms)
     case .chapter(let chapter): base.lazyChapters.append(chapter)
     case .costs(let tables): base.lazyCosts.append(tables)
+    case .patternSpecs(let specs): base.lazyPatternSpecs.append(specs)
     case .checklist(let items): add(items, to: \.checklist, path, reader)
     case .scenarios(let scenarios): base.lazyScenarios.append(scenarios)
     case .failurePatterns(let patterns): base.lazyPatterns.append(patterns)

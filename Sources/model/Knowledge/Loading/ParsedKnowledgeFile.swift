@@ -26,6 +26,7 @@ struct ParsedKnowledgeFile: @unchecked Sendable {
     case terms(Once<[Term]>)
     case chapter(Once<Chapter>)
     case costs(Once<[CostTable]>)
+    case patternSpecs(Once<[PatternSpec]>)
     case checklist([ChecklistItem])
     case scenarios(Once<[Scenario]>)
     case failurePatterns(Once<[FailurePattern]>)
@@ -88,6 +89,8 @@ struct ParsedKnowledgeFile: @unchecked Sendable {
       return .decisions((root.items ?? [root]).compactMap(reader.decisionTopic))
     case ("products", _): return .products([reader.product(root)].compactMap(\.self))
     case ("handbook", "costs.yaml"): return .costs(reader.parseLazily { $0.costTables(root) })
+    case ("handbook", "specs.yaml") where root.items != nil:  // A map is a chapter of that name.
+      return .patternSpecs(reader.parseLazily { $0.patternSpecs(root) })
     case ("handbook", _): return .chapter(reader.parseLazily { $0.chapter(root) })
     case (_, "citations.yaml"): return .citations(reader.citations(root))
     case (_, "categories.yaml"): return .categories(reader.categories(root))
