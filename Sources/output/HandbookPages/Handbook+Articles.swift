@@ -1,4 +1,5 @@
 import Knowledge
+import Reporting
 
 /// Pages for the handwritten articles on distributed-systems topics.
 extension Handbook {
@@ -21,6 +22,26 @@ extension Handbook {
     text += "\n## Where it is used\n\n\(article.users)\n"
     text += commands(article, besides: tables)
     return text + sources(article.sources) + seeAlso(article.see)
+  }
+
+  /// The sound specs that follow an article, each with its safeguards.
+  func specs(of article: Article) -> String {
+    knowledge.patternSpecs.filter { $0.pages.contains(article.id) }.map { spec in
+      "\n## Spec: \(spec.title)\n\n```yaml\n\(spec.text.trimmingSuffix("\n"))\n```\n\n"
+        + "dsdesign approves this spec, and reports a finding if you remove a safeguard:\n\n"
+        + spec.safeguards.map(listItem).joined()
+    }.joined()
+  }
+
+  private func listItem(_ safeguard: PatternSpec.Safeguard) -> String {
+    let edits = safeguard.edits.map { edit in
+      switch edit {
+      case .replace(let old, let new): "change `\(old)` to `\(new)`"
+      case .delete(let part): "delete the entry `\(part)`"
+      }
+    }
+    let rules = Phrasing.joined(safeguard.rules.map { "`\($0)`" })
+    return "- \(safeguard.summary) To see \(rules), \(Phrasing.joined(edits)).\n"
   }
 
   private func section(_ title: String, _ items: [String]) -> String {

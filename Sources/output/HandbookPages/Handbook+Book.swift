@@ -23,7 +23,7 @@ extension Handbook {
       let pages = chapter.articles.map { article -> Page in
         let names = (article.linked + article.words).joined(separator: ", ")
         let also = names.isEmpty ? "" : "\n*Also indexed as: \(names).*\n"
-        return Page(id: article.id, markdown: page(article) + also)
+        return Page(id: article.id, markdown: page(article) + also + specs(of: article))
       }
       return (title: chapter.title, pages: pages)
     }

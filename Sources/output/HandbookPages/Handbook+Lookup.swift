@@ -17,14 +17,15 @@ extension Handbook {
       let id = entryID(HandbookTokenizer.key(words)) ?? idOfTopic(in: words)
       return id.flatMap { page($0, isFull: isFull) } ?? usagePage(words)
     }
+    let specs = specs(of: article)
     if !isFull, let topic = knowledge.decisions.first(where: { $0.id == words }) {
-      return page(article) + options(topic)
+      return page(article) + specs + options(topic)
     }
-    guard let other = entry(words) else { return page(article) }
+    guard let other = entry(words) else { return page(article) + specs }
     if let term = knowledge.terms.first(where: { $0.id == words }), other == page(term) {
-      return page(article, askedAs: term)
+      return page(article, askedAs: term) + specs
     }
-    return page(article) + "\n" + other
+    return page(article) + specs + "\n" + other
   }
 
   private func entryID(_ key: String) -> String? {
