@@ -152,6 +152,10 @@ package struct BuildSteps {
     let steps = choice.steps.enumerated().map { "\($0 + 1). \($1)" }.joined(separator: "\n")
     let record =
       "Write the answers as `steps` of \(MarkdownText.code(choice.subject)), and dsdesign will check them. Until then, nothing about it is checked."
+    let closing = [
+      outline.isWhole ? record : nil, example(of: choice),
+      outline.isWhole ? blueprints(replacing: choice) : nil,
+    ].compactMap(\.self)
     return Step(
       "\(names(alike.map(\.subject))): \(English.lowercasingFirst(MarkdownText.fragment(choice.title))) (outline)",
       [
@@ -163,9 +167,15 @@ package struct BuildSteps {
         bullets(outline.decisions).map {
           "**You decide:**\(outline.decisions.count > 1 ? "\n\n" : " ")\($0)"
         },
-        outline.isWhole
-          ? [record, blueprints(replacing: choice)].compactMap(\.self).joined(separator: " ") : nil,
+        closing.isEmpty ? nil : closing.joined(separator: " "),
       ])
+  }
+
+  private func example(of outline: Choice) -> String? {
+    guard let page = outline.page,
+      target.analysis.knowledge.patternSpecs.contains(where: { $0.pages.contains(page) })
+    else { return nil }
+    return "`dsdesign explain \(page)` shows a sound spec."
   }
 
   /// The spec does not give the purpose, so no blueprint is chosen.
