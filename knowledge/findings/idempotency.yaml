@@ -195,7 +195,8 @@
   instead: >-
     Disable automatic retries of the call from {operation.name} to {names(late_callees)}. Then, before each call, persist
     a `pending` record with your own reference ID. Also use that ID to look up the call's outcome after a timeout or
-    crash, or alert an operator if no lookup exists. Resend the call only if you know it was not applied. A timeout well above the tail latency makes such lookups rare.
+    crash, or alert an operator if no lookup exists (`on_timeout: escalate`). Resend the call only if you know it was not
+    applied. A timeout well above the tail latency makes such lookups rare.
   points: [operation.timeout, operation.retries]
   sources: [{cite: helland07}, {cite: awsjit}]
   milestone: stop-the-bleeding
