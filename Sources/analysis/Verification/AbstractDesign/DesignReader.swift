@@ -104,8 +104,14 @@ struct DesignReader: Sendable {
       item.merges =
         [.merge, .application].contains(stated.conflict?.value)
         || stated.conflict == nil && (conflicts == "merge" || conflicts == "siblings")
+      // With escrow, a site's own store has the only copy of its share.
+      let hasOwnShare =
+        stated.escrow?.value == true && item.isBounded && !item.isUnique
+        && facts.graph.data[index].stores.allSatisfy {
+          $0.isDeployedPerSite && !$0.provided.has(.multiWriter)
+        }
       item.hasConcurrentWriters =
-        record.flag("concurrent_writes") == true && conflicts != "reject"
+        record.flag("concurrent_writes") == true && conflicts != "reject" && !hasOwnShare
       item.isWrittenInSeveralRegions =
         item.hasConcurrentWriters && record.list("writing_regions").count > 1
       item.hasHomeRegion = stated.home != nil

@@ -178,11 +178,14 @@ extension ModelBuilder {
       arrival.first =
         program.accesses.isEmpty || isLate || abandonsWebhook(role) ? .optional : .certain
       arrival.later = arrival.first
-      // A run without any input cannot carry data from before a delete.
+      // A heartbeat has no input, so it carries no data from before a delete. A job that inserts the
+      // missing rows works from a list of them.
       if operation.trigger == .schedule,
         operation.steps.allSatisfy({ $0.reads.isEmpty && $0.calls.isEmpty })
       {
-        arrival.recreates = created.reduce(0) { $0 | 1 << $1 }
+        arrival.recreates = program.accesses.filter { $0.change == .upsert }.reduce(0) {
+          $0 | 1 << $1.cell
+        }
       }
     }
     guard let first = program.accesses.first else {

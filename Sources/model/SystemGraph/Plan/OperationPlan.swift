@@ -103,7 +103,8 @@ package struct OperationPlan: Sendable {
     package var changesState: Bool { !writes.isEmpty || !effectCalls.isEmpty }
     package var isEmpty: Bool { reads.isEmpty && calls.isEmpty && writes.isEmpty }
     package var mayBeRejected: Bool {
-      listed?.retriable.map { !$0.value } ?? calls.contains(where: \.service.isExternal)
+      guard !tolerates.contains(.loss) else { return false }
+      return listed?.retriable.map { !$0.value } ?? calls.contains(where: \.service.isExternal)
     }
   }
 
