@@ -81,7 +81,13 @@
       - stores: {east: {product: postgresql, settings: {default_transaction_isolation: repeatable read}}, west: {product: postgresql, settings: {default_transaction_isolation: repeatable read}}}
         data: {a: {store: east, class: money}, b: {store: west, class: money}}
         operations: {sum: {reads: [a, b], requirements: {consistency: snapshot-isolation}}, move: {writes: [a, b]}}
+      - stores: {db: {product: postgresql}, cache: {product: redis, role: cache, cache: {invalidation: ttl, ttl: 1h}}}
+        data: {rates: {stores: [db, cache]}}
+        operations: {quote: {reads: rates, requirements: {consistency: bounded-staleness, staleness: 5m}}}
     allowed:
+      - stores: {db: {product: postgresql}, cache: {product: redis, role: cache, cache: {invalidation: ttl, ttl: 1m}}}
+        data: {rates: {stores: [db, cache]}}
+        operations: {quote: {reads: rates, requirements: {consistency: bounded-staleness, staleness: 5m}}}
       - stores: {db: {product: custom, guarantees: {reads: linearizable, writes: linearizable, isolation: strict-serializable}}}
         data: {row: {store: db, class: order}}
         operations: {commit: {writes: [row], requirements: {consistency: serializable}}}

@@ -16,7 +16,7 @@ import Testing
 
   private static let header = """
     topology: {regions: {r: {zones: [a, b]}}}
-    services: {bank: {external: true}}
+    services: {bank: {external: true}, cards: {external: true, idempotency_keys: true}}
     stores: {db: {product: postgresql, replicas: [r/a, r/b]}, jobs: {product: sqs}}
 
     """
@@ -199,5 +199,32 @@ import Testing
         operations:
           quote: {progress: none, steps: [{do: save, writes: [quote]}, {do: rate, calls: bank, idempotent: false, hit_ratio: 90%}]}
         """, mutation: (", hit_ratio: 90%", "")),
+    Pair(
+      name: "a saga that retries a call with a key", property: .atomicity, subject: "book",
+      body: """
+        data: {trip: {store: db, class: booking, states: {asked: [booked, failed]}, transient: [asked]}}
+        operations:
+          book:
+            progress: durable
+            steps:
+              - {do: open, writes: {trip: {update: insert}}}
+              - {do: bill, calls: cards, on_timeout: retry, idempotency_key: {name: id, per: trip}}
+              - {do: keep, retriable: true, writes: {trip: {from: asked, to: booked}}}
+              - {do: drop, when: after-undo, writes: {trip: {from: asked, to: failed}}}
+        """, mutation: ("after-undo", "error")),
+    Pair(
+      name: "a job that parks an old attempt", property: .atomicity, subject: "bill",
+      body: """
+        data: {fee: {store: db, class: money, states: {due: [paid, void, held], held: [paid, void]}, transient: [due]}}
+        operations:
+          bill:
+            consumes: {Due: {from: jobs, dead_letter: true}}
+            steps:
+              - {do: find, reads: {fee: {state: due}}}
+              - {do: bill, calls: cards, on_timeout: retry, idempotency_key: {name: id, per: fee}}
+              - {do: keep, writes: {fee: {from: [due, held], to: paid}}}
+              - {do: drop, when: rejected, writes: {fee: {from: [due, held], to: void}}}
+          park: {every: 1h, polls: {data: fee, state: due, older_than: 2d}, writes: {fee: {from: due, to: held}}}
+        """, mutation: ("to: held", "to: void")),
   ]
 }

@@ -61,7 +61,9 @@ extension Compiler {
       }
     }
     // Throttling and "in progress" say nothing about the outcome, so only a general handler gets them.
-    if instruction.keyMemory != .nothing, instruction.mayError, handlers.contains(.rejected) {
+    if instruction.keyMemory != .nothing, instruction.mayError,
+      handlers.contains(.rejected) || handlers.contains(.afterUndo)
+    {
       instruction.mayBeRefused = true
       instruction.mayError = handlers.contains(.error)
     }

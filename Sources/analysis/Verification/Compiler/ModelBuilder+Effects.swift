@@ -151,6 +151,22 @@ extension ModelBuilder {
     return finalStates(among: unknown).filter { !others.map(\.identity).contains($0) }
   }
 
+  /// The states in which a job that undoes nothing hands a row over to a person. The subject can still
+  /// record a success or a refusal there, so such a state claims neither.
+  private func unknownOutcomes(of cell: Int) -> StateSet {
+    let steps = operation(group.subject)?.steps.filter { $0.details(of: cell).isExclusive } ?? []
+    guard let success = steps.last(where: { !$0.isErrorHandler })?.details(of: cell).from,
+      let refusal = steps.last(where: { $0.condition == .rejected })?.details(of: cell).from,
+      let start = operation(group.subject)?.steps.lazy.flatMap({ $0.tests(of: cell) }).first
+    else { return [] }
+    let jobs = plans.indices.filter {
+      plans[$0].effectCount == 1 && operation($0).map(onlyMarksRows) == true
+    }
+    return StateSet(states: jobs.compactMap { plans[$0].write(of: cell)?.details.to })
+      .intersection(success).intersection(refusal).subtracting(start.states)
+      .subtracting(design.item(of: cell).transient)
+  }
+
   /// Returns the status changes that an error step's final state stands in for. It cannot stand in
   /// for one that follows a call or a write to another item, because those remain in effect.
   private func statuses(replacedBy failure: Effect, among watched: [Effect]) -> UInt64 {
@@ -188,7 +204,9 @@ extension ModelBuilder {
           effects: watched.mask { $0.identity == identity }, cell: slot,
           states: item.states { later.has($0) && !item.reachable(from: $0).has(identity.state) })
       } + [
-        Workflow.Milestone(effects: .max, cell: slot, states: settled.union(deletes ? [] : .absent))
+        Workflow.Milestone(
+          effects: .max, cell: slot,
+          states: settled.union(unknownOutcomes(of: cell)).union(deletes ? [] : .absent))
       ]
         + watched.indices.compactMap { index in
           guard case .event(let event) = watched[index].identity.target else { return nil }

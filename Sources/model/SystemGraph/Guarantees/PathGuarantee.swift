@@ -29,6 +29,14 @@ package enum PathGuarantee {
     {
       common = common.join(ModelSet([.causal]))
     }
+    // A TTL within the stated bound enforces it.
+    if operation.plan.requirements.consistency?.value == .boundedStaleness,
+      operation.writes.isEmpty,
+      case .atMost? = operation.plan.requirements.staleness?.value,
+      StalenessCheck.isEnforced(by: operation) == true
+    {
+      common = common.join(ModelSet([.boundedStaleness]))
+    }
     return session(operation).map { common.join(ModelSet($0)) } ?? common
   }
 
