@@ -130,7 +130,7 @@ public struct Analyzer: Sendable {
     }
     var merged = merging(withDoubts: false)
     // Without a serious finding, an unlikely violation decides the verdict, and so needs a step.
-    if verification.checks.contains(where: { $0.violations.contains(where: \.isUnreportedDoubt) }),
+    if !verification.doubts.isEmpty,
       !filter.applied(to: merged).reported.contains(where: \.finding.isSeriousProblem)
     {
       merged = merging(withDoubts: true)

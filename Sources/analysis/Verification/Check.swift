@@ -242,7 +242,7 @@ package struct PropertyViolation: Sendable {
   let witness: Witness
 
   /// Whether it withholds approval, although it is below the threshold for a finding.
-  package var isUnreportedDoubt: Bool { matters && !isReported }
+  var isUnreportedDoubt: Bool { matters && !isReported }
 
   /// The violation as a finding to verify, if it is such a doubt.
   var reportingDoubt: PropertyViolation {

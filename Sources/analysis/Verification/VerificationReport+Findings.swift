@@ -66,6 +66,13 @@ extension VerificationReport {
     }
   }
 
+  /// The violations that withhold approval, although none with their key passes the threshold.
+  package var doubts: [PropertyViolation] {
+    let all = checks.flatMap(\.violations)
+    let reported = Set(all.filter(\.isReported).map(\.key))
+    return all.filter { $0.isUnreportedDoubt && !reported.contains($0.key) }
+  }
+
   private func describingRules(of violation: PropertyViolation) -> [String] {
     // These problems have their own fix, whatever else can interrupt the operation.
     let isDistinct =

@@ -41,6 +41,6 @@ import Testing
     let races = outcome.output.split(separator: "\n").filter {
       $0.contains("check-then-act-unguarded")
     }
-    #expect(outcome.code == 0 && !races.isEmpty && races.allSatisfy { $0.contains("low") })
+    #expect(outcome.code == 0 && !races.isEmpty && races.allSatisfy { $0.contains("medium") })
   }
 }

@@ -110,7 +110,10 @@ import Testing
     var conditional = ["findings.told_with", "findings.premises[].location"]
     if new["violation"] != nil { conditional += ["findings.premises[]", "findings.remedy"] }
     if old["choice"] != new["choice"] || old["current"] != new["current"] {
-      let ofOption = ["migration:", "migration.", "saga:", "saga.", "because[].sources[]"]
+      let ofOption = [
+        "migration:", "migration.", "saga:", "saga.", "because[].sources[]",
+        "rejected[].because[].sources[]",
+      ]
       conditional += ofOption.map { "decisions.\($0)" }
     }
     return fields(of: old, at: path).subtracting(fields(of: new, at: path))

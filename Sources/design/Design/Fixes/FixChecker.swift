@@ -226,8 +226,11 @@ package struct FixChecker: Sendable {
     let known = Dictionary(
       analysis.verification.checks.map { ($0.id, Dictionary(grouping: $0.violations, by: \.key)) }
     ) { first, _ in first }
+    // These have a finding only because no serious problem is left, which is no fault of the fix.
+    let doubts = Set(edited.verification.doubts.map(\.key))
     let added = after.filter { new in
       analysis.conflict(explaining: new) == nil
+        && !(new.rule.isSearched && new.violation.map { doubts.contains($0.key) } == true)
         && !new.repeats(new.violation.flatMap { known[$0.checks[0]]?[$0.key]?.first })
         && !before[new.fingerprint, default: []].contains { old in
           old.rule.severity >= new.rule.severity

@@ -67,7 +67,8 @@ public struct Step: Record {
     Field("idempotency_key", \.key, "Key that deduplicates retries of this step.")
     Field(
       "on_timeout", \.onTimeout,
-      "What the operation does when this step's call times out; `reconcile` queries the callee, and `escalate` waits for a person.")
+      "What the operation does when this step's call times out; `reconcile` queries the callee, and `escalate` waits for a person."
+    )
     Field(
       "fan_out", \.fanOut, bounds: .atLeast(1),
       "Number of parallel calls that the step makes, all of which are awaited.")

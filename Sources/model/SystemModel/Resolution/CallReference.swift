@@ -29,18 +29,22 @@ package struct CallReference: Hashable, Sendable {
     _ operation: Operation, in spec: SystemDescription, reportingTo reader: inout DescriptionReader
   ) {
     if let first = operation.causedBy.items.first {
-      let senders = operation.calledBy.values.filter { spec.services[$0.text]?.value.external?.value == true }
+      let senders = operation.calledBy.values.filter {
+        spec.services[$0.text]?.value.external?.value == true
+      }
       if senders.isEmpty {
         reader.report(
           "`caused_by` applies only to a webhook", at: first.span,
-          help: "list its external sender under `called_by`, or order two operations with `not_before`")
+          help:
+            "list its external sender under `called_by`, or order two operations with `not_before`")
       } else {
         check(operation.causedBy, call: senders, in: spec, &reader)
       }
     }
     for step in operation.steps.values {
       guard let first = step.confirms.items.first else { continue }
-      guard step.lookup?.value == true, let callees = step.calls?.value.services, !callees.isEmpty else {
+      guard step.lookup?.value == true, let callees = step.calls?.value.services, !callees.isEmpty
+      else {
         reader.report(
           "`confirms` applies only to a lookup", at: first.span,
           help: "give the step `calls` and `lookup: true`")
@@ -59,7 +63,8 @@ package struct CallReference: Hashable, Sendable {
       guard calls?.contains(where: services.contains) != true else { continue }
       let (name, service) = (clipped(entry.value), clipped(services[0].text))
       reader.report(
-        calls == nil ? "no operation or step is named '\(name)'" : "'\(name)' does not call '\(service)'",
+        calls == nil
+          ? "no operation or step is named '\(name)'" : "'\(name)' does not call '\(service)'",
         at: entry.span, help: "name a call to '\(service)' as OPERATION.STEP or OPERATION")
     }
   }

@@ -44,7 +44,9 @@ struct OutcomeChecks {
     where description.services[callee.value.text]?.value.statusLookup?.value == false {
       reader.report(
         "'\(clipped(callee.value.text))' offers no status lookup", at: question,
-        help: "use `on_timeout: escalate`, or record the unknown outcome in a step with `when: timeout`")
+        help:
+          "use `on_timeout: escalate`, or record the unknown outcome in a step with `when: timeout`"
+      )
     }
   }
 
