@@ -233,8 +233,10 @@ operation:
     means: Its clients merge their own writes into what they read.
     is: known(operation.session_by) && operation.session_by == 'overlay'
   waives_session:
-    means: Its requirements specify a consistency model that does not include read-your-writes.
-    is: operation.settles_for_less && !implies(operation.requirements.consistency, 'read-your-writes')
+    means: Its requirements specify a consistency model without read-your-writes, or the guarantee of its overlay.
+    is: >-
+      operation.settles_for_less && !implies(operation.requirements.consistency, 'read-your-writes')
+      || operation.has_overlay && size(operation.requirements.session) > 0
   shows_own_writes:
     means: Clients see their own earlier writes (read-your-writes).
     is: implies_all(operation.provided, 'read-your-writes')

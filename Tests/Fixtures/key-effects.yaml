@@ -171,6 +171,23 @@
     ask: {not_before: {buy: 1h}, steps: [{do: ask, calls: depot, lookup: true, writes: {gift: {to: bought}}}]}
     pay: {guard: none, writes: {claim: {from: open, to: paid}, sold: {update: increment}}}
 
+# The call that a webhook or a lookup refers to
+- services: {bank: {external: true}}
+  stores: {db: {product: postgresql}}
+  data: {wage: {store: db, class: money, states: [new, sending, paid]}}
+  operations:
+    pay:
+      steps:
+        - {do: save, writes: {wage: {update: insert}}}
+        - {do: quote, calls: bank, tolerates: [duplicate]}
+        - {do: mark, guard: none, writes: {wage: {to: sending}}}
+        - {do: fund, calls: bank, idempotent: false}
+    sent: {called_by: [bank], caused_by: pay.fund, guard: none, writes: {wage: {to: paid}}}
+    poll:
+      every: 1h
+      polls: {data: wage, state: [new, sending]}
+      steps: [{do: ask, calls: bank, lookup: true, confirms: pay.fund}, {do: mark, writes: {wage: {to: paid}}}]
+
 # Cost
 - constraints: {budget: 1}
   stores: {db: {product: postgresql}}

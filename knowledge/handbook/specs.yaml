@@ -482,16 +482,16 @@
   spec: |
     dsdesign: 1
     system: Addresses
-    services: {geocoder: {external: true, read_only: true, rate_limit: 50/s}}
+    services: {geocoder: {external: true, read_only: true, rate_limit: 300/s}}
     operations:
       locate:
         rate: 200/s
         call_timeout: 2s
         steps: [{do: geocode, calls: geocoder, hit_ratio: 95%}]
   safeguards:
-    - is: The cache keeps the calls below the provider's rate limit.
-      replace: {"geocoder, hit_ratio: 95%": geocoder}
-      finds: rate-limit-exceeded
+    - is: The provider's rate limit covers a cold cache, when every request makes the call.
+      replace: {"rate_limit: 300/s": "rate_limit: 50/s"}
+      finds: cold-cache-overloads-service
 
 - pages: [cdn]
   title: Pages at the edge
