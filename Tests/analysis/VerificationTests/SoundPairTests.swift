@@ -41,6 +41,28 @@ import Testing
     #expect(results == [.stated, .presumed])
   }
 
+  @Test func `a failure after a webhook does not depend on its cause`() throws {
+    let body = """
+      data:
+        wage: {store: db, class: money, states: [new, paid]}
+        slip: {store: db, class: order, states: {due: [printing], printing: [printed]}, transient: [printing]}
+      operations:
+        pay:
+          steps:
+            - {do: save, writes: {wage: {update: insert}}}
+            - {do: quote, calls: bank, tolerates: [duplicate]}
+            - {do: fund, calls: bank, idempotent: false}
+        sent: {called_by: [bank], writes: {wage: {from: new, to: paid}, slip: {update: insert}}}
+        print:
+          every: 1m
+          polls: {data: slip, state: due}
+          steps:
+            - {do: claim, writes: {slip: {from: due, to: printing}}}
+            - {do: mark, writes: {slip: {from: printing, to: printed}}}
+      """
+    #expect(try result(.noStuckState, "slip", in: Self.header + body) == .stated)
+  }
+
   static let pairs = [
     Pair(
       name: "a locked counter", property: .invariant, subject: "serial",

@@ -322,11 +322,20 @@ struct Checker: Sendable {
       return []
     }
     let linker = ModelBuilder(design: design, group: group, plans: witness.plans)
-    return group.roles.indices.filter(linker.hasSeveralCauses).filter { webhook in
-      // A webhook's own failure or duplicate follows any cause.
-      guard trace.cause?.program != webhook || witness.culpritRole != webhook else { return false }
-      return trace.occurrences.contains { $0.program == webhook }
-    }.compactMap { group.roles[$0].operation }.map { .webhookCause(operation: $0) }
+    let failed = trace.cause?.program == witness.culpritRole ? witness.culprit : nil
+    let webhooks = group.roles.indices.filter { role in
+      linker.hasSeveralCauses(role) && trace.occurrences.contains { $0.program == role }
+    }.compactMap { group.roles[$0].operation }.uniqued().filter { webhook in
+      guard let failed, case .webhook(let sender) = design.operations[webhook].trigger else {
+        return true
+      }
+      // Any cause leads to the webhook's own failure, or to one that does not involve its sender.
+      let operation = design.operations[failed]
+      return failed != webhook
+        && (operation.trigger == .webhook(sender: sender)
+          || operation.steps.contains { $0.calls.contains(sender) })
+    }
+    return webhooks.isEmpty ? [] : [.webhookCause(operations: webhooks)]
   }
 
   /// The spec does not say when a webhook is sent, unless it answers a call or competes with another webhook.

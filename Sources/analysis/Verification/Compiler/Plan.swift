@@ -198,7 +198,7 @@ enum Inference: Hashable, Sendable {
   case versionOfOneRow(operation: Int, item: Int)
   case orderOfOtherKey(operation: Int, item: Int)
   case closedAggregate(operation: Int, item: Int)
-  case webhookCause(operation: Int)
+  case webhookCause(operations: [Int])
   case insertByClass(operation: Int, item: Int)
 
   /// Whether the guess is that a declared safeguard does not cover the item.

@@ -1,8 +1,8 @@
 import Diagnostics
 import Knowledge
 import Parallel
-import SystemModel
 import SystemGraph
+import SystemModel
 import TextFormatting
 
 /// Edits to the spec under which a finding has no counterexample and no check gets worse.

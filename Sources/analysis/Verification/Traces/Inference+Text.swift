@@ -1,3 +1,5 @@
+import TextFormatting
+
 extension Inference {
   /// Describes the guess, and how the spec can confirm or correct it.
   func text(in design: AbstractDesign) -> String {
@@ -75,9 +77,9 @@ extension Inference {
     case .insertByClass(let writer, let index):
       return
         "Because of its class, \(operation(writer)) is assumed to insert \(item(index)), and a lock needs an existing row; if it changes one, set `update: overwrite`."
-    case .webhookCause(let webhook):
+    case .webhookCause(let webhooks):
       return
-        "Several calls could cause the webhook to \(operation(webhook)); set `caused_by` to name the ones that do."
+        "Several calls could cause a webhook to \(English.list(webhooks.map(operation))); set `caused_by` to name the ones that do."
     case .unpublishedChange(let writer, let copy):
       return "\(operation(writer)) lists no event that leads to \(item(design.cells[copy].item)); "
         + "list its events under `publishes`."
