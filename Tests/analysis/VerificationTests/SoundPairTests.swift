@@ -65,6 +65,28 @@ import Testing
 
   static let pairs = [
     Pair(
+      name: "a sweeper that deletes an abandoned object", property: .atomicity, subject: "attach",
+      body: """
+        data:
+          upload: {store: db, states: {pending: [ready, deleting], deleting: [deleted]}, transient: [pending, deleting]}
+          file: {store: db, class: blob, belongs_to: {data: upload, state: ready}}
+        operations:
+          attach:
+            duration: 1m
+            retries: none
+            steps:
+              - {do: open, writes: {upload: {update: insert}}}
+              - {do: store, writes: [file]}
+              - {do: close, writes: {upload: {from: pending, to: ready}}}
+          sweep:
+            every: 1h
+            polls: {data: upload, state: [pending, deleting], older_than: 1d}
+            steps:
+              - {do: abandon, writes: {upload: {from: [pending, deleting], to: deleting}}}
+              - {do: remove, writes: {file: {update: delete}}}
+              - {do: close, writes: {upload: {from: deleting, to: deleted}}}
+        """, mutation: ("writes: {file: {update: delete}}", "reads: [file]")),
+    Pair(
       name: "a locked counter", property: .invariant, subject: "serial",
       body: """
         data: {serial: {store: db, class: uniqueness, invariants: [sequential-id]}}

@@ -56,6 +56,11 @@ extension ModelBuilder {
             $0.identity.target == effect.identity.target && !$0.opposes(effect)
           }
         }
+        if cleansUp(effect, among: effects, role: role) {
+          program.code[position].excuses |= watched.mask {
+            $0.identity.target == effect.identity.target && $0.direction >= 0
+          }
+        }
         // Another operation undoes this one's work only as part of settling the same row.
         let settles = effect.isCall || siblings.contains { $0.identity.state != 0 }
         let undone =
@@ -83,6 +88,16 @@ extension ModelBuilder {
     }
     if isAtomicity, program.delivery.isSubject {
       linkSuperseded(watched, into: &program, role: role)
+    }
+  }
+
+  /// Whether the effect deletes an object, in an operation that also moves the row that owns it.
+  private func cleansUp(_ effect: Effect, among effects: [Effect], role: Int) -> Bool {
+    plans[role].actions[effect.position].writes.contains { write in
+      guard effect.identity.target == .cell(write.cell), write.details.update == .delete,
+        let owner = design.item(of: write.cell).owner
+      else { return false }
+      return effects.contains { $0.identity.target == .cell(owner.cell) && $0.identity.state != 0 }
     }
   }
 
