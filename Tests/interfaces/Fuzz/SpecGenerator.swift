@@ -46,7 +46,7 @@ struct SpecGenerator {
 
   /// These keys are valid only in combination with others, so random values would be rejected.
   private static let dependentKeys: Set = [
-    "holds", "invokes", "reverses", "status_lookup", "uses",
+    "caused_by", "confirms", "holds", "invokes", "reverses", "status_lookup", "uses",
   ]
 
   private mutating func record(_ type: any Record.Type) -> Tree {
