@@ -154,11 +154,11 @@ final class ReviewBuilder {
   var proposal: TemplateParts? {
     guard report.isProposal, let sections = design?.sections else { return nil }
     var view = MarkdownReport(report, isFull: isFull, isForPage: isForPage).view
+    // The review's own figures include those of the proposal.
+    view.inherit("figure")
     guard sections.target.obstacles.isEmpty else { return view }
     view["comparisons"] = benchmarks.main
     view["targets"] = ContextSection(builder: self).targets
-    // The review's own figures include those of the proposal.
-    view["figure"] = nil
     return view
   }
 

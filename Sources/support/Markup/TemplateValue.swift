@@ -59,6 +59,9 @@ package struct TemplateParts: ExpressibleByDictionaryLiteral, Sendable {
     set { values[name] = .some(newValue?.templateValue) }
   }
 
+  /// Removes a part, so that its name is looked up in the enclosing scopes.
+  package mutating func inherit(_ name: String) { values.removeValue(forKey: name) }
+
   fileprivate func child(named name: String) -> Any? {
     guard let declared = values[name] else { return nil }
     if let declared { return declared }

@@ -112,6 +112,8 @@ import Testing
         ? OutputFaults.inMarkdown(text)
         : name.hasSuffix(".html") ? OutputFaults.inHTML(text) : OutputFaults.inText(text)
       #expect(Set(faults.map { "\(name): \($0)" }) == [])
+      let hasBanner = text.contains(#"<p class="verdict "#)
+      #expect(hasBanner == name.hasSuffix(".html"), "\(name)")
     }
     #expect(try schemaProblems(documents["report-short.json"] ?? "") == [])
     return documents["report-short.markdown"] ?? ""
