@@ -31,8 +31,12 @@ extension Compiler {
       action.instruction.onTimeout = .retry
       action.instruction.timeout = .fault
     }
-    action.instruction.fencing =
-      isSafeWithoutLock(unit) ? .exempt : fencing(at: design.stores[store].name)
+    // A store checks a declared token even if the commit would be safe without it.
+    let (isSafe, hasToken) = (
+      isSafeWithoutLock(unit), plan.lock.flatMap { design.locks[$0].isFenced } == true
+    )
+    let fence = isSafe && !hasToken ? .exempt : fencing(at: design.stores[store].name)
+    action.instruction.fencing = isSafe && fence == .unfenced ? .exempt : fence
     action.instruction.releasesRows = !units.contains { $0.transaction == unit.transaction }
     if let lock = plan.lock, design.locks[lock].scope == .transaction {
       action.instruction.releasesLock = design.locks[lock].store.map { $0 == store } ?? true
