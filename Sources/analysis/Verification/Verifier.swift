@@ -162,7 +162,7 @@ package final class VerificationReport: Sendable {
   package var gaps: [String] { checker.planner.gaps(in: checks) }
 
   /// The services that are assumed to repeat a refusal for the same idempotency key.
-  package var servicesRepeatingRefusals: [String] { checker.planner.servicesRepeatingRefusals }
+  package var servicesRepeatingRejections: [String] { checker.planner.servicesRepeatingRejections }
 
   /// The amounts, branches and further rows that the model leaves out, as noun phrases.
   package var unmodeled: [String] { checker.design.unmodeled }

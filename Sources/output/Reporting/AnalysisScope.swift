@@ -144,7 +144,7 @@ package struct AnalysisScope {
       clause(unenforced.map(\.subject.name)) {
         "the worst-case staleness of \($0) (bound not enforced)"
       },
-      clause(analysis.verification.servicesRepeatingRefusals) {
+      clause(analysis.verification.servicesRepeatingRejections) {
         "that a refusal by \($0) is final for its idempotency key (assumed)"
       },
       unmodeled.isEmpty

@@ -3,7 +3,7 @@ import TextFormatting
 
 extension Planner {
   /// The external services that a handler of a refusal relies on to repeat it.
-  var servicesRepeatingRefusals: [String] {
+  var servicesRepeatingRejections: [String] {
     plans.flatMap {
       $0.actions.filter { $0.instruction.mayBeRefused && $0.instruction.keyMemory == .outcome }
     }
@@ -70,7 +70,7 @@ extension Planner {
     report(unknown.map { design.stores[$0].name }) {
       "Replica lag and delivery order in \($0) follow only the spec: the product is not in the catalog."
     }
-    report(servicesRepeatingRefusals) {
+    report(servicesRepeatingRejections) {
       "Refusals by \($0): a retry with the same key is assumed to be refused too."
     }
     return gaps

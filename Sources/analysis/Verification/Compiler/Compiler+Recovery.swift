@@ -157,7 +157,7 @@ extension Compiler {
       }
       guard let record else { continue }
       for position in record + 1...(commits.first { $0 > call } ?? call) {
-        plan.actions[position].awaitsPerson = true
+        plan.actions[position].awaitsOperator = true
       }
     }
   }

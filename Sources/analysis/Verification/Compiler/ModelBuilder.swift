@@ -93,7 +93,7 @@ struct ModelBuilder {
       // A crash just after a read or a lock is equivalent to a crash just before it.
       program.code[position].mayCrash =
         followsEffect && group.roles[role].operation != nil && !isRepaired
-      if plan.actions[position].awaitsPerson, group.property.isEventual {
+      if plan.actions[position].awaitsOperator, group.property.isEventual {
         program.code[position].mayCrash = false
       }
       // The last commit of a poll completes its row, so a later selection is new work.

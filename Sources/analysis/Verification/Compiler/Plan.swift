@@ -94,7 +94,7 @@ struct PlannedAction: Sendable {
   /// Whether a recovery mechanism completes the operation after a crash just before this action.
   var isRepaired = false
   /// Whether a person completes the work after a crash just before this action.
-  var awaitsPerson = false
+  var awaitsOperator = false
   /// For a compensation, the position of the action that it compensates.
   var compensates: Int?
 
