@@ -119,7 +119,6 @@ settings:
     also: [commitlog_sync_period]
     meaning: How often the commit log is fsynced in periodic mode.
     default: "10000"
-    no_effect: It determines how much data a power failure loses, not whether data is lost.
     sources: [{cite: cass-dyn}]
   commitlog_sync_group_window:
     also: [commitlog_sync_group_window_in_ms]
@@ -178,6 +177,16 @@ settings:
 tuning: [cluster_name, num_tokens, concurrent_reads, concurrent_writes, concurrent_compactors, compaction_throughput,
   compaction_throughput_mb_per_sec, memtable_heap_space, key_cache_size, row_cache_size, tombstone_warn_threshold,
   batch_size_warn_threshold, internode_compression, bloom_filter_fp_chance]
+limits:
+  flush_interval:
+    - when: store.settings['commitlog_sync_period_in_ms'].matches('^[1-9][0-9]*$')
+      value: "{store.settings['commitlog_sync_period_in_ms']}ms"
+      note: "`commitlog_sync_period_in_ms`"
+      sources: [{cite: cass-dyn}]
+    - when: store.settings['commitlog_sync_period_in_ms'].matches('^[1-9][0-9]* ?[a-z]+$')
+      value: "{store.settings['commitlog_sync_period_in_ms']}"
+      note: "`commitlog_sync_period_in_ms`"
+      sources: [{cite: cass-dyn}]
 profiles:
   - set:
       history: log

@@ -59,7 +59,6 @@ settings:
   index.translog.sync_interval:
     meaning: How often the translog is fsynced in async mode.
     default: 5s
-    no_effect: It determines how much data a power failure loses, not whether data is lost.
     sources: [{cite: es-trans}]
   refresh_interval:
     also: [index.refresh_interval]
@@ -136,6 +135,12 @@ settings:
 tuning: [cluster.name, node.name, index.codec, index.max_result_window, index.mapping.total_fields.limit,
   indices.memory.index_buffer_size, bootstrap.memory_lock, thread_pool.write.queue_size, cluster.max_shards_per_node,
   http.max_content_length]
+limits:
+  flush_interval:
+    - when: store.settings['index.translog.sync_interval'].matches('^[1-9][0-9]* ?[a-z]+$')
+      value: "{store.settings['index.translog.sync_interval']}"
+      note: "`index.translog.sync_interval`"
+      sources: [{cite: es-trans}]
 profiles:
   - set:
       waits_for: in-sync-set

@@ -275,7 +275,6 @@ settings:
     meaning: Number of replicas of the consumer offsets topic.
     default: "3"
     type: count
-    no_effect: The analysis evaluates only the replicas of the topic that holds the data.
     sources: [{cite: kafka-conf}]
   offsets.retention.minutes:
     meaning: Minutes after which the offsets of an empty consumer group expire.
@@ -300,8 +299,6 @@ settings:
     meaning: Milliseconds without a heartbeat before a consumer loses its partitions.
     default: {"3.0": "45000", before: "10000"}
     type: count
-    no_effect: >-
-      It determines when a dead consumer is replaced; max.poll.interval.ms limits how long a live consumer may process.
     sources: [{cite: kafka-cons}]
   max.poll.records:
     meaning: Maximum number of records returned by one poll.
@@ -407,10 +404,25 @@ tuning: [auto.create.topics.enable, compression.type, linger.ms, batch.size, buf
   heartbeat.interval.ms, retry.backoff.ms, segment.bytes, log.segment.bytes, num.io.threads, num.network.threads,
   num.replica.fetchers, client.id, group.id, bootstrap.servers]
 limits:
+  messages_per_key:
+    - when: store.settings['cleanup.policy'] != 'delete'
+      value: 1
+      note: "`cleanup.policy`"
+      sources: [{cite: kafka-topic}]
+  metadata_replicas:
+    - when: store.settings['offsets.topic.replication.factor'] in ['1', '2']
+      value: "{store.settings['offsets.topic.replication.factor']}"
+      note: "`offsets.topic.replication.factor`"
+      sources: [{cite: kafka-conf}]
   processing_deadline:
     - when: store.settings['group_type'] == 'consumer'
       value: "{store.settings['max.poll.interval.ms']}ms"
       note: "`max.poll.interval.ms`"
+      sources: [{cite: kafka-cons}]
+  consumer_session:
+    - when: store.settings['group_type'] == 'consumer' && store.settings['session.timeout.ms'].matches('^[0-9]+$')
+      value: "{store.settings['session.timeout.ms']}ms"
+      note: "`session.timeout.ms`"
       sources: [{cite: kafka-cons}]
   batch_size:
     - when: store.settings['group_type'] == 'consumer' && store.settings['client'] == 'java'

@@ -156,6 +156,11 @@ settings:
     default: ""
     sources: [{cite: nats-conf}]
 limits:
+  flush_interval:
+    - when: store.settings['storage'] == 'file' && store.settings['sync_interval'] != 'always'
+      value: "{store.settings['sync_interval']}"
+      note: "`sync_interval`"
+      sources: [{cite: nats-conf}]
   item_size:
     - when: store.settings['max_payload'].matches('^[0-9]+$')
       value: "{store.settings['max_payload']}B"

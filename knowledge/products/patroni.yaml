@@ -190,7 +190,6 @@ settings:
     meaning: Seconds after which a WAL segment is closed and archived even if it is not full; 0 disables this.
     default: "0"
     type: time
-    no_effect: The analysis uses `backups` in the spec to determine what can be restored, and to which point in time.
     sources: [{cite: pg-sample}]
   wal_keep_size:
     also: [wal_keep_segments]
@@ -294,6 +293,15 @@ tuning: [shared_buffers, work_mem, maintenance_work_mem, effective_cache_size, m
   autovacuum_max_workers, autovacuum_vacuum_scale_factor, log_min_duration_statement,
   shared_preload_libraries, statement_timeout, lock_timeout, idle_in_transaction_session_timeout]
 limits:
+  archive_interval:
+    - when: store.settings['archive_timeout'].matches('^[1-9][0-9]*$')
+      value: "{store.settings['archive_timeout']}s"
+      note: "`archive_timeout`"
+      sources: [{cite: pg-sample}]
+    - when: store.settings['archive_timeout'].matches('^[1-9][0-9]* ?[a-z]+$')
+      value: "{store.settings['archive_timeout']}"
+      note: "`archive_timeout`"
+      sources: [{cite: pg-sample}]
   connections:
     - when: store.settings['max_connections'].matches('^[0-9]+$')
       value: "{int(store.settings['max_connections']) - 3}"

@@ -105,7 +105,6 @@ settings:
     also: [commitlog_sync_period]
     meaning: How often the commit log is fsynced in periodic mode.
     default: "10000"
-    no_effect: It determines how much data a power failure loses, not whether data is lost.
     sources: [{cite: scylla-conf}]
   auto_bootstrap:
     meaning: >-
@@ -160,6 +159,16 @@ settings:
     default_where: [{when: "store.settings['tablets'] == 'false'", value: timeout}]
     values: [timeout, repair, disabled, immediate]
     sources: [{cite: scylla-cql}]
+limits:
+  flush_interval:
+    - when: store.settings['commitlog_sync_period_in_ms'].matches('^[1-9][0-9]*$')
+      value: "{store.settings['commitlog_sync_period_in_ms']}ms"
+      note: "`commitlog_sync_period_in_ms`"
+      sources: [{cite: scylla-conf}]
+    - when: store.settings['commitlog_sync_period_in_ms'].matches('^[1-9][0-9]* ?[a-z]+$')
+      value: "{store.settings['commitlog_sync_period_in_ms']}"
+      note: "`commitlog_sync_period_in_ms`"
+      sources: [{cite: scylla-conf}]
 profiles:
   - set:
       splits_itself: "true"

@@ -105,7 +105,6 @@ settings:
     meaning: Seconds by which delivery of a new message is delayed.
     default: "0"
     type: count
-    no_effect: It delays a message by at most 15 minutes, and delivery is just as reliable.
     sources: [{cite: sqs-attr}]
   ReceiveMessageWaitTimeSeconds:
     meaning: Seconds that a receiver waits for a message.
@@ -133,6 +132,11 @@ settings:
 tuning: [MaximumMessageSize, MaxNumberOfMessages, WaitTimeSeconds, KmsMasterKeyId, KmsDataKeyReusePeriodSeconds,
   SqsManagedSseEnabled, RedriveAllowPolicy, QueueName]
 limits:
+  delivery_delay:
+    - when: store.settings['DelaySeconds'].matches('^[1-9][0-9]*$')
+      value: "{store.settings['DelaySeconds']}s"
+      note: "`DelaySeconds`"
+      sources: [{cite: sqs-attr}]
   longest_lock:
     - {value: 12h, note: the longest visibility timeout, sources: [{cite: sqs-guide}]}
   key_writes:

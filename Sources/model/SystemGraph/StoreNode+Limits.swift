@@ -27,7 +27,7 @@ extension StoreNode {
   ///
   /// - Parameter operation: An operation whose own settings override the store's settings.
   package func limit(_ name: LimitName, for operation: OperationNode? = nil) -> StoreLimit? {
-    guard let product else { return nil }
+    guard let product, product.mayLimit(name) else { return nil }
     var effective = settings
     if let own = operation?.value.settings?.value {
       for (index, entry) in settings.enumerated() {

@@ -45,6 +45,18 @@ package enum LimitName: String, Sendable, CaseIterable {
   case runTime = "run_time"
   /// The most that a lease, lock or visibility timeout can be set to.
   case longestLock = "longest_lock"
+  /// The silence after which the partitions of a consumer go to the others.
+  case consumerSession = "consumer_session"
+  /// The time for which a broker holds back each new message.
+  case deliveryDelay = "delivery_delay"
+  /// The longest time until an acknowledged write is on disk.
+  case flushInterval = "flush_interval"
+  /// The longest time until a write is in the log archive.
+  case archiveInterval = "archive_interval"
+  /// The replicas of internal state, such as consumer offsets.
+  case metadataReplicas = "metadata_replicas"
+  /// The messages of one key that compaction keeps.
+  case messagesPerKey = "messages_per_key"
 
   package enum Unit: String, Sendable { case count, bytes, seconds }
 
@@ -53,7 +65,9 @@ package enum LimitName: String, Sendable, CaseIterable {
     case .writeUnit, .readUnit, .keyWriteBytes, .shardWriteBytes, .shardReadBytes, .slotLog,
       .storage, .itemSize, .totalWriteBytes:
       .bytes
-    case .processingDeadline, .retention, .runTime, .longestLock: .seconds
+    case .processingDeadline, .retention, .runTime, .longestLock, .consumerSession, .deliveryDelay,
+      .flushInterval, .archiveInterval:
+      .seconds
     default: .count
     }
   }
@@ -176,6 +190,11 @@ struct ProductLimit: Sendable {
 extension Product {
   /// The names of the settings that some limit reads.
   package var settingsReadByLimits: Set<String> { Set(parts.limits.flatMap(\.settingsRead)) }
+
+  /// Whether some settings give the product such a limit.
+  package func mayLimit(_ name: LimitName) -> Bool {
+    name.fact != nil || parts.limits.contains { $0.name == name }
+  }
 
   /// The variables for a condition that depends on the store alone. The others are unknown.
   func bindings(of store: Record, settings: [(name: String, value: String)]) -> [Value] {
