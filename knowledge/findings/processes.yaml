@@ -116,6 +116,7 @@
   for: store
   let:
     changed: store.data.filter(d, size(d.derived_from) > 0 && !d.is_replayed || size(d.writers) > 0 && size(d.stores) > 1)
+    users: store.readers.filter(o, !(known(o.reads_from) && o.reads_from == 'leader'))
     is_expected_at_once:
       any:
         - known(store.cache.invalidation) && store.cache.invalidation == 'before-ack'
@@ -123,7 +124,7 @@
         - store.readers.exists(o, size(o.follows) > 0)
     # Without a requirement, readers accept five minutes, unless a change is meant to show at once.
     expires_in_time: >-
-      known(store.cache.ttl) && store.readers.all(o, known(o.requirements.staleness) ?
+      known(store.cache.ttl) && users.all(o, known(o.requirements.staleness) ?
       store.cache.ttl <= o.requirements.staleness : !is_expected_at_once && store.cache.ttl <= duration('5m'))
   when:
     - size(store.owners) > 0 && size(changed) > 0
@@ -327,3 +328,53 @@
     allowed:
       - changes: {add-column: {of: schema, blocks_writes: 1s}}
       - changes: {add-column: {of: schema}}
+
+- id: lock-per-region
+  title: "Lost update: each region has its own lock"
+  category: lock-without-fencing
+  cause: two-holders
+  severity: high
+  for: coordination
+  let:
+    shared: >-
+      coordination.protected_stores.filter(s, !known(s.per) && s.writers.exists(o, known(o.holds) &&
+      o.holds == coordination.name && size(o.client_regions) > 1 && o.writes.exists(d, !known(d.home))))
+  when:
+    - known(coordination.store.per) && size(coordination.store.all_regions) > 1
+    - coordination.excludes && size(shared) > 0
+  harm: Two holders of {coordination.name} can overwrite each other's changes.
+  message: >-
+    Each region has an independent {coordination.store.name}, so two holders of {coordination.name} can change
+    {names(shared)} at the same time.
+  why: Independent stores grant locks and fencing tokens without knowing of each other.
+  instead: Take the lock in {names(shared)}, or in one store that all regions share.
+  points: [coordination.store]
+  sources: [{cite: klep17, at: ch. 8}]
+  milestone: fencing
+  examples:
+    caught:
+      - topology: {regions: {eu: {}, us: {}}}
+        stores:
+          db: {product: postgresql, replicas: [eu]}
+          locks: {product: etcd, per: region, replicas: [eu, us]}
+        data: {bill: {store: db}}
+        coordination: {lead: {purpose: leader-election, store: locks, fencing: token, protects: [db]}}
+        operations: {close: {from: [eu, us], holds: lead, writes: [bill]}}
+      - topology: {regions: {eu: {}, us: {}}}
+        stores: {db: {product: postgresql, replicas: [eu]}, locks: {product: etcd, per: region, replicas: [eu, us]}}
+        data: {stock: {store: db}}
+        coordination: {lock: {purpose: mutual-exclusion, store: locks, fencing: token, protects: [db]}}
+        operations: {take: {from: [eu, us], holds: lock, reads: [stock], writes: [stock]}}
+    allowed:
+      - topology: {regions: {eu: {}, us: {}}}
+        stores:
+          db: {product: postgresql, per: region, replicas: [eu, us]}
+          locks: {product: etcd, per: region, replicas: [eu, us]}
+        data: {bill: {store: db}}
+        coordination: {lead: {purpose: leader-election, store: locks, fencing: token, protects: [db]}}
+        operations: {close: {from: [eu, us], holds: lead, writes: [bill]}}
+      - topology: {regions: {eu: {}, us: {}}}
+        stores: {db: {product: postgresql, replicas: [eu]}, locks: {product: etcd, replicas: [eu, us]}}
+        data: {stock: {store: db}}
+        coordination: {lock: {purpose: mutual-exclusion, store: locks, fencing: token, protects: [db]}}
+        operations: {take: {from: [eu, us], holds: lock, reads: [stock], writes: [stock]}}
