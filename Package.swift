@@ -58,7 +58,7 @@ let modules: [Target] = [
   folder(
     "Sources/model",
     module("SystemModel", ["JSONDocument", "Parallel", "YAMLDocument"]),
-    module("Knowledge", ["Consistency", "Expressions", "YAMLDocument", algorithms]),
+    module("Knowledge", ["Consistency", "Expressions", "SystemModel", algorithms]),
     executable("embed-files", ["YAMLDocument"]),
     .target(name: "EmbeddedFiles", swiftSettings: common, plugins: [.plugin(name: "EmbedFiles")]),
     module("ProtocolModel", ["Postgres", "SystemModel"]),

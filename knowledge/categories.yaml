@@ -2,7 +2,7 @@
 # `guarantee`: at or above this severity, `diff` reports a new finding as a weakened guarantee.
 # `given_by`: store or coordination, if the guarantee depends on the product used in that role.
 #   If no setting provides the guarantee, another product is recommended.
-# `threatens`: the requirements that are not shown as met beside a finding of medium or higher severity.
+# `threatens`: the requirements that a serious finding refutes. Beside a medium or unverified one, they are not shown.
 # `design`: how the score of a design counts a stated finding of medium or higher severity: forbidden, incorrect or
 #   overloaded. Other findings count through the requirements that they threaten.
 # `usual`: applies to almost any system, so reports group these findings near the end.
@@ -41,27 +41,27 @@ consistency-not-met:
     requires.
   guarantee: high
   given_by: store
-  threatens: [consistency]
+  threatens: [consistency, session]
 stale-read:
   means: >-
     A read that must be current is served from a replica, a deposed leader, a lease or local state without a freshness
     check.
   guarantee: high
   given_by: store
-  threatens: [consistency, staleness]
+  threatens: [consistency, session, staleness]
 check-then-act-race:
   protocol: true
   means: >-
     Shared state is read, checked and written without serializable isolation, a row lock, compare-and-set or a
     constraint.
   guarantee: high
-  threatens: [consistency]
+  threatens: [consistency, invariants]
   design: incorrect
 lww-lost-update:
   means: >-
     Last-write-wins conflict resolution silently drops concurrent updates to mutable data when all updates must be kept.
   guarantee: high
-  threatens: [consistency]
+  threatens: [consistency, invariants]
   design: incorrect
 wall-clock-ordering:
   means: >-
@@ -84,7 +84,7 @@ lock-without-fencing:
     act.
   guarantee: high
   given_by: coordination
-  threatens: [consistency]
+  threatens: [consistency, invariants]
   design: incorrect
 quorum-shared-domain:
   means: >-
@@ -97,7 +97,7 @@ even-voters:
     There are two voters (or another even number) and no tiebreaker, so a symmetric split leaves no majority or causes
     mutual fencing.
   guarantee: high
-  threatens: [survive]
+  threatens: [survive, tolerate_faults]
 failover-too-aggressive: >-
   The failure detection timeout is shorter than plausible partitions, pauses or overload, or failover crosses regions
   automatically. This can cause flapping.
@@ -117,6 +117,7 @@ byzantine-outside-model:
   guarantee: high
   given_by: store
   design: incorrect
+  threatens: [byzantine]
 no-integrity-check: >-
   There is no end-to-end checksum, comparison or validation, so corrupt or divergent data is accepted and propagated.
 replication-not-backup:
@@ -124,12 +125,10 @@ replication-not-backup:
     Replicas, synchronized standbys or same-site copies are treated as backups, so corruption or a disaster affects all
     of them.
   guarantee: high
-  threatens: [data_loss]
 backup-unverified:
   usual: true
   means: Backups or the restore procedure are unmonitored, untested, or unable to meet the specified RPO or RTO.
   guarantee: high
-  threatens: [recovery_time]
 non-idempotent-retry:
   protocol: true
   means: A retried or repeated step is applied again because it has no idempotency key, claim or conditional write.
@@ -167,7 +166,7 @@ scaling-limit:
 spof:
   means: Losing a single component, node, storage array or site takes down the service.
   guarantee: high
-  threatens: [survive, availability]
+  threatens: [survive, tolerate_faults]
 hidden-site-dependency:
   means: >-
     A supposedly redundant service has a hard dependency that runs in only one site, zone or region.
@@ -193,13 +192,13 @@ latency-below-rtt-floor:
 availability-infeasible:
   means: The availability target cannot be met with this topology or the required consistency.
   harm: no-failure
-  threatens: [on_partition, availability]
+  threatens: [on_partition]
 too-few-replicas:
   means: >-
     There are too few replicas or voters to tolerate the required failures (2f+1 for crashes, 3f+1 for Byzantine
     faults).
   guarantee: high
-  threatens: [data_loss, survive]
+  threatens: [data_loss, survive, tolerate_faults]
 requirements-conflict:
   means: >-
     An operation's requirements cannot all be met (CAP, a staleness bound versus availability during a partition, no
@@ -239,14 +238,14 @@ conflict-unresolved:
 invariant-not-mergeable:
   means: Merging the data cannot preserve a declared invariant (a lower bound, uniqueness, a sum).
   guarantee: high
-  threatens: [consistency]
+  threatens: [consistency, invariants]
   design: incorrect
 session-guarantee-missed:
   means: >-
     An operation requires read-your-writes, monotonic reads or causal order, and its request path does not provide it.
   guarantee: high
   given_by: store
-  threatens: [consistency]
+  threatens: [consistency, session]
 lease-timing:
   protocol: true
   means: Lease, heartbeat or election timing does not allow for round trips, clock drift and pauses.
@@ -269,6 +268,7 @@ big-bang-migration: A legacy component is replaced in one step, with no gradual 
 constraint-violated:
   means: A specified constraint (data residency, forbidden product, managed services only) is violated.
   design: forbidden
+  threatens: [constraints]
 configuration-not-honoured:
   means: >-
     A setting has no effect, has an invalid value, or is part of a combination that the product rejects.

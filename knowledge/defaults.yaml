@@ -114,6 +114,21 @@ external-service-time-p99:
   meaning: 99th percentile latency of an external service.
   basis: planning
   field: services.NAME.latency
+query-time:
+  value: 20ms
+  meaning: Time of an indexed search that returns one page of rows.
+  basis: planning
+  field: operations.NAME.duration
+message-time:
+  value: 100ms
+  meaning: Time to handle one message or row, excluding calls to external services.
+  basis: planning
+  field: operations.NAME.duration
+log-archive-interval:
+  value: 1m
+  meaning: Age of the newest write that a point-in-time restore can recover.
+  basis: planning
+  field: stores.NAME.backups.every
 cache-hit-ratio:
   value: 90%
   meaning: >-

@@ -17,6 +17,11 @@ directions:
     do: continue with a local replica
     why: Only what runs on the same side as a client can answer it
     drill: cut the link that % depends on, and send requests from both sides
+  - topic: partitions
+    rules: [partition-behavior-not-met]
+    do: behave as `on_partition` requires
+    why: Each side of a partition either rejects requests or diverges
+    drill: cut the link between the regions, and send % requests on both sides
 
   - topic: consistency
     rules:
@@ -50,7 +55,7 @@ directions:
       [async-failover-loses-writes, failover-loses-last-writes, async-promotion-loses-writes, confirmed-with-one-copy,
        copies-fall-to-one-silently, acknowledged-before-majority, one-replica-acknowledges, fewer-acks-than-faults,
        in-sync-set-may-shrink-to-one, semi-sync-falls-back, acknowledged-inside-one-region,
-       multi-leader-loses-unsent-writes, request-gives-up-durability, asynchronous-failover,
+       multi-leader-loses-unsent-writes, request-gives-up-durability, data-loss-not-met, asynchronous-failover,
        single-replica-acknowledgment]
     do: acknowledge a write only once it is safely replicated
     why: A failover loses what the new leader has not received

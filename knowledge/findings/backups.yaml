@@ -472,9 +472,9 @@
 - id: mistake-costs-more-than-allowed
   title: "RPO violation: an accidental delete loses too much data"
   category: backup-unverified
-  threatens: [data_loss]
   severity: medium
   for: store
+  threatens: []
   let:
     stricter_writers: >-
       store.writers.filter(o, known(o.requirements.data_loss) && store.backups.every > o.requirements.data_loss)
@@ -733,6 +733,7 @@
   category: backup-unverified
   severity: high
   for: operation
+  threatens: [recovery_time]
   let:
     limit: operation.requirements.recovery_time
     takes_too_long:

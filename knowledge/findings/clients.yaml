@@ -277,6 +277,7 @@
   category: spof
   severity: high
   for: service
+  threatens: [survive, recovery_time, availability]
   when:
     # The question is worth asking if a running system keeps connections to a primary that can be replaced.
     - >-

@@ -1007,3 +1007,45 @@
       - stores: {db: {product: postgresql}}
         data: {visits: {store: db, class: counter, type: counter}}
         operations: {visit: {writes: [visits]}}
+
+- id: copy-with-two-owners
+  title: "Lost update: a copy is both changed and overwritten from its source"
+  category: lww-lost-update
+  severity: high
+  for: data
+  when: size(data.rival_owners) > 0
+  unless_found: [lww-lost-update]
+  harm: An acknowledged change to {data.name} can be erased.
+  message: >-
+    {data.name} and {names(data.derived_from)} are one quantity with two owners. The next copy from the source erases
+    what {names(data.rival_owners)} has changed in {data.name}, and neither side checks the changes of the other.
+  why: From 10, sales of 1 on one side and 2 on the other leave 9 or 8, but never 7.
+  instead: >-
+    Give each row one owner, and send the changes of {names(data.rival_owners)} to it. If both sides must accept changes,
+    exchange deltas, and give each side its own share of any bound.
+  points: [data.derived_from]
+  sources: [{cite: helland07}]
+  milestone: conflicts-and-merges
+  examples:
+    caught:
+      - stores: {old: {product: mysql}, new: {product: postgresql}}
+        data: {tags: {store: old}, copy: {store: new, type: set, derived_from: [tags]}}
+        operations:
+          push: {every: 5m, reads: [tags], writes: {copy: {update: upsert}}}
+          tag: {writes: {copy: {update: upsert}}}
+      - stores: {old: {product: mysql}, new: {product: postgresql}}
+        data: {rooms: {store: old}, copy: {store: new, derived_from: [rooms]}}
+        operations:
+          push: {every: 5m, reads: [rooms], writes: {copy: {update: overwrite}}}
+          book: {writes: {copy: {update: decrement}}}
+    allowed:
+      - stores: {old: {product: mysql}, new: {product: postgresql}}
+        data: {tags: {store: old}, copy: {store: new, type: set, derived_from: [tags], conflict: merge}}
+        operations:
+          push: {every: 5m, reads: [tags], writes: {copy: {update: upsert}}}
+          tag: {writes: {copy: {update: upsert}}}
+      - stores: {old: {product: mysql}, new: {product: postgresql}}
+        data: {rooms: {store: old}, copy: {store: new, derived_from: [rooms]}}
+        operations:
+          push: {every: 5m, reads: [rooms], writes: {copy: {update: overwrite}}}
+          book: {writes: {rooms: {update: decrement}}}

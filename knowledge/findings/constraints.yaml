@@ -41,6 +41,7 @@
   category: constraint-violated
   severity: high
   for: store
+  threatens: [residency]
   let:
     allowed: system.constraints.residency
     abroad: store.all_regions.filter(r, !(r in allowed) && !topology.regions.exists(g, g.name == r && known(g.kind) && g.kind != 'clients'))
@@ -78,6 +79,7 @@
   category: constraint-violated
   severity: high
   for: store
+  threatens: [residency]
   let: {allowed: system.constraints.residency}
   when:
     - size(allowed) > 0

@@ -397,6 +397,7 @@
   cause: single-node
   severity: medium
   for: store
+  threatens: [availability]
   let:
     demanding_operations: >-
       store.required_by.filter(o, known(o.requirements.availability) && o.requirements.availability >= 0.999)

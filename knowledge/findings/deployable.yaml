@@ -206,6 +206,7 @@
   category: constraint-violated
   severity: medium
   for: store
+  threatens: [residency]
   let:
     allowed: topology.regions.filter(r, r.name in system.constraints.residency)
   when:

@@ -325,6 +325,7 @@
 - id: two-leaders-drop-writes
   title: "Split brain: writes acknowledged by the old leader are discarded"
   category: ack-write-loss
+  threatens: [data_loss, consistency, invariants]
   severity: high
   for: store
   let:
@@ -858,7 +859,9 @@
     - store.is_original
     - store.data_copies > 1
     - store.flush != 'each-write'
-    - store.default_writers.exists(o, o.requirements.survive == 'power-loss')
+    - >-
+      store.default_writers.exists(o, o.requirements.survive == 'power-loss' &&
+      !(store.flush == 'interval' && known(o.requirements.data_loss) && o.requirements.data_loss > duration('0s')))
   message: >-
     {names(exposed_writers)} must survive a power loss on all nodes, but {store.name} acknowledges writes before its
     replicas flush them to disk.

@@ -899,3 +899,47 @@
       - stores: {log: {product: kafka, role: broker}, sums: {product: clickhouse, role: derived, settings: {async_insert: 1, wait_for_async_insert: 0}}}
         data: {sale: {store: sums, class: analytics, type: log}}
         operations: {load: {consumes: {Sold: {from: log, delivery: at-least-once}}, writes: [sale], idempotent: true, requirements: {data_loss: 1m}}}
+
+- id: events-lost-between-leaders
+  title: "Message loss: nobody receives events while the leader changes"
+  category: ack-write-loss
+  severity: medium
+  for: operation
+  let:
+    events: operation.consumes.filter(c, known(c.delivery) && c.delivery == 'at-most-once').map(c, c.event)
+    locks: >-
+      system.coordination.filter(c, c.name == operation.holds && known(c.lease.ttl) && known(c.purpose) &&
+      c.purpose == 'leader-election')
+  when:
+    - known(operation.holds) && size(events) > 0 && size(locks) > 0
+    - "!('loss' in operation.tolerates) && size(operation.repaired_by) == 0"
+  harm: "{operation.name} loses events whenever its leader fails."
+  message: >-
+    {names(events)} is delivered at most once, and after a failure nobody holds {operation.holds} for up to
+    {locks[0].lease.ttl}. The events of that time are dropped.
+  why: A successor must wait for the lease to expire, and at-most-once delivery keeps nothing for it.
+  instead: >-
+    Store the position of the last handled event, and resume from it (`delivery: at-least-once`). If a gap is harmless,
+    add `loss` to `tolerates`.
+  points: [operation.consumes]
+  sources: [{cite: klep17, at: ch. 11}]
+  milestone: stop-the-bleeding
+  examples:
+    caught:
+      - stores: {cluster: {product: zookeeper}}
+        coordination: {leader: {purpose: leader-election, store: cluster, lease: 30s}}
+        operations:
+          sample: {holds: leader, consumes: {E: {from: cluster, delivery: at-most-once}}}
+      - stores: {cluster: {product: etcd}}
+        coordination: {leader: {purpose: leader-election, store: cluster, lease: 15s}}
+        operations:
+          forward: {holds: leader, consumes: {E: {from: cluster, delivery: at-most-once}}, tolerates: [duplicate]}
+    allowed:
+      - stores: {cluster: {product: zookeeper}}
+        coordination: {leader: {purpose: leader-election, store: cluster, lease: 30s}}
+        operations:
+          sample: {holds: leader, consumes: {E: {from: cluster, delivery: at-most-once}}, tolerates: [loss]}
+      - stores: {cluster: {product: etcd}}
+        coordination: {leader: {purpose: leader-election, store: cluster, lease: 15s}}
+        operations:
+          forward: {holds: leader, consumes: {E: {from: cluster, delivery: at-least-once}}, tolerates: [duplicate]}

@@ -1,6 +1,7 @@
 - id: unfenced-automatic-failover
   title: "Split brain: automatic failover does not fence the old leader"
   category: split-brain
+  threatens: [data_loss, consistency, invariants]
   severity: high
   for: store
   let:

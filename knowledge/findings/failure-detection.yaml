@@ -199,6 +199,7 @@
   category: failover-too-aggressive
   severity: high
   for: failure_detection
+  threatens: [survive]
   let:
     watched: failure_detection.watched_stores.filter(s, known(s.fails_over) && s.fails_over != 'majority' && s.zone_count > 1)
     # Replica sites that host all of the observers.

@@ -87,6 +87,8 @@
   when:
     - operation.awaited
     - operation.tail_calls.exists(s, 'p99' in s.latency && s.latency['p99'] > target)
+    # The estimate knows whether the operation goes on without a call that has timed out.
+    - "!known(operation.call_timeout) || !known(operation.latency_p99) || 'latency' in operation.gaps"
   unless:
     - known(operation.timeout) && operation.timeout <= target
     - known(operation.fallback) && operation.fallback
@@ -264,6 +266,7 @@
   category: availability-infeasible
   severity: high
   for: operation
+  threatens: [availability]
   let:
     target: operation.requirements.availability
   when:
@@ -316,6 +319,7 @@
   category: availability-infeasible
   severity: high
   for: operation
+  threatens: [availability]
   let:
     target: operation.requirements.availability
     weaker: operation.required_calls.filter(s, known(s.availability) && s.availability < target)
@@ -397,6 +401,7 @@
   category: availability-infeasible
   severity: low
   for: operation
+  threatens: [availability]
   let:
     target: operation.requirements.availability
     # Sites and links are reported elsewhere; these are single nodes and instances.
@@ -576,6 +581,7 @@
   category: availability-infeasible
   severity: medium
   for: operation
+  threatens: [availability]
   let:
     target: operation.requirements.availability
     stores_led_by_hand: operation.stores.filter(s, known(s.fails_over_by_hand) && s.fails_over_by_hand)
@@ -640,6 +646,7 @@
   category: availability-infeasible
   severity: medium
   for: operation
+  threatens: [availability]
   let:
     allowance: (1.0 - operation.requirements.availability) * 31557600.0
     links_to_deciders: >-

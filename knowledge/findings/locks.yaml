@@ -349,9 +349,12 @@
     own: coordination.margins.filter(m, m.kind == 'skew')
     others: coordination.failing_margins.filter(m, m.kind != 'skew')
   when:
-    - coordination.excludes
+    - coordination.excludes || coordination.purpose == 'membership'
     - own.exists(m, m.violated)
-  harm: A node whose clock is ahead can acquire {coordination.name} while the current holder still relies on it.
+  harm:
+    - if: coordination.purpose == 'membership'
+      say: A node whose clock is ahead can expire a live member of {coordination.name}.
+    - say: A node whose clock is ahead can acquire {coordination.name} while the current holder still relies on it.
   message:
     - say: "{own[0].sum}"
     - {if: size(others) > 0, also: "{others[0].sum}"}

@@ -566,6 +566,7 @@
   category: scaling-limit
   severity: high
   for: service
+  threatens: [survive]
   let:
     over: service.overloads.filter(b, b.loss == 'zone')
     must_survive_a_zone: service.operations.exists(o, o.requirements.survive in ['zone', 'region'])
@@ -760,6 +761,7 @@
   category: scaling-limit
   severity: high
   for: service
+  threatens: [survive]
   let:
     must_survive_a_region: >-
       (service.operations + service.callers).exists(o, known(o.requirements.survive) && o.requirements.survive ==

@@ -38,6 +38,7 @@
   category: constraint-violated
   severity: high
   for: data
+  threatens: [residency]
   when: size(data.stores_abroad) > 0
   message: >-
     {data.name} must stay in the region that writes it, but the replicas or backups of {names(data.stores_abroad)} take

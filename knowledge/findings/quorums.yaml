@@ -630,6 +630,7 @@
   category: too-few-replicas
   severity: high
   for: store
+  threatens: [tolerate_faults]
   let:
     demanding: >-
       store.quorum_users.filter(o, known(o.requirements.tolerate_faults) &&
@@ -675,6 +676,7 @@
   category: too-few-replicas
   severity: high
   for: store
+  threatens: [byzantine, tolerate_faults, survive]
   let:
     faults: (store.voters - 1) / 3
     more_than_one: >-

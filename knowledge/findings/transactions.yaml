@@ -284,6 +284,7 @@
   when:
     - operation.uses_a_transaction
     - size(sharded_stores) > 0
+    - size(operation.writes) < 2 || !operation.writes.all(d, known(d.key) && d.key == operation.writes[0].key)
   message: >-
     If writes to {names(operation.writes)} span several shards, {operation.name} can be partially committed, because
     {names(sharded_stores)} commits one shard at a time.
@@ -473,7 +474,8 @@
     - size(leading_regions) > 1
   message: >-
     Each row that {operation.name} updates stays locked for one to two round trips of up to {system.largest_rtt},
-    because it runs two-phase commit across {names(leading_regions)}.
+    because it runs two-phase commit across {names(leading_regions)}. A network partition or a coordinator crash after
+    the prepare phase keeps the row locked until it ends.
   why: >-
     After doing its own work, a participant holds its locks while it waits for the vote and then the decision. If a link
     fails, the participant stays in doubt until the link recovers.

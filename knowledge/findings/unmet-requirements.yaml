@@ -6,6 +6,7 @@
   category: consistency-not-met
   severity: medium
   for: operation
+  reports: [consistency, session]
   let: &failover
     only_failover_loses:
       - "!operation.is_write && known(operation.answered_by) && operation.answered_by == 'leader'"
@@ -102,10 +103,11 @@
         operations: {record: {writes: [entry]}}
 
 - id: staleness-bound-not-met
-  title: "Stale read: replication lag exceeds the staleness bound"
+  title: "Stale read: a copy lags beyond the staleness bound"
   category: stale-read
   severity: high
   for: operation
+  reports: [staleness]
   when:
     - known(operation.age_bounded) && !operation.age_bounded
     - known(operation.requirements.staleness)
@@ -148,6 +150,7 @@
   when:
     - known(operation.requirements.on_partition) && operation.must_go_on
     - "'on_partition' in operation.gaps"
+    - size(operation.refused_when_cut) + size(operation.refused_when_isolated) > 0
     - size(operation.conflicting_requirements) == 0
   unless:
     - known(operation.fallback) && operation.fallback
@@ -241,6 +244,7 @@
   category: latency-below-rtt-floor
   severity: low
   for: operation
+  reports: [latency]
   when:
     - "'latency' in operation.gaps && size(operation.consumes) == 0"
     - "'p99' in operation.requirements.latency && operation.latency_p99 > operation.requirements.latency['p99']"
@@ -302,6 +306,7 @@
   category: availability-infeasible
   severity: low
   for: operation
+  reports: [availability]
   when: "'availability' in operation.gaps"
   unless_found: [availability-infeasible, spof]
   message: >-

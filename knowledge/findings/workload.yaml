@@ -289,6 +289,7 @@
   category: constraint-violated
   severity: high
   for: data
+  threatens: [keep_for]
   let:
     expires_early: known(data.expires_after) && size(data.transient) == 0 && data.expires_after < data.keep_for
   when:

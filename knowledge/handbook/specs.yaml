@@ -642,8 +642,9 @@
   spec: |
     dsdesign: 1
     system: View counts
+    topology: {regions: {eu: {zones: [a, b]}}}
     services: {api: {instances: 4}}
-    stores: {db: {product: postgresql}}
+    stores: {db: {product: rds, replicas: [eu/a, eu/b], settings: {multi_az: true}}}
     data: {views: {store: db, class: counter, hottest_key: 50%, data_loss: 10s}}
     operations:
       count:
@@ -671,7 +672,7 @@
         product: "kafka:3.9"
         replicas: [eu/a, eu/b, eu/c]
         settings: {acks: all, min.insync.replicas: 2}
-      warehouse: {product: clickhouse}
+      warehouse: {product: clickhouse, replicas: [eu/a, eu/b, eu/c], settings: {insert_quorum: auto}}
     data: {readings: {store: warehouse, class: telemetry, type: log}}
     operations:
       ingest: {publishes: {Measured: log}, requirements: {data_loss: none}}

@@ -108,7 +108,7 @@ operations:
       - {do: refund-card, calls: card-processor, idempotent: true, retriable: true}
       - {do: restock, writes: [stock], idempotent: true, retriable: true}
     publishes: {GoodsReturned: {to: events, via: outbox}}
-    requirements: {atomicity: all-or-nothing, latency: {p99: 3s}}
+    requirements: {atomicity: eventual, latency: {p99: 3s}}
   view-orders:
     service: storefront
     reads: [order]

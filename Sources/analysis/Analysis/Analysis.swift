@@ -22,6 +22,8 @@ public struct Analysis: Sendable {
     let numbers: SystemNumbers
     var clashes: [FeasibilityConflict]
     let verification: VerificationReport
+    let isProposal: Bool
+    let lazyRequirements: Once<RequirementResults>
     // These results are computed on first use, because most output formats omit them.
     var lazyConflictRoots = Once { [String: [Finding]]() }
     var lazyQuestions = Once { [Question]() }
@@ -72,6 +74,8 @@ public struct Analysis: Sendable {
   public var clashes: [FeasibilityConflict] { storage.results.clashes }
   /// The model checker's results.
   package var verification: VerificationReport { storage.results.verification }
+  /// Whether each requirement is met, and why.
+  package var requirements: RequirementResults { storage.results.lazyRequirements.value }
   /// The capacity budgets.
   package var budgets: BudgetSheet { facts.budgets }
   var graph: Graph { facts.graph }
@@ -99,15 +103,15 @@ public final class OperationAnalysis: Sendable {
   public let availabilityTarget: Double?
   /// The staleness bound, or `nil` if none is specified or any staleness is acceptable.
   public let stalenessMilliseconds: Double?
-  /// The verdicts before any finding is taken into account.
-  package let verdicts: [RequirementVerdict]
+  /// The results that need neither the model checker nor any finding.
+  let results: [RequirementResult]
 
   init(
     subject: Subject, needs: Needs, provided: [String]?, missing: [String], violation: Violation?,
     excess: [ExcessGuarantee], floor: Duration?, budget: Duration?, availabilityTarget: Double?,
-    stalenessMilliseconds: Double?, verdicts: [RequirementVerdict]
+    stalenessMilliseconds: Double?, results: [RequirementResult]
   ) {
-    self.verdicts = verdicts
+    self.results = results
     self.subject = subject
     self.needs = needs
     self.provided = provided

@@ -1,4 +1,3 @@
-import Budgets
 import Diagnostics
 import Expressions
 import Knowledge
@@ -30,6 +29,8 @@ public struct AnalysisOptions: Sendable {
   /// Whether to leave out the decisions, the model checker and the findings that it could refute.
   /// The designer screens its candidates in this way.
   package var isQuick = false
+  /// Without it, a `budget` is not shown.
+  package var budgetCheck: BudgetCheck?
 
   public init(today: String? = nil, seed: UInt64 = 1) {
     self.today = today
@@ -45,6 +46,8 @@ public struct Analyzer: Sendable {
 
   private let knowledge: KnowledgeBase
   private var earlier: VerificationReport?
+  /// Whether the spec is a design for a system that has no architecture yet.
+  private var isProposal = false
   private var targets: Set<Check.ID>?
   var simulations: QuorumSimulation.Cache?
 
@@ -58,6 +61,7 @@ public struct Analyzer: Sendable {
     targets = findings?.violatedChecks
     knowledge = analysis.knowledge
     earlier = analysis.verification
+    isProposal = analysis.storage.results.isProposal
     simulations = analysis.facts.simulations
   }
 
@@ -115,6 +119,9 @@ public struct Analyzer: Sendable {
       : stage.withoutRefuted(matches, by: verification)
     let (found, describing) = filter.withoutRedundant(unrefuted, rules: knowledge.findings)
     let locks = LockFindings(graph: graph, weights: knowledge.weights)
+    let isProposal = isProposal || graph.isUnbuilt
+    let checked = RequirementCheck(facts, knowledge, verification: verification)
+      .results(of: operations, budget: options.isQuick ? nil : options.budgetCheck)
     func merging(withDoubts: Bool) -> FindingFilter.Found {
       let violations = verification.findings(
         given: found.prefix(describing).map {
@@ -124,9 +131,7 @@ public struct Analyzer: Sendable {
       let merged = locks.rated(
         filter.withoutRedundant(stage.merging(violations, into: found), rules: knowledge.findings)
           .found)
-      return RequirementVerdicts(
-        graph, operations, findings: merged.map(\.finding), knowledge: knowledge
-      ).rated(merged)
+      return stage.reporting(checked, in: merged, knowledge, isProposal: isProposal)
     }
     var merged = merging(withDoubts: false)
     // Without a serious finding, an unlikely violation decides the verdict, and so needs a step.
@@ -142,18 +147,27 @@ public struct Analyzer: Sendable {
       }
       merged += filter.redundancy.removed(fromInferred: inferred, given: merged)
     }
+    func requirements(_ reported: [Finding], _ suppressed: [Finding]) -> Once<RequirementResults> {
+      Once { [knowledge, all = merged.map(\.finding), risks = stage.acceptedRisks] in
+        RequirementResults(
+          checked, ThreatIndex(all, in: graph, knowledge), reported: reported,
+          suppressed: suppressed, risks: risks)
+      }
+    }
     let order = FindingOrder(weights: knowledge.weights)
     if let screen = options.screen {
       let (reported, suppressed, commentWarnings) = filter.applied(
         to: merged.compactMap { rule, finding in
           screen(finding).map { (rule: rule, finding: $0) }
         })
+      let findings = locks.merged(order.sorted(reported))
       let results = Analysis.Results(
         description: description, facts: facts, knowledge: knowledge, options: options,
         operations: operations, dataNeeds: dataNeeds, decisions: [],
-        findings: locks.merged(order.sorted(reported)), suppressed: suppressed,
+        findings: findings, suppressed: suppressed,
         commentWarnings: commentWarnings,
-        numbers: numbers, clashes: clashes, verification: verification)
+        numbers: numbers, clashes: clashes, verification: verification, isProposal: isProposal,
+        lazyRequirements: requirements(findings, suppressed))
       return Analysis(results)
     }
     var remedies = RemedyStage(
@@ -168,7 +182,8 @@ public struct Analyzer: Sendable {
       description: description, facts: facts, knowledge: knowledge, options: options,
       operations: operations, dataNeeds: dataNeeds, decisions: decisions, findings: findings,
       suppressed: suppressed, commentWarnings: commentWarnings, numbers: numbers,
-      clashes: clashes.following(findings), verification: verification,
+      clashes: clashes.following(findings), verification: verification, isProposal: isProposal,
+      lazyRequirements: requirements(findings, suppressed),
       lazyConflictRoots: Once { findings.conflictRoots },
       lazyQuestions: Once {
         let stage = QuestionStage(facts: facts, knowledge: knowledge, decisions: decisions)
@@ -200,31 +215,28 @@ public struct Analyzer: Sendable {
       }
     }.flatMap(\.self)
     let subjects = facts.all(.operation)
-    let (floor, devices) = (LatencyFloor.prepared(graph), graph.devices)
-    let budgets = Dictionary(grouping: facts.budgets.budgets) { ObjectIdentifier($0.subject) }
+    let (floor, check) = (LatencyFloor.prepared(graph), RequirementCheck(facts, knowledge))
     let operations = Chunks.map(Array(subjects.indices), smallest: 8) { indices in
-      indices.map { index in
-        let node = graph.operations[index]
-        let own = budgets[ObjectIdentifier(node)] ?? []
-        return analyze(node, subjects[index], facts.estimates[index], own, stage, floor, devices)
-      }
+      indices.map { analyze(graph.operations[$0], subjects[$0], stage, floor, check) }
     }.flatMap(\.self)
     return (operations, dataNeeds)
   }
 
   private func analyze(
-    _ node: OperationNode, _ subject: Subject, _ numbers: OperationNumbers,
-    _ budgets: [Budget], _ stage: RequirementStage, _ floor: LatencyFloor, _ devices: Set<String>
+    _ node: OperationNode, _ subject: Subject, _ stage: RequirementStage, _ floor: LatencyFloor,
+    _ check: RequirementCheck
   ) -> OperationAnalysis {
     let needs = stage.needs(of: subject, stated: stage.stated(subject))
     set(subject, "needs", needsRecord(needs, subject))
     let gap = GuaranteeGap(of: node, needing: needs)
     gap.fill(subject.record)
-    let verdicts = RequirementCheck(
-      node: node, needs: needs, gap: gap, numbers: numbers, budgets: budgets, devices: devices
-    ).verdicts
-    set(subject, "gaps", .texts(verdicts.filter(\.hasGap).map(\.kind.rawValue)))
-    set(subject, "unmet", .texts(verdicts.filter { $0.status == .notMet }.map(\.kind.rawValue)))
+    let results = check.results(of: node, subject, gap: gap)
+    let gaps = results.filter(\.hasGap).byKind
+    let certain = gaps.filter {
+      $0.result.checked.status == .notMet && $0.result.checked.basis != .estimate
+    }
+    set(subject, "gaps", .texts(gaps.map(\.kind.rawValue)))
+    set(subject, "unmet", .texts(certain.map(\.kind.rawValue)))
     FeasibilityConflict.fill(subject.record, requirements: [], reason: "")
     let required = node.plan.requirements
     var staleness: Double?
@@ -237,7 +249,7 @@ public struct Analyzer: Sendable {
       floor: node.floor,
       budget: required.latency?.value[atLeast: 99]?.value,
       availabilityTarget: required.availability?.value.fraction,
-      stalenessMilliseconds: staleness, verdicts: verdicts)
+      stalenessMilliseconds: staleness, results: results)
   }
 
   private func needsRecord(_ needs: Needs, _ subject: Subject) -> Value {

@@ -13,6 +13,8 @@ import Verification
 /// - A decision or checklist example must produce the option or answer that it names.
 public struct ExampleRunner {
   private let knowledge: KnowledgeBase
+  /// Without it, the examples of a rule about the `budget` are skipped.
+  package var budgetCheck: BudgetCheck?
 
   /// - Parameter knowledge: The knowledge base, which must have loaded without errors.
   public init(knowledge: KnowledgeBase) { self.knowledge = knowledge }
@@ -28,7 +30,8 @@ public struct ExampleRunner {
     var outcome = Outcome()
     for file in knowledge.files where isWanted(file.path) {
       let ids = Set(file.ids)
-      for rule in knowledge.findings where ids.contains(rule.id) {
+      for rule in knowledge.findings
+      where ids.contains(rule.id) && (budgetCheck != nil || rule.reports != [.budget]) {
 
         run(rule, ids, &outcome)
         runPresumed(rule, &outcome)
@@ -180,6 +183,7 @@ public struct ExampleRunner {
     }
     var options = AnalysisOptions()
     options.remediesPerRule = 0
+    options.budgetCheck = budgetCheck
     return Analyzer(knowledge: knowledge).analyze(description, in: file, options: options)
   }
 

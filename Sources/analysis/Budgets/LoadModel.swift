@@ -6,6 +6,8 @@ import SystemModel
 final class LoadModel {
   let graph: Graph
   private var plans: [ObjectIdentifier: RequestPlan] = [:]
+  /// The callers whose plans wait for the time of a callee.
+  private var planning: [OperationNode] = []
   private var flows: [Budget.Scenario: LoadFlow] = [:]
   private var limits: [LimitKey: Limit?] = [:]
   private var responseTimes: [ResponseKey: Time] = [:]
@@ -187,7 +189,9 @@ final class LoadModel {
 
   func plan(of operation: OperationNode) -> RequestPlan {
     if let plan = plans[ObjectIdentifier(operation)] { return plan }
+    planning.append(operation)
     let plan = RequestPlan(operation, in: self)
+    planning.removeLast()
     plans[ObjectIdentifier(operation)] = plan
     return plan
   }
@@ -198,7 +202,9 @@ final class LoadModel {
     let mayBeTimed =
       operation.value.duration != nil || hasStoreLatency
       || operation.plan.steps.contains { $0.listed?.runTime != nil }
-      || operation.plan.calls.contains { latency(of: $0.service, $0.handlers) != nil }
+      || operation.plan.calls.contains {
+        $0.service.value.latency != nil || !$0.handlers.identified.isEmpty
+      }
     guard mayBeTimed else { return nil }
     let duration = plan(of: operation).duration
     return duration.isKnown ? duration : nil
@@ -284,12 +290,25 @@ final class LoadModel {
   }
 
   func responseTime(of call: RequestPlan.Call) -> Time {
-    guard let (source, curve) = latency(of: call.service, call.handlers) else { return Time() }
+    // Invocations run one after another, unless they fan out.
+    func repeats(_ counts: [Int]) -> Double {
+      call.count.low > 1 ? 1 : max(1, counts.reduce(0) { $0 + Double($1) })
+    }
+    let invoked = call.handlers.invoked
+    guard let (source, curve) = latency(of: call.service, call.handlers) else {
+      return call.handlers.awaited.reduce(Time()) { time, handler in
+        guard planning.count < Self.sourceLimit, !planning.contains(identical: handler) else {
+          return time
+        }
+        let count = repeats(invoked.filter { $0.operation === handler }.map(\.count.value))
+        return time + (duration(of: handler)?.repeated(count) ?? Time())
+      }
+    }
     let count = call.count.low
     let key = ResponseKey(source: ObjectIdentifier(source), count: count)
     let time = responseTimes[key] ?? curve.time(slowestOf: count)
     responseTimes[key] = time
-    return time
+    return time.repeated(repeats(invoked.map(\.count.value)))
   }
 
   func accessTime(_ store: StoreNode, _ isWrite: Bool) -> Time {

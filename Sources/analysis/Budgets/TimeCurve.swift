@@ -106,6 +106,14 @@ struct Time {
 
   var isKnown: Bool { !tail.isZero }
 
+  /// The time of several independent runs in sequence.
+  func repeated(_ count: Double) -> Time {
+    count == 1
+      ? self
+      : Time(
+        mean: mean * count, tail: tail * count.squareRoot() + mean * (count - count.squareRoot()))
+  }
+
   /// Returns the time of two independent parts in sequence. The distances from the mean to the p99
   /// add like standard deviations.
   static func + (left: Time, right: Time) -> Time {

@@ -12,21 +12,23 @@ extension Worksheet {
     let change: String
   }
 
-  /// The waits from the first trigger until a consumer's message is published, on the fastest path. An
+  /// The waits from the first trigger until a consumer's message is published, on the slowest path. An
   /// operation with its own deadline, a schedule and a `delay` each start a new clock.
-  func upstreamWaits(of operation: OperationNode, hops: Int = 3) -> [Wait] {
-    guard hops > 0 else { return [] }
-    return operation.consumes.flatMap { link in
-      (model.publishers[link.event] ?? []).prefix(LoadModel.sourceLimit).map {
-        publisher -> [Wait] in
-        guard publisher !== operation, publisher.value.requirements?.value.deadline == nil,
-          publisher.value.publishes[link.event]?.value.delay == nil
-        else { return [] }
-        if publisher.isRequest { return [publisher.deferral].compactMap(\.self) }
-        return publisher.isQueued
-          ? upstreamWaits(of: publisher, hops: hops - 1) + publisher.cycle : []
+  func upstreamWaits(of operation: OperationNode) -> [Wait] {
+    let routes = graph.flow.routes(to: operation) { edge in
+      switch edge {
+      case .deliver: true
+      case .publish(let sender, let sent):
+        sender.value.requirements?.value.deadline == nil && sent.entry.value.delay == nil
+          && !operation.plan.repairers.timely.contains(identical: sender)
+          && sender.value.polls?.value.olderThan == nil
+      case .commit, .read, .poll, .call, .copy: false
       }
-    }.min { $0.seconds < $1.seconds } ?? []
+    }
+    return (routes ?? []).map { route in
+      let poller = route.last?.from.operation.flatMap { $0.value.polls == nil ? nil : $0 }
+      return (poller?.cycle ?? []) + route.dropFirst().reversed().flatMap(\.delay.waits)
+    }.max { $0.seconds < $1.seconds } ?? []
   }
 
   /// The item that expires first among those that a consumer's publishers hand over to it.
@@ -107,14 +109,11 @@ extension Worksheet {
 
   /// The work of a failed worker waits until its claim ends.
   private func leases(of operation: OperationNode) -> [Delay] {
-    let lock = model.lock(of: operation)
-    let timers =
-      [
-        (operation.value.polls?.value.lease, "polls.lease"),
-        (lock?.value.lease?.value.timeToLive, "\(lock?.name ?? "").lease"),
-      ] + operation.consumes.map { ($0.entry.value.visibilityTimeout, "visibility_timeout") }
-    return timers.compactMap { time, key in
-      Estimate(time, key).map { Delay(time: $0, cause: code(key), change: "reduce \(code(key))") }
+    operation.claims.compactMap { claim in
+      let key = code("\(claim.owner).\(claim.key)")
+      return Estimate(claim.time, claim.key).map {
+        Delay(time: $0, cause: key, change: "reduce the time in \(key)")
+      }
     }
   }
 }

@@ -35,7 +35,7 @@ extension Worksheet {
     let batch = model.itemsPerRun(of: operation)
     let burst =
       burst(of: operation, from: operation.consumes)?.size
-      ?? (batch.low > 1 && !operation.isQueued ? batch : nil)
+      ?? polledBurst(of: operation) ?? (batch.low > 1 && !operation.isQueued ? batch : nil)
     let waits =
       upstreamWaits(of: operation)
       + [operation.isQueued ? operation.interval : nil, operation.batchWait].compactMap(\.self)
@@ -117,6 +117,14 @@ extension Worksheet {
     }
   }
 
+  /// The most rows that one writer adds at once to the item that a job polls.
+  private func polledBurst(of operation: OperationNode) -> Estimate? {
+    guard let poll = operation.value.polls?.value, poll.olderThan == nil else { return nil }
+    return graph.item(poll.data.value.text)?.writers.compactMap {
+      Estimate($0.value.burst, "burst")
+    }.max { $0.low < $1.low }
+  }
+
   /// The calls of one item, including those that its callees make for it.
   private func calls(of operation: OperationNode, hops: Int = 3) -> [(RequestPlan.Call, Estimate)] {
     model.plan(of: operation).calls.flatMap { call -> [(RequestPlan.Call, Estimate)] in
@@ -186,7 +194,10 @@ extension Worksheet {
 
   /// Returns the number of items that the operation can process at a time.
   private func workers(of operation: OperationNode) -> Estimate {
-    if !operation.consumes.isEmpty, let lanes = parallelism(of: operation, .peak) { return lanes.0 }
+    let isLeaderOnly = model.lock(of: operation)?.value.purpose?.value == .leaderElection
+    if !operation.consumes.isEmpty, !isLeaderOnly, let lanes = parallelism(of: operation, .peak) {
+      return lanes.0
+    }
     let subject = "the number of items that \(code(operation.name)) processes at a time"
     let path = operation.service?.path("concurrency") ?? operation.path("service")
     let unknown = Estimate(best: .infinity, worst: 1, .count, subject, path: path)

@@ -25,6 +25,10 @@ package enum DataFacts {
           ? $0.node.storesAbroad(in: $0.graph).map(\.record) : [])
     },
     .init(
+      "rival_owners", .list(.record("operation")),
+      "The requests that change this copy, although background work overwrites it from its source."
+    ) { .records($0.node.rivalOwners(in: $0.graph).map(\.record)) },
+    .init(
       "drained_by", .list(.record("operation")),
       "The job that empties it into other data, if it is only a buffer."
     ) { .records($0.node.drainer.map { [$0.record] } ?? []) },

@@ -3,6 +3,7 @@ import Knowledge
 import Parallel
 import Synchronization
 import SystemModel
+import TextFormatting
 
 /// Derives a model from a spec, and searches its interleavings for violations.
 package struct Verifier: Sendable {
@@ -181,6 +182,16 @@ package final class VerificationReport: Sendable {
       )
     }
     return ranked.sorted(by: <).map { all[$0.5] }
+  }
+
+  /// The problem, as a clause.
+  package func clause(for violation: PropertyViolation) -> String {
+    English.lowercasingFirst(String(Narrator.message(of: violation, in: checker.design).dropLast()))
+  }
+
+  /// The spec lines that would rule out a presumed violation.
+  package func settlingLines(of violation: PropertyViolation) -> [String] {
+    checker.settlingProtections(violation.witness).map { checker.design.declaration(of: $0).text }
   }
 
   package func explain(_ violation: PropertyViolation) -> Explanation {

@@ -1,3 +1,4 @@
+import TextFormatting
 import Analysis
 import SystemGraph
 import Diagnostics
@@ -20,11 +21,8 @@ package enum Designer {
 
   /// Whether a spec describes a system that has no architecture yet.
   package static func needsProposal(_ analysis: Analysis) -> Bool {
-    hasTarget(analysis) && Brief.isUnbuilt(analysis.facts.graph)
+    hasTarget(analysis) && analysis.facts.graph.isUnbuilt
   }
-
-  /// Whether a spec has only requirements, so that its operations have no protocols yet.
-  package static func isUnbuilt(_ graph: Graph) -> Bool { Brief.isUnbuilt(graph) }
 
   static func hasTarget(_ analysis: Analysis) -> Bool {
     analysis.options.screen == nil && analysis.facts.file.bytes.count <= sizeLimit

@@ -42,7 +42,12 @@ struct ReportDigest {
     }
     let unlisted = problems.count - Self.detailedLimit - Self.listed
     let operations = report.at("operations").items
+    let requirements = report.at("requirements").items.map {
+      "\($0.at("result").plainText): \($0.at("requirement").plainText) [\($0.at("path").plainText)]. \($0.at("reason").plainText)"
+    }
     return [
+      "approved": report.at("verdict", "approved"),
+      "requirements": .texts(shortened(requirements, to: Self.listed)),
       "findings": .array(problems.prefix(Self.detailedLimit).map { brief($0.1, number: $0.0) }),
       "more_findings": .texts(rest + (unlisted > 0 ? ["and \(unlisted) more"] : [])),
       "conflicts": .array(report.at("conflicts").items.prefix(3).map(conflict)),

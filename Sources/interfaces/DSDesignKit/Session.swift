@@ -66,6 +66,8 @@ public struct Session: Sendable {
   ) throws(DiagnosticError) -> AnalysisResult {
     let knowledge = try knowledge(products: spec.productNames, withChecklist: withChecklist)
     try options.rules.validate(against: knowledge)
+    var options = options
+    options.budgetCheck = CostEstimate.budgetCheck
     let analysis = Analyzer(knowledge: knowledge).analyze(
       spec, in: file, options: options)
     return AnalysisResult(
@@ -115,7 +117,7 @@ public struct Session: Sendable {
     return (
       Verifier(knowledge: knowledge, stateLimit: stateLimit).verify(spec, facts: facts),
       warnings + SettingCheck.diagnostics(spec, in: file, knowledge: knowledge)
-        + (Designer.isUnbuilt(facts.graph) ? [unbuilt] : [])
+        + (facts.graph.isUnbuilt ? [unbuilt] : [])
     )
   }
 

@@ -1,3 +1,4 @@
+import SystemModel
 import Consistency
 import Diagnostics
 import Expressions
@@ -85,7 +86,7 @@ public struct KnowledgeBase: Sendable {
 
   /// The requirements that are not shown as met beside a finding of the rule.
   package func threatened(by rule: FindingRule) -> [RequirementKind] {
-    rule.threatens ?? category(of: rule)?.threatens ?? []
+    rule.threatens ?? (rule.reports.isEmpty ? category(of: rule)?.threatens ?? [] : rule.reports)
   }
 
   /// Returns a one-sentence description of the user impact of a rule's findings, or `nil` if only

@@ -17,6 +17,10 @@ package final class Graph: @unchecked Sendable {
     package var nodeBandwidth = 3e9
     /// The outage that a timer should outlast even if no failover takes as long, in seconds.
     package var outage = 60.0
+    /// The usual times that a condition is compared with, in seconds.
+    package var queryTime = 0.02
+    package var messageTime = 0.1
+    package var archiveInterval = 60.0
 
     package init() {}
 
@@ -36,6 +40,7 @@ package final class Graph: @unchecked Sendable {
   package var detections: [DetectionNode] = []
   package var changes: [ChangeNode] = []
   package var automation: [AutomationNode] = []
+  package internal(set) var flow = DataFlow()
 
   package init(_ description: SystemDescription, distances: Distances, defaults: Defaults) {
     self.description = description
@@ -164,8 +169,9 @@ package final class DataNode: Node, @unchecked Sendable {
   }
   /// Whether any writer overrides the store's settings.
   package var hasWriterWithOwnSettings = false
-  /// The waits before a change reaches the item, or `nil` if no write is deferred; see `UpdateDelays`.
-  package internal(set) var lag: [Wait]?
+  /// How far the item is behind its sources, and how far an index that also holds it is behind the item.
+  package internal(set) var age = DataAge()
+  var projectionAge = DataAge()
 
   package init(_ entry: Named<DataItem>, _ type: RecordType) {
     self.entry = entry
@@ -179,7 +185,7 @@ package final class DataNode: Node, @unchecked Sendable {
     readers = item.readers
     writers = item.writers
     hasWriterWithOwnSettings = item.hasWriterWithOwnSettings
-    lag = item.lag
+    (age, projectionAge) = (item.age, item.projectionAge)
     super.init(item, record: item.record)
   }
 

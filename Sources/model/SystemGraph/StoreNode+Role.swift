@@ -51,7 +51,7 @@ extension StoreNode {
   /// Whether the store is a broker all of whose events can be sent again from an outbox or a log.
   package var isRefilledByOutbox: Bool {
     let events = messaging.flatMap(\.publishes).filter { $0.store === self }
-    return role == .broker && !events.isEmpty
+    return role == .broker && !events.isEmpty && !provided.has(.unconfirmed)
       && events.allSatisfy { [.outbox, .cdc].contains($0.via.value) }
   }
 }

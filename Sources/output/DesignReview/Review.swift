@@ -137,6 +137,8 @@ extension Review {
     package let caveats: String?
     /// The purpose of the system; `nil` if the spec gives none.
     package let purpose: String?
+    /// A table of the requirements and their results; `nil` for a proposal, which has its own.
+    package let requirements: String?
     /// The top risks, most important first.
     package let risks: [Line]
     /// Sentences about the SLOs that the estimates miss; `nil` if all are met.

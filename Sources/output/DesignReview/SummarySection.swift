@@ -26,7 +26,9 @@ struct SummarySection {
     return .init(
       recommendation: ([verdict] + conditions + [caveats].compactMap(\.self))
         .joined(separator: " "), verdict: verdict, conditions: conditions.map { .init($0) },
-      caveats: caveats, purpose: ContextParagraph(analysis: analysis).purpose, risks: risks,
+      caveats: caveats, purpose: ContextParagraph(analysis: analysis).purpose,
+      requirements: builder.report.isProposal
+        ? nil : RequirementTable(builder.report).markdown(isFull: builder.isFull), risks: risks,
       missed: missed,
       asks: DecisionRecords(builder: builder).proposals(limit: Self.askLimit),
       furtherAsks: more > 0 ? "\(Phrasing.count(more, "more decision"))." : nil, work: work)
@@ -37,7 +39,7 @@ struct SummarySection {
     let advice =
       switch builder.report.verdict.status {
       case .notReady: "**Do not approve as specified.**"
-      case .incomplete: "**Incomplete.** Part of the system was not analyzed."
+      case .incomplete: "**Incomplete.** A requirement or a part of the system is undecided."
       case .toVerify: "**Approve only after verification.**"
       case .atRisk: "**Approve only if a named owner accepts what is at risk.**"
       case .nothingSerious, .nothingFound:
@@ -61,7 +63,7 @@ struct SummarySection {
         : "Make the decisions for \(builder.names(outlined, limit: 6)), and review the result.",
       undesigned == 0
         ? nil
-        : "Design the \(undesigned == 1 ? "need that is" : "\(undesigned) needs that are") not designed, or drop \(undesigned == 1 ? "it" : "them").",
+        : "Design the \(undesigned == 1 ? "need that is" : "\(undesigned) needs that are") not shown to be met, or drop \(undesigned == 1 ? "it" : "them").",
       shortfalls == 0
         ? nil
         : "Have a named owner accept \(shortfalls == 1 ? "the" : "each") shortfall, or change the requirement behind it.",
@@ -140,45 +142,18 @@ struct SummarySection {
     }
   }
 
-  /// Lists the SLOs that the estimates miss.
+  /// Lists the SLOs that are not met.
   private var missed: String? {
-    var parts: [(key: String, members: [String])] = []
-    for (index, operation) in analysis.operations.enumerated()
-    where analysis.numbers.operations.indices.contains(index) {
-      let numbers = analysis.numbers.operations[index]
-      for miss in [missedLatency(operation, numbers), missedAvailability(operation, numbers)] {
-        if let miss { parts.add([operation.subject.name], to: miss) }
-      }
+    let results = analysis.requirements.all.filter {
+      $0.isStated && $0.checked.status == .notMet && [.latency, .availability].contains($0.kind)
     }
-    guard !parts.isEmpty else { return nil }
-    // A single remaining SLO takes hardly more space to state than to mention.
-    let limit = parts.count == Self.missLimit + 1 ? parts.count : Self.missLimit
-    let texts = parts.prefix(limit).map {
-      "\(builder.names($0.members, limit: 3)) \($0.members.count == 1 ? "has" : "have") an estimated \($0.key)."
+    let groups = results.groups(by: \.checked.reason)
+    let texts = groups.prefix(Self.missLimit).map {
+      "For the \($0[0].kind.rawValue) of \(builder.names($0.map(\.subject.name), limit: 3)), \($0[0].checked.reason)."
     }
-    let more = parts.dropFirst(limit).flatMap(\.members).uniqued(on: \.self)
+    let more = groups.dropFirst(Self.missLimit).joined().map(\.subject.name).uniqued(on: \.self)
     let rest = "The estimates also show missed SLOs for \(builder.names(more, limit: 3))."
-    return (texts + (more.isEmpty ? [] : [rest])).joined(separator: " ")
-  }
-
-  private func missedLatency(_ operation: OperationAnalysis, _ numbers: OperationNumbers)
-    -> String?
-  {
-    guard let budget = operation.budget, let latency = numbers.latency,
-      latency.share(withinMilliseconds: budget / .milliseconds(1)) < 0.99
-    else { return nil }
-    let estimate = NumbersSections.time(latency.milliseconds(atQuantile: 0.99))
-    return "p99 latency of \(estimate) (SLO \(ValueText.time(budget)))"
-  }
-
-  private func missedAvailability(_ operation: OperationAnalysis, _ numbers: OperationNumbers)
-    -> String?
-  {
-    guard let target = operation.availabilityTarget, let estimate = numbers.availability,
-      estimate.misses(target)
-    else { return nil }
-    return
-      "availability of \(NumbersSections.percent(estimate.availability)) (SLO \(NumbersSections.percent(target)))"
+    return groups.isEmpty ? nil : (texts + (more.isEmpty ? [] : [rest])).joined(separator: " ")
   }
 
   private var work: String {

@@ -1,3 +1,4 @@
+import SystemModel
 import Algorithms
 import Analysis
 import Consistency
@@ -64,7 +65,24 @@ package struct Handbook {
     }
     if let product = knowledge.product(named: id) { return page(product) }
     if let category = knowledge.categories.first(where: { $0.id == id }) { return page(category) }
-    return referencePage(id)
+    return RequirementKind.allCases.first { $0.riskID == id }.map(page) ?? referencePage(id)
+  }
+
+  private func page(_ kind: RequirementKind) -> String {
+    """
+    # `\(kind.rawValue)` is not shown
+
+    The spec does not show whether it holds, so the design is not approved. The table under Context Assessment names \
+    the key to add, or what dsdesign cannot decide. If you have other evidence, accept the risk:
+
+    ```yaml
+    accepted_risks:
+      - {rule: \(kind.riskID), because: REASON}
+    ```
+
+    Add `subject` to accept it for one operation or item, and `until` for an end date.
+
+    """
   }
 
   private func page(_ rule: FindingRule) -> String {
@@ -75,8 +93,11 @@ package struct Handbook {
     let kinds = rule.searchKinds.map { "- \($0.title) (`\($0.category)`)\n" }.joined()
     let search =
       "The model checker searches for an execution that shows this problem (`dsdesign verify`). It reports these kinds of violation:\n\n\(kinds)"
+    let result = codes(rule.reports.map(\.rawValue)).map {
+      "The result for \($0) is \"not met\", and no more specific rule reports the cause.\n"
+    }
     text +=
-      (rule.isSearched ? search : fenced(rule.when, with: rule.instead))
+      (result ?? (rule.isSearched ? search : fenced(rule.when, with: rule.instead)))
       + "\n## Fix\n\n\(Self.choices(rule.instead))"
     if let except = rule.except { text += "\n## Exceptions\n\n\(HandbookText.readable(except))\n" }
     if let conflict = rule.conflict {

@@ -60,7 +60,7 @@ package struct DesignDiff {
       }
     }
     guarantees =
-      grouped.items
+      GuaranteeChange.ofRequirements(from: old, to: new) + grouped.items
       + StoreChanges.changes(
         old.document["stores"]?.items ?? [], new.document["stores"]?.items ?? [])
     decisions = DecisionChange.changes(
@@ -85,7 +85,8 @@ package struct DesignDiff {
       guard let before = resolved[kind], let after = arrived[kind] else { return false }
       return !finding.isPresumed && before >= after
     }
-    let remainders = Set(replacing.map(\.fingerprint))
+    let remainders = Set(replacing.map(\.fingerprint)).union(
+      Self.explanations(in: new, ofMissesIn: old))
     let fresh = missing.filter { !remainders.contains($0.fingerprint) }
     self.remainders = remainders
     weakening = Set(fresh.filter { !withNewRequirements.contains($0.subject) }.map(\.fingerprint))
@@ -93,6 +94,18 @@ package struct DesignDiff {
     budgets = BudgetChange.changes(old.document, new.document)
     numbers = NumberComparison.changes(
       pairs, old.document["numbers"] ?? .null, new.document["numbers"] ?? .null)
+  }
+
+  /// The findings that explain a requirement that the old design missed for the same reason.
+  private static func explanations(in new: RecordedReport, ofMissesIn old: RecordedReport)
+    -> [String]
+  {
+    func misses(_ report: RecordedReport) -> [(key: [String?], finding: String?)] {
+      (report.document["requirements"]?.items ?? []).filter { $0["result"]?.text == "not-met" }.map
+      { ([$0["path"]?.text, $0["reason"]?.text], $0["finding"]?.text) }
+    }
+    let known = Set(misses(old).map(\.key))
+    return misses(new).filter { known.contains($0.key) }.compactMap(\.finding)
   }
 
   /// Returns the highest severity among confirmed findings, keyed by subject and category.

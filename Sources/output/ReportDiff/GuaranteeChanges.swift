@@ -1,4 +1,5 @@
 import Consistency
+import JSONDocument
 import Reporting
 
 /// A guarantee that differs between two designs.
@@ -41,6 +42,31 @@ struct GuaranteeChange: Hashable {
     self.after = after
     self.direction = direction
     self.note = note
+  }
+}
+
+extension GuaranteeChange {
+  /// The results that differ, for the requirements that both designs state alike. Estimates are
+  /// compared as numbers.
+  static func ofRequirements(from old: RecordedReport, to new: RecordedReport) -> [GuaranteeChange]
+  {
+    func results(_ report: RecordedReport) -> [(key: [String], result: String, isEstimate: Bool)] {
+      (report.document["requirements"]?.items ?? []).map { entry in
+        (
+          ["path", "requirement"].map { entry[$0]?.text ?? "" },
+          entry["result"]?.text?.replacing("-", with: " ") ?? "", entry["basis"]?.text == "estimate"
+        )
+      }
+    }
+    func holds(_ result: String) -> Bool { !["not shown", "not met"].contains(result) }
+    let before = Dictionary(results(old).map { ($0.key, $0.result) }) { first, _ in first }
+    return results(new).compactMap { key, result, isEstimate in
+      guard let was = before[key], was != result, !isEstimate else { return nil }
+      // A result that is only no longer shown fails no run.
+      let direction: Direction? =
+        result == "not met" && holds(was) ? .weaker : !holds(was) && holds(result) ? .stronger : nil
+      return GuaranteeChange(key[0], "result", was, result, direction)
+    }
   }
 }
 

@@ -109,9 +109,6 @@ package struct AnalysisScope {
       !service.value.run.recoversWith.isEmpty
         && service.operations.contains { $0.plan.requirements.onPartition?.value == .continue }
     }
-    let tooComplex = zip(operations, analysis.numbers.operations).filter(\.1.isAvailabilityLeftOut)
-    // Any other verdict names them itself.
-    let undecided = verdict.status == .notReady ? verdict.undecided : []
     let budgets = unique(BudgetsJSON.grouped(analysis.budgets.unchecked).map(\.needs))
     let unmodeled = analysis.verification.unmodeled
     let ignoring = (stores + operations.map(\.subject)).filter {
@@ -121,18 +118,12 @@ package struct AnalysisScope {
         false
       }
     }
-    let unenforced = operations.filter {
-      if case .bool(false)? = $0.subject.record["age_bounded"] { true } else { false }
-    }
     let unfinished = analysis.verification.checks.filter { $0.result == .undecided }
     return [
       clause(unique(unfinished.map(\.subject))) {
         "\(Phrasing.count(unfinished.count, "undecided model check")) of \($0) (`dsdesign verify` lists the limits)"
       },
       clause(verdict.unknownGuarantees) { "the consistency of \($0) (store guarantees unknown)" },
-      clause(tooComplex.map(\.0.subject.name)) {
-        "the availability of \($0) (too many components share failure domains)"
-      },
       clause(waiting.map(\.name)) {
         "whether the failover of \($0) replaces its only listed standby, whose loss otherwise blocks every commit"
       },
@@ -141,9 +132,6 @@ package struct AnalysisScope {
       },
       clause(unplaced.map(\.name)) { "node and zone failures of \($0) (no `replicas`)" },
       clause(ignoring.map(\.name)) { "unrecognized settings of \($0)" },
-      clause(unenforced.map(\.subject.name)) {
-        "the worst-case staleness of \($0) (bound not enforced)"
-      },
       clause(analysis.verification.servicesRepeatingRejections) {
         "that a refusal by \($0) is final for its idempotency key (assumed)"
       },
@@ -151,9 +139,6 @@ package struct AnalysisScope {
         ? nil
         : ViolationSections.markdown(unmodeled.joined(separator: "; "))
           + " (`dsdesign test` can run the real statements)",
-      clause(unique(undecided.map(\.name))) {
-        "\($0) for \(Phrasing.subjects(unique(undecided.map(\.subject)), limit: 2, style: MarkdownText.code)) (the spec \(verdict.missingKeyList.map { "omits \($0)" } ?? "says too little"))"
-      },
       budgets.isEmpty
         ? nil
         : "capacity that depends on \(Phrasing.subjects(budgets, limit: 3, style: MarkdownText.code))",

@@ -67,6 +67,9 @@ package struct FindingSections {
     let texts = premiseText.keyPremises(finding).map { premise in
       "\(MarkdownText.code(premise.path)) \(premiseText.predicate(premise, MarkdownText.code))"
     }
+    if !finding.rule.reports.isEmpty, finding.message.isLiteral {
+      return "the result of the requirement."
+    }
     if finding.rule.isSearched { return "a search of the model derived from the spec." }
     return texts.isEmpty ? "the structure of the spec." : texts.joined(separator: " · ") + "."
   }

@@ -12,7 +12,6 @@ package final class JSONReport: Sendable {
   private let report: Report
   private let analysis: Analysis
   private let numbers: NumbersJSON
-  private let verdicts: RequirementVerdicts
   private let comparison: BaselineJSON?
   private let evidence: EvidenceReport
   private let verification: VerificationReport
@@ -27,7 +26,6 @@ package final class JSONReport: Sendable {
     (self.report, analysis) = (report, report.analysis)
     recommendations = StanceRecommendations(analysis, design: target?.target.analysis ?? analysis)
     numbers = NumbersJSON(analysis: analysis)
-    verdicts = RequirementVerdicts(analysis)
     evidence = report.evidence
     verification = report.verification
     self.comparison = comparison
@@ -65,6 +63,10 @@ package final class JSONReport: Sendable {
     let (toldWith, stepNumbers) = (summary.groupedWith, summary.stepNumbers)
     if let scan { add("scan", scan) }
     add("system", system)
+    if report.hasSpec {
+      add("verdict", verdict)
+      addAll("requirements", RequirementTable(report).rows) { RequirementTable.json($0) }
+    }
     add("counts", counts)
     let steps = Background { self.analysis.steps }
     open.take()
@@ -189,8 +191,8 @@ package final class JSONReport: Sendable {
     object["cap"] = .string(cap(needs))
     object["pacelc"] = .string(pacelc(operation))
     var statuses: JSONObject = [:]
-    for verdict in verdicts[index] {
-      statuses[verdict.kind.rawValue] = .string(verdict.status.rawValue)
+    for (kind, result) in analysis.requirements[path: operation.subject.path].byKind {
+      statuses[kind.rawValue] = .string(result.projection.rawValue)
     }
     object["verdicts"] = .object(statuses)
     object["recommended"] = recommendations[index]?.json
@@ -205,6 +207,18 @@ package final class JSONReport: Sendable {
     object["location"] = location(
       SourceLocation(file: analysis.facts.file, span: operation.subject.span))
     return .object(object)
+  }
+
+  private var verdict: JSONValue {
+    guard !report.isProposal else {
+      let status = report.target?.verdict?.status ?? .fallsShort
+      return ["status": .string(status.rawValue), "approved": .bool(status == .complete)]
+    }
+    let verdict = report.verdict
+    return [
+      "status": .string(verdict.headline.replacing(" ", with: "-")),
+      "approved": .bool(verdict.isClear),
+    ]
   }
 
   private func cap(_ needs: Needs) -> String {

@@ -43,18 +43,13 @@ package struct NextSteps {
     let could =
       analysis.steps.isEmpty ? "" : " The steps in the plan above are improvements that can wait."
     let checklist = "Go through the failure checklist before the next topology change."
-    let missing = NumbersSections(analysis: analysis).operationsMissingSLOs
+
     let telling = analysis.keyQuestionCount
     let urgency =
       telling == 0
       ? "No urgent problems."
       : "No urgent problems in the design as specified. Start with the first \(telling == 1 ? "question below: its answer" : "\(telling) questions below: their answers") could reveal one."
-    guard !missing.isEmpty else { return ["\(urgency)\(could) \(checklist)"] }
-    let subjects = Phrasing.subjects(missing, limit: 3, style: name)
-    return [
-      "\(subjects) \(missing.count == 1 ? "is estimated to miss its" : "are estimated to miss their") SLOs. Move the most costly work off the request path, or relax the SLO.",
-      "No other urgent problems.\(could) \(checklist)",
-    ]
+    return ["\(urgency)\(could) \(checklist)"]
   }
 
   /// Returns the first steps to take, skipping any step whose findings an earlier step already

@@ -194,19 +194,28 @@ package struct Report: Sendable {
       + (missed == 0 ? "" : " Its blueprints miss \(Phrasing.count(missed, "need")).")
   }
 
-  /// What the blueprints of an existing system miss. A proposal has these in its table of needs.
+  /// What the blueprints of an existing system answer. A proposal has these in its table of needs.
+  var blueprintNeeds: [ProposalVerdict.Row] {
+    analysis.description.uses.isEmpty || target?.isProposal != false
+      ? [] : target?.blueprintNeeds ?? []
+  }
+
   package var blueprintMisses: [String] {
-    guard !analysis.description.uses.entries.isEmpty, let target, !target.isProposal else {
-      return []
-    }
-    return target.missedUseNeeds.map {
+    blueprintNeeds.filter { $0.answer.status == .missed && $0.need.subject != nil }.map {
       "**It misses** \(MarkdownText.code($0.need.key)) for \(MarkdownText.code($0.need.path[1])). \($0.answer.how)"
     }
   }
 
   package var verdict: Verdict {
-    let verdict = lazyVerdict.value
-    return verdict.isClear && !blueprintMisses.isEmpty ? verdict.missingNeed : verdict
+    let needs = blueprintNeeds
+    func claims(_ status: Answer.Status) -> [Verdict.Claim] {
+      needs.filter { $0.answer.status == status }.map {
+        .init(name: $0.need.key, subject: $0.need.subject ?? "")
+      }
+    }
+    return needs.isEmpty
+      ? lazyVerdict.value
+      : Verdict(analysis, notMet: claims(.missed), notShown: claims(.notDesigned))
   }
 
   /// The findings that are not accepted risks.

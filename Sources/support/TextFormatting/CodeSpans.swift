@@ -38,3 +38,13 @@ package enum CodeSpans {
 
   private static let (backtick, space) = (UInt8(ascii: "`"), UInt8(ascii: " "))
 }
+
+/// A name as a code span on one line.
+package func code(_ name: String) -> String { CodeSpans.enclosing(VisibleText.line(name)) }
+
+/// Names as code spans, or `nil` if there are none. A long list is truncated.
+package func codes(_ names: [String]) -> String? {
+  let shown =
+    names.count > 6 ? names.prefix(5).map(code) + ["\(names.count - 5) more"] : names.map(code)
+  return names.isEmpty ? nil : English.list(shown)
+}

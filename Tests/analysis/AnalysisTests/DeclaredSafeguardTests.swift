@@ -27,7 +27,8 @@ import Testing
       data: {handle: {store: db, invariants: [unique]}}
       operations: {claim: {writes: handle, requirements: {consistency: \(model)}}}
       """, with: ProjectKnowledge.base)
-    let verdict = try #require(analysis.operations[0].verdicts.first { $0.kind == .consistency })
-    #expect(verdict.hasGap && verdict.isStated == isStated)
+    let verdict = try #require(
+      analysis.operations[0].results.first { $0.kind == .consistency && $0.hasGap })
+    #expect(verdict.isStated == isStated)
   }
 }

@@ -465,8 +465,7 @@ extension Pair {
       "cache invalidation", cache,
       "invalidation: before-ack", "invalidation: ttl",
       "+ cache-outlives-staleness hot",
-      "~ caching hot: invalidate-before-ack (kept) -> expiry",
-      "~ consistency-model view: bounded-staleness (kept) -> bounded-staleness"),
+      "~ caching hot: invalidate-before-ack (kept) -> expiry"),
     Pair(
       "coalesced cache misses", cache,
       "coalesces_misses: true", "coalesces_misses: false",

@@ -1,3 +1,4 @@
+import SystemModel
 import Knowledge
 import Testing
 
@@ -19,8 +20,10 @@ import Testing
       """, with: ProjectKnowledge.base)
   }
 
-  private func status(_ kind: RequirementKind, _ analysis: Analysis) -> RequirementVerdict.Status? {
-    RequirementVerdicts(analysis)[0].first { $0.kind == kind }?.status
+  private func status(_ kind: RequirementKind, _ analysis: Analysis) -> RequirementResult
+    .Projection?
+  {
+    analysis.requirements[analysis.graph.operations[0]].first { $0.kind == kind }?.projection
   }
 
   @Test(
@@ -38,11 +41,12 @@ import Testing
   }
 
   @Test(arguments: [
-    (", replicas: [p/a, q/a, r/a]", RequirementVerdict.Status.met), (", replicas: [p/a]", .notMet),
+    (", replicas: [p/a, q/a, r/a]", RequirementResult.Projection.met),
+    (", replicas: [p/a]", .notMet),
     ("", .unknown),
   ])
   func `fault tolerance is met only if the failure outcomes are known`(
-    places: String, expected: RequirementVerdict.Status
+    places: String, expected: RequirementResult.Projection
   ) throws {
     let found = try analysis("product: etcd\(places)", "writes: x, requirements: {survive: zone}")
     #expect(status(.survive, found) == expected)

@@ -92,7 +92,7 @@ struct VerdictTests {
   @Test func `a rare backup threatens the RPO, and not the RTO`() throws {
     let analysis = try analysis(
       """
-      stores: {db: {product: rds-postgres, replicas: [e/a, e/b], failover: automatic, backups: daily}}
+      stores: {db: {product: rds-postgres, replicas: [e/a], backups: {every: 1d, point_in_time: false, restore_takes: 9m}}}
       data: {item: {store: db}}
       operations: {put: {writes: [item], requirements: {data_loss: 5m, recovery_time: 30m}}}
       """)
@@ -110,7 +110,7 @@ struct VerdictTests {
           operations: {get: {service: api, reads: [item], requirements: {survive: zone}}}
           """))
     }
-    #expect(try verdict(service: "").missingKeys == ["services.api.runs_in"])
+    #expect(try verdict(service: "").undecided.map(\.name) == ["survive"])
     #expect(try verdict(service: ", runs_in: [e/a, e/b]").undecided.isEmpty)
   }
 

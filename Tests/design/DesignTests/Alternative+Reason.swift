@@ -62,8 +62,8 @@ extension Alternative {
       return (full.facts.graph.store(subject)?.loadFactor?.factor ?? 0) * spec.growth > 1
     default:
       guard let index = spec.operations.position(of: subject) else { return false }
-      return RequirementVerdicts(full)[index].contains {
-        $0.kind.rawValue == requirement && [.notMet, .atRisk].contains($0.status)
+      return full.requirements[full.facts.graph.operations[index]].contains {
+        $0.kind.rawValue == requirement && [.notMet, .atRisk].contains($0.projection)
       }
     }
   }

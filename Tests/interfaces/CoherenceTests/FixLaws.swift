@@ -43,18 +43,10 @@ struct FixLaws {
 
   @Test func `a patch keeps every stated requirement and constraint`() throws {
     func misses(_ sample: Sample) -> Set<String> {
-      let (analysis, verdicts) = (
-        sample.result.analysis, RequirementVerdicts(sample.result.analysis)
-      )
-      let unmet = analysis.operations.indices.flatMap { index in
-        let name = analysis.operations[index].subject.name
-        let stated = [sample.spec, sample.spec[at: "operations"][at: name]].map {
-          $0[at: "requirements"]
+      let unmet = sample.result.analysis.requirements.stated.flatMap(\.results)
+        .filter { $0.conclusion.status == .notMet }.map {
+          "\($0.kind.rawValue) of \($0.subject.name)"
         }
-        return verdicts[index].filter { verdict in
-          verdict.status == .notMet && stated.contains { $0[at: verdict.kind.rawValue].exists }
-        }.map { "\($0.kind.rawValue) of \(name)" }
-      }
       let broken = sample.claims.filter { $0.category == "constraint-violated" }.map(\.description)
       return Set(unmet + broken)
     }

@@ -197,7 +197,7 @@ import Testing
     #expect(try !proposal(Self.jobs).contains("`deadline: 5m`"))
     let overloaded = try proposal(
       Self.jobs.replacing("rate: 5/s", with: "rate: 60/s, per_day: 1000"))
-    #expect(overloaded.contains("| `deadline: 5m` for `jobs` | **Missed** |"))
+    #expect(overloaded.contains("| `deadline: 5m` for `jobs` | **not met** |"))
   }
 
   @Test func `another relational store gets the text, and any other an outline`() throws {
@@ -223,9 +223,9 @@ import Testing
     let saga = try String(
       contentsOf: Self.folder.appending(path: "saga/examples/onboarding.yaml"), encoding: .utf8)
     let report = try proposal(saga + "operations: {tenants.run: {requirements: {deadline: 45m}}}")
-    #expect(report.contains("| `deadline: 45m` for `tenants.run` | Not designed |"))
+    #expect(report.contains("| `deadline: 45m` for `tenants.run` | not shown |"))
     let opening = report.components(separatedBy: "\n## ")[0]
-    #expect(opening.contains("**Not designed:** `deadline: 45m` for `tenants.run`."))
+    #expect(opening.contains("**Not shown:** `deadline: 45m` for `tenants.run`."))
   }
 
   @Test func `all data of a use stays in the tenant's home`() throws {

@@ -16,7 +16,10 @@ import Testing
     let root = try JSONSerialization.jsonObject(with: Data(outcome.output.utf8)) as? [String: Any]
     let baseline = try #require(root?["baseline"] as? [String: Any], "\(outcome.errors)")
     #expect((baseline["known"] as? [String])?.isEmpty == false)
-    #expect(baseline["gone"] as? [String] == [] && baseline["new"] as? [String] == [])
+    #expect(baseline["gone"] as? [String] == [])
+    // That release approved a saga as all-or-nothing.
+    let corrected = commit == "9d5fcc58" ? ["atomicity-not-met@operations.return-goods"] : []
+    #expect(baseline["new"] as? [String] == corrected)
   }
 
   @Test func `a saved blueprint replaces the built-in one`() throws {

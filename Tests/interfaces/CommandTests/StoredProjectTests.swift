@@ -5,15 +5,18 @@ import Testing
 @Suite struct StoredProjectTests {
   private static let project = Tool.root.appending(path: "Tests/Fixtures/stored/project")
 
-  private func json(_ arguments: String...) throws -> [String: Any] {
+  private func json(_ arguments: String..., newFindings: Int = 0) throws -> [String: Any] {
     let outcome = try Tool.run(arguments + ["--format", "json"], in: Self.project)
-    #expect(outcome.code == 0 && !outcome.errors.contains("warning"), "\(outcome.errors)")
+    #expect(
+      outcome.code == min(newFindings, 1)
+        && outcome.errors.ranges(of: "warning:").count == newFindings, "\(outcome.errors)")
     return try #require(
       JSONSerialization.jsonObject(with: Data(outcome.output.utf8)) as? [String: Any])
   }
 
   @Test func `the configuration applies, and every finding of the baseline is recognized`() throws {
-    let report = try json("analyze")
+    // That release approved a saga as all-or-nothing.
+    let report = try json("analyze", newFindings: 1)
     let baseline = try #require(report["baseline"] as? [String: Any])
     // Two of the 18 findings are about one lock.
     #expect((baseline["known"] as? [String])?.count == 17)

@@ -34,7 +34,8 @@ struct HarmfulFixTests {
           replicas: [east/a, {place: east/b, role: standby}, {place: west/a, role: learner}, {place: north/a, role: learner}]
           failover: {mode: automatic, region_mode: manual}
       data: {plan: {store: db, class: configuration}}
-      operations: {edit: {from: east, writes: {plan: {update: overwrite}}}}
+      services: {app: {runs_in: [east/a]}}
+      operations: {edit: {service: app, from: east, writes: {plan: {update: overwrite}}}}
       """)
     #expect(patches(result).contains("stores.db.product: postgresql") != isManagedOnly)
     #expect(try result.report().contains("would break `managed_only`") == isManagedOnly)

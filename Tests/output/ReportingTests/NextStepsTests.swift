@@ -45,7 +45,7 @@ import Testing
   }
 
   @Test(arguments: [("399ms", true), ("100ms", false)])
-  func `a missed SLO is reported even if no rule fires`(
+  func `a missed SLO has a step, however narrow the miss`(
     callee: String, isMissed: Bool
   ) throws {
     let next = try Self.next(
@@ -62,7 +62,7 @@ import Testing
             {service: shop, calls: [bank], from: [r], timeout: 3s, requirements: {latency: {p99: 400ms}}}
         """)
     )
-    #expect(next.contains { $0.hasPrefix("`look` is estimated to miss its") } == isMissed)
+    #expect(next.contains { $0.hasPrefix("First: ") } == isMissed)
   }
 
   @Test func `a step shows only the first sentence of a fix`() {

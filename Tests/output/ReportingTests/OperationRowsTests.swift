@@ -26,18 +26,18 @@ import Testing
   @Test func `a publish-only operation is judged by the durability of its events`() throws {
     let row = try Self.row("{\(Self.publishes), requirements: {data_loss: none}}")
     #expect(row.gets == "–")
-    #expect(row.verdict == "events are durable except on power loss")
+    #expect(row.verdict == "met: `data_loss`")
   }
 
   @Test func `a broker that drops events is named`() throws {
     let row = try Self.row("{\(Self.publishes), requirements: {data_loss: none}}", acks: "1")
-    #expect(row.verdict == "**critical** risk in `log`")
+    #expect(row.verdict == "**not met**: `data_loss`; **critical** risk in `log`")
   }
 
   @Test func `an operation without requirements is shown as having none`() throws {
     let row = try Self.row("{\(Self.publishes)}")
     #expect(row.gets == "–")
-    #expect(row.verdict == "no consistency requirement stated")
+    #expect(row.verdict == "no requirement stated")
   }
 
   @Test func `a staleness requirement is listed and is met only by an enforced bound`() throws {
@@ -53,7 +53,7 @@ import Testing
     let row = try #require(OperationRows(analysis: report.analysis).rows.first)
     #expect(row.needs == "staleness ≤ 30 s")
     #expect(row.because.contains("`staleness: 30s`, line 6"))
-    #expect(row.verdict == "staleness bound not enforced")
+    #expect(row.verdict == "met if: `staleness`")
   }
 
   @Test func `an AP operation that is unavailable in a partition is not shown as met`() throws {
@@ -80,7 +80,7 @@ import Testing
       """)
     let row = try #require(OperationRows(analysis: report.analysis).rows.first)
     #expect(row.gets == "unknown")
-    #expect(row.verdict == "unknown")
+    #expect(row.verdict == "not shown: `data_loss`")
   }
 
   @Test func `identical operations share a row`() throws {

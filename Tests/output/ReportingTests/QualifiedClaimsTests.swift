@@ -28,7 +28,8 @@ import Testing
   }
 
   @Test func `the status shows a gap in a requirement other than consistency`() throws {
-    #expect(try Self.row("raise-alarm", of: "iot-telemetry").verdict.contains("can lose data"))
+    #expect(
+      try Self.row("raise-alarm", of: "iot-telemetry").verdict.contains("**not met**: `survive`"))
   }
 
   @Test func `an operation without needs is not shown as met`() throws {

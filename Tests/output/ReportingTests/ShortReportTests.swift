@@ -62,7 +62,11 @@ struct ShortReportTests {
     let evidence = EvidencePlanner(plain.recommendations, depth: .quick).report(for: plain.analysis)
     let text = try Sample.short(
       Report(plain.analysis, evidence: evidence))
-    let prose = text.split(separator: "```").enumerated().filter { $0.offset.isMultiple(of: 2) }
+    let table = try #require(RequirementTable(plain).markdown(isFull: false))
+    #expect(text.contains(table) && table.split(separator: "\n").count <= 15)
+    let prose = text.replacing(table, with: "").split(separator: "```").enumerated().filter {
+      $0.offset.isMultiple(of: 2)
+    }
     let words = prose.flatMap { $0.element.split(whereSeparator: \.isWhitespace) }
     #expect(words.count { $0.contains { $0.isLetter || $0.isNumber } } <= 2000)
     #expect(text.contains("**What synchronous replication costs.**"))

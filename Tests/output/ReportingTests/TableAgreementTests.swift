@@ -117,7 +117,7 @@ struct TableAgreementTests {
       #expect(outcome.causeSuffix == (reconnects ? "" : " until restarted"))
     }
     let status = try row("add", in: analysis).verdict
-    #expect(status.contains("RTO missed") == !reconnects)
+    #expect(status.contains(/not met[^;]*`recovery_time`/) == !reconnects)
     #expect(status.contains("risk in `cart`") == !reconnects)
     #expect(!reports("stopped-by-a-loss-to-be-survived", analysis), "more nodes would not help")
   }

@@ -100,6 +100,7 @@ struct FactBuilder: @unchecked Sendable {
     fillStores()
     let products = ProductStage(knowledge: knowledge, base: base, graph: graph)
     products.run(overrides: overrides)
+    CopyAges.resolve(graph)
     fillRest()
     return (system, products)
   }

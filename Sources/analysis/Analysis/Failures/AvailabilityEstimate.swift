@@ -248,17 +248,21 @@ struct AvailabilityModel {
   private func serve(_ index: Int, _ elements: inout Elements) -> [AvailabilityStructure] {
     guard case .service(let shape) = shapes[route.components[index]] else { return [] }
     let name = names[index]
-    if shape.isExternal || shape.places.isEmpty {
-      if let stated = shape.availability {
-        return [
-          element(name, &elements) {
-            Element(name: name, kind: .service, unavailability: 1 - stated, isStated: true)
-          }
-        ]
+    let endpoints = Double(min(route.endpoints[index] ?? 1, shape.destinations))
+    // A stated availability includes the failures of the service's instances.
+    if let stated = shape.availability {
+      let all = endpoints > 1 ? Elementary.pow(stated, endpoints) : stated
+      let own = element(name, &elements) {
+        Element(name: name, kind: .service, unavailability: 1 - all, isStated: true)
       }
-      guard shape.isExternal else { return [] }
+      return [own]
+        + (shape.isExternal || shape.places.isEmpty
+          ? [] : [.any(unique(shape.places).map { node(nil, $0, &elements) })])
+    }
+    if shape.isExternal {
       return [assumedElement(name, .service, .externalAvailability, &elements)]
     }
+    if shape.places.isEmpty { return [] }
     var counts: [Place: Int] = [:]
     let nodes = shape.instances.compactMap { place -> AvailabilityStructure? in
       let number = counts[place, default: 0] + 1
@@ -266,7 +270,13 @@ struct AvailabilityModel {
       // More than three instances in one location have no noticeable effect on the result.
       return number > 3 ? nil : node(numbered("\(name) at \(place)", number), place, &elements)
     }
-    return [.any(nodes)]
+    let manual = shape.isFailedOverByHand && nodes.count > 1 ? assumed[.manualFailover] : nil
+    let lease = index == route.service ? route.leaseSeconds : nil
+    guard let seconds = [shape.failoverSeconds, manual, lease].compactMap(\.self).max() else {
+      return [.any(nodes)]
+    }
+    if manual != nil { elements.keys.insert(.manualFailover) }
+    return [.any(nodes), failover(index, taking: seconds, &elements)]
   }
 
   private func numbered(_ name: String, _ number: Int) -> String {
@@ -417,7 +427,6 @@ struct AvailabilityModel {
   private func failover(
     _ index: Int, _ shape: StoreShape, _ key: AssumedValues.Key, _ elements: inout Elements
   ) -> AvailabilityStructure {
-    elements.keys.insert(.nodeFailures)
     let elected = key == .manualFailover ? nil : shape.electionSeconds
     let silence = shape.failoverSeconds.map {
       key == .consensusFailover ? $0 : $0 + assumed[.takeover]
@@ -428,9 +437,15 @@ struct AvailabilityModel {
     if elected != nil, key == .consensusFailover, shape.isFlushedEachWrite, shape.flushTime == nil {
       elements.keys.insert(.flush)
     }
+    return failover(index, taking: stated ?? assumed[key], &elements)
+  }
+
+  private func failover(_ index: Int, taking seconds: Double, _ elements: inout Elements)
+    -> AvailabilityStructure
+  {
+    elements.keys.insert(.nodeFailures)
     let name = "failover of \(names[index])"
     let perYear = 365.25 * 86_400 / max(1, assumed[.nodeFailures])
-    let seconds = stated ?? assumed[key]
     return element(name, &elements) {
       Element(
         name: name, kind: .failover,

@@ -52,6 +52,8 @@ final class SurvivalModel {
     /// The components in which individual nodes fail. The outcomes of all other components are read
     /// from the cached baseline.
     let changed: [Int]
+    /// The zones and regions that are down.
+    let lostDomains: [Place]
     let baseline: OutcomeBaseline?
 
     init(
@@ -64,6 +66,7 @@ final class SurvivalModel {
       cuts = events.compactMap(\.cut)
       regions = events.flatMap { $0.places.map(\.region) } + [island].compactMap(\.self)
       changed = events.compactMap(\.component)
+      lostDomains = events.filter { $0.component == nil && $0.cut == nil }.flatMap(\.places)
       self.baseline = baseline
     }
 
@@ -221,7 +224,10 @@ final class SurvivalModel {
   var groupingThreshold = 12
 
   func alike() -> FailureDomainClasses {
-    FailureDomainClasses(self, isFolding: max(places.count, regions.count) >= groupingThreshold)
+    // The location of a detector sets a domain apart.
+    let hasDetectors = stores.contains { $0?.shape.detectors.isEmpty == false }
+    return FailureDomainClasses(
+      self, isFolding: !hasDetectors && max(places.count, regions.count) >= groupingThreshold)
   }
 
   /// Whether failures in different components can combine to cause an outage by disabling the
@@ -425,7 +431,9 @@ final class SurvivalModel {
       let isUp = entrance.members.isEmpty || entrance.members.contains { !world.down[$0] }
       guard isUp || takeover != nil && hasSurvivingNode(entrance.region, world) else { continue }
       var found = known[index] ?? dependencyOutcome(entrance.region, client, world)
-      if let seconds = takeover, entrance.members.contains(where: { world.down[$0] }) {
+      if let seconds = [takeover, route.leaseSeconds].compactMap(\.self).max(),
+        entrance.members.contains(where: { world.down[$0] })
+      {
         found.worsen(by: FailureOutcome(state: .pauses, pauseSeconds: seconds))
       }
       known[index] = found
@@ -495,6 +503,9 @@ final class SurvivalModel {
       return healthChecks(of: index, region) { serve(index, $0, world) }
     }
     func timed(_ outcome: StoreOutcome) -> FailureOutcome {
+      if outcome.replacesLeader, !store.shape.hasDetectors(without: world.lostDomains) {
+        return FailureOutcome(state: .refuses)
+      }
       guard outcome.replacesLeader, route.staleConnections.contains(index) else {
         return FailureOutcome(outcome, of: store.shape, assumed: assumed)
       }
@@ -557,7 +568,11 @@ final class SurvivalModel {
       (shape.isExternal || !world.down[starts[index] + node])
         && (region.map { world.reaches($0, place.region) } ?? true)
     }
-    return isUp ? .unaffected : FailureOutcome(state: .refuses)
+    guard isUp else { return FailureOutcome(state: .refuses) }
+    guard !shape.isExternal, let seconds = shape.failoverSeconds,
+      shape.instances.indices.contains(where: { world.down[starts[index] + $0] })
+    else { return .unaffected }
+    return FailureOutcome(state: .pauses, pauseSeconds: seconds + assumed[.takeover])
   }
 
   private func store(_ index: Int, _ world: FailureState) -> StoreUnderFailure? {

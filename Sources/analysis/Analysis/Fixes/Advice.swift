@@ -1,3 +1,4 @@
+import SystemModel
 import Knowledge
 
 /// A remedy or a way out of a conflict, bound to a finding's subject and to the component at fault.

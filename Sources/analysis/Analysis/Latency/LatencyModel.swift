@@ -213,13 +213,22 @@ final class LatencyModel: Sendable {
         !onlyStated || shape.latency != nil
       else { return nil }
       let site = parts.nearest(shape.places, to: place) ?? place
-      let handled = (route.handlers[index] ?? []).compactMap { work($0, at: site, .init()) }
+      let handled = (route.handlers[index] ?? []).compactMap { handler in
+        work(handler, at: site, .init()).map { inSequence($0, count: handler.repeats) }
+      }
+      let trips = inSequence(parts.call(shape, from: place), count: stage.repeats[index] ?? 1)
       let answer = repeated(
-        parts.table.sum([parts.call(shape, from: place)] + handled), index, stage)
+        parts.table.sum([trips] + handled), index, stage)
       guard let timeout = route.fallbackAfterMilliseconds else { return answer }
       let end = parts.table.part(.constant(milliseconds: timeout))
       return parts.table.waiting(for: 1, of: [answer, end])
     }
+  }
+
+  private func inSequence(_ part: LatencyTerm, count: Int) -> LatencyTerm {
+    guard count > 1 else { return part }
+    let half = inSequence(part, count: count / 2)
+    return parts.table.sum([half, half] + (count.isMultiple(of: 2) ? [] : [part]))
   }
 
   /// Applies the stage's fan-out and cache misses to the latency of one request to a component.

@@ -103,7 +103,8 @@ public struct AssumedValues: Sendable {
     self.values = values
     let entries: [(String, WritableKeyPath<Graph.Defaults, Double>)] = [
       ("cache-hit-ratio", \.hitRatio), ("node-bandwidth", \.nodeBandwidth),
-      ("reference-outage", \.outage),
+      ("reference-outage", \.outage), ("query-time", \.queryTime), ("message-time", \.messageTime),
+      ("log-archive-interval", \.archiveInterval),
     ]
     for (key, field) in entries {
       if let value = knowledge.defaults[key].flatMap({ Self.number($0.text) }) {

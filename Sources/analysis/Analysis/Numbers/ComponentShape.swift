@@ -16,6 +16,9 @@ struct ServiceShape: Hashable, Sendable {
   var failoverSeconds: Double?
   /// The time until clients are routed away from a lost region, if specified.
   var reroutingSeconds: Double?
+  var isFailedOverByHand: Bool
+  /// The number of endpoints that fail independently.
+  var destinations: Int
   var isExternal: Bool
   var latency: DelayModel?
   var availability: Double?
@@ -29,9 +32,9 @@ struct ServiceShape: Hashable, Sendable {
     instances = places.isEmpty ? [] : (0..<count).map { places[$0 % places.count] }
     survivesLossOf = service.value.run.capacity?.survivesLossOf?.value
     headroom = service.value.run.capacity?.headroom?.value.fraction
-    failoverSeconds =
-      service.value.failover?.mode?.value == .automatic
-      ? service.failoverTimeout?.inSeconds : nil
+    failoverSeconds = service.takeover.isEmpty ? nil : service.takeover.seconds
+    isFailedOverByHand = service.value.failover?.mode?.value == .manual
+    destinations = service.value.destinations?.value.count.value ?? 1
     let check = service.value.run.healthCheck?.value
     let detection = check?.interval.map { $0.value.inSeconds * Double(check?.missed?.value ?? 1) }
     reroutingSeconds = failoverSeconds ?? (check?.seenFrom?.value == .clients ? detection : nil)

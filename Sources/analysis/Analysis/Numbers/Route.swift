@@ -16,6 +16,8 @@ struct Route: Hashable, Sendable {
     var isListed = false
     /// The number of parallel requests to each component that gets more than one.
     var fanOut: [Int: Int] = [:]
+    /// The number of requests in sequence to each service that gets more than one.
+    var repeats: [Int: Int] = [:]
     /// The fraction of requests that reach each component behind a cache.
     var misses: [Int: Double] = [:]
   }
@@ -47,6 +49,12 @@ struct Route: Hashable, Sendable {
   /// The entries of `locks` that each run waits for, and whether that takes a commit.
   var acquired: [Int] = []
   var commitsLock = false
+  /// The lease that the successor of a failed leader waits for.
+  var leaseSeconds: Double?
+  /// How often its caller runs it in sequence.
+  var repeats = 1
+  /// The most independent endpoints of each component that one request needs.
+  var endpoints: [Int: Int] = [:]
   /// The brokers whose messages trigger the operation.
   var consumes: [Int] = []
   /// The stores and services that the operation can work without.
@@ -121,6 +129,10 @@ struct Route: Hashable, Sendable {
       probe.component = local(probe.component)
       probe.isDelegated = true
       if !probes.contains(probe) { probes.append(probe) }
+    }
+    for index in asked {
+      guard let count = handler.endpoints[index], case let own = local(index) else { continue }
+      endpoints[own] = max(endpoints[own] ?? 1, count)
     }
     if handler.omitsComponents { omitsComponents = true }
   }

@@ -100,7 +100,14 @@ struct ShapeTable: Sendable {
     var (route, nodes) = ownRoute(operation)
     for index in route.calls {
       guard let service = nodes[index] as? ServiceNode else { continue }
-      let (handlers, isComplete) = chain.follow(operation, to: service) { self.route($0, &$1) }
+      let (handlers, isComplete) = chain.follow(operation, to: service) { handler, chain in
+        var (route, nodes) = self.route(handler, &chain)
+        let calls = operation.plan.calls.filter { $0.service === service }
+        if calls.count == 1, calls[0].fanOut.value == nil {
+          route.repeats = calls[0].count(of: handler)
+        }
+        return (route, nodes)
+      }
       // A specified latency already covers the service's entire response time.
       if service.value.latency == nil {
         if !handlers.isEmpty { route.handlers[index] = handlers.map { $0.0 } }
@@ -169,6 +176,12 @@ struct ShapeTable: Sendable {
     route.locks = operation.neededLockStore.map { [local($0)] } ?? []
     route.acquired = operation.acquiredLockStore.map { [local($0)] } ?? []
     route.commitsLock = !route.acquired.isEmpty && operation.commitsLock
+    if plan.lock.value?.value.purpose?.value == .leaderElection {
+      route.leaseSeconds = operation.leaseWait?.time.value.inSeconds
+    }
+    for call in plan.calls where call.service.value.destinations != nil {
+      route.endpoints[local(call.service)] = call.fanOut.value
+    }
     route.consumes = unique(operation.consumes.compactMap(\.store)).map(local)
     route.optional = nodes.indices.filter { !isNeeded(nodes[$0]) }
     let asked = nodes
@@ -222,12 +235,18 @@ struct ShapeTable: Sendable {
 
 extension OperationNode {
 
-  /// The total time for all attempts of a call before the fallback is used; `nil` if it is
+  /// The total time for all attempts of a call before the operation goes on without it; `nil` if it is
   /// unbounded.
-  fileprivate var fallbackAfterMilliseconds: Double? {
-    guard value.fallback?.value.isPresent == true, let timeout = value.timeout?.value else {
-      return nil
-    }
+  var fallbackAfterMilliseconds: Double? {
+    let limits = [
+      value.fallback?.value.isPresent == true ? value.timeout?.value : nil,
+      value.callTimeout.flatMap {
+        !calls.isEmpty
+          && calls.allSatisfy { (optionalComponents + ignoredComponents).contains(identical: $0) }
+          ? $0.value.duration : nil
+      },
+    ]
+    guard let timeout = limits.compactMap(\.self).min(), timeout < .endless else { return nil }
     guard let retries = value.retries else { return timeout.inMilliseconds }
     guard let attempts = retries.attempts?.value.count, Double(attempts) < RetryNumbers.endless
     else { return nil }
@@ -237,7 +256,7 @@ extension OperationNode {
 
 extension OperationPlan.ItemAccess {
   /// Whether the access does far more work than the single-row access that the estimates assume.
-  fileprivate var isBulky: Bool {
+  var isBulky: Bool {
     query.value?.isSearch == true || rows.value.map { $0 > 100 } ?? (query.value == .aggregate)
   }
 }
@@ -263,6 +282,12 @@ extension Route.Stage {
       misses[index(call.service)] =
         call.hitRatio.map { 1 - $0.value.fraction } ?? missRatio(call.cache)
       fanOut[index(call.service)] = call.fanOut.stated?.value
+      let count = call.handlers.invoked.reduce(0) { $0 + min($1.count.value, 1_000_000) }
+      if count > 1, call.fanOut.value == nil,
+        operation.plan.calls.count(where: { $0.service === call.service }) == 1
+      {
+        repeats[index(call.service)] = count
+      }
     }
     misses = misses.filter { $0.value < 1 }
   }

@@ -138,6 +138,12 @@ public struct OperationNumbers: Sendable {
   public var losses: [(loss: FailureCase, outcome: FailureOutcome)] {
     numbers.survival.single.map { (named($0.loss), named($0.outcome)) }
   }
+  func losses(of kinds: [FailureCase.Kind]) -> [(loss: FailureCase, outcome: FailureOutcome)] {
+    numbers.survival.single.filter { kinds.contains($0.loss.kind) }.map {
+      (named($0.loss), $0.outcome)
+    }
+  }
+
   /// The outcome when each region is partitioned from all the others.
   public var cutOff: [(region: String, outcome: FailureOutcome)] { numbers.survival.cutOff }
   /// Whether the route has so many regions that only the link failures declared in the spec were

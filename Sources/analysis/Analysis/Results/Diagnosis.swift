@@ -1,3 +1,4 @@
+import SystemModel
 import Knowledge
 import SystemGraph
 

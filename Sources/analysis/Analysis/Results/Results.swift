@@ -1,3 +1,4 @@
+import SystemModel
 import Consistency
 import Diagnostics
 import Expressions

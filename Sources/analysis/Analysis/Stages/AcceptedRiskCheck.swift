@@ -9,13 +9,19 @@ public enum AcceptedRiskCheck {
   public static func diagnostics(_ analysis: Analysis) -> [Diagnostic] {
     let risks = analysis.description.acceptedRisks.items
     guard !risks.isEmpty else { return [] }
-    let rules = Set(analysis.knowledge.findings.flatMap { [$0.id] + $0.formerly })
+    let rules = Set(
+      analysis.knowledge.findings.flatMap { [$0.id] + $0.formerly }
+        + RequirementKind.allCases.map(\.riskID))
     let subjects = Set(SubjectKind.allCases.flatMap { analysis.facts.all($0).map(\.name) })
     var found: [String: Set<String>] = [:]
     for finding in analysis.findings + analysis.suppressed {
       for id in [finding.rule.id] + finding.rule.formerly {
         found[id, default: []].formUnion(finding.subjects.map(\.name))
       }
+    }
+    for result in analysis.requirements.all
+    where result.isStated && result.conclusion.status == .notShown {
+      found[result.kind.riskID, default: []].formUnion(result.names)
     }
     return risks.compactMap { risk in
       func at(_ span: SourceSpan) -> SourceLocation {

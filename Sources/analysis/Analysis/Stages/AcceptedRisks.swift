@@ -17,9 +17,19 @@ struct AcceptedRisks {
   let today: String?
 
   func acceptance(_ rule: FindingRule, subject: String) -> AcceptedRisk? {
+    entries.isEmpty ? nil : acceptance(of: [rule.id] + rule.formerly, subject: subject)
+  }
+
+  /// The entry that accepts that a result is not shown, for its operation or for the item that states it.
+  func acceptance(of result: RequirementResult) -> AcceptedRisk? {
+    guard !entries.isEmpty, result.conclusion.status == .notShown else { return nil }
+    return result.names.lazy.compactMap { acceptance(of: [result.kind.riskID], subject: $0) }.first
+  }
+
+  private func acceptance(of ids: [String], subject: String) -> AcceptedRisk? {
     guard
       let entry = entries.first(where: {
-        ($0.rule == rule.id || rule.formerly.contains($0.rule))
+        ids.contains($0.rule)
           && ($0.subject == nil || $0.subject == subject)
       })
     else { return nil }

@@ -39,6 +39,8 @@ struct AdviceStage {
   }
 
   private mutating func advise(_ finding: Finding, causes: [CauseRemedies]) -> Finding {
+    // The result of a requirement has named its own cause.
+    guard finding.rule.reports.isEmpty || !finding.instead.isLiteral else { return finding }
     var advice: [Advice] = []
     for cause in causes
     where cause.subject == finding.subject.kind

@@ -1,3 +1,4 @@
+import SystemModel
 import Expressions
 import Knowledge
 import Parallel

@@ -27,7 +27,7 @@ struct GuaranteeGap {
     let session = needs.session.filter { !operation.reads.isEmpty || !ofReads.contains($0) }
     let needed = ModelSet(needs.consistency + session)
     self.needed = needed
-    isAgeBounded = StalenessCheck.isEnforced(by: operation)
+    isAgeBounded = operation.enforcesStalenessBound
     self.needs = needs
     self.provided = provided
     needsNone = needed.isEmpty

@@ -54,7 +54,6 @@ package struct ComparisonPlanner: Sendable {
   package var seed: UInt64
   /// Whether to run the simulations for `Comparison.Row.details` too.
   var measuresDetails = false
-  private let verdicts: RequirementVerdicts
 
   /// The most events that one comparison may need, whatever the budget. Short timers could otherwise
   /// take hours to simulate.
@@ -68,7 +67,6 @@ package struct ComparisonPlanner: Sendable {
     (self.recommendations, self.depth) = (recommendations, depth)
     seed = recommendations.analysis.options.seed
     builder = RunBuilder(recommendations.analysis)
-    verdicts = RequirementVerdicts(recommendations.analysis)
   }
 
   /// Runs the most important comparisons, at most one for each decision.
@@ -182,10 +180,10 @@ package struct ComparisonPlanner: Sendable {
 
   /// Whether an operation has a requirement, and the analysis reports no problem with it.
   func isMet(_ kind: RequirementKind, by operation: String) -> Bool {
-    guard let index = analysis.operations.firstIndex(where: { $0.subject.name == operation }) else {
-      return false
+    guard let node = analysis.facts.graph.operation(operation) else { return false }
+    return analysis.requirements[node].byKind.contains {
+      $0.kind == kind && $0.result.isUnchallenged
     }
-    return verdicts[index].contains { $0.kind == kind && [.met, .noFinding].contains($0.status) }
   }
 }
 

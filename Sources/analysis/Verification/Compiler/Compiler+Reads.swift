@@ -90,7 +90,13 @@ extension Compiler {
     if lags || action.cache != nil || isCopy, !operation.writes(listed), waitsForOwnWrites() {
       lags = false
       action.cache = nil
-      if isCopy { cell = design.cells[cell].sources[0] }
+      // The leader of a separate view still lags behind the view's source.
+      if isCopy,
+        operation.sessionBy != .leader || design.isCache(cell)
+          || design.cells[cell].sources.contains(where: operation.reads)
+      {
+        cell = design.cells[cell].sources[0]
+      }
     }
     // The read before a write can still miss the writes of other users.
     action.seesOwnWrites =

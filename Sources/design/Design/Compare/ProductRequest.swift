@@ -167,8 +167,6 @@ package struct ProductRequest {
 extension Analysis {
   /// The names of the stores that run a product or its engine.
   func stores(using name: String) -> [String] {
-    facts.graph.stores.filter { store in
-      store.product.map { knowledge.name(name, covers: $0, engine: store.engineSetting) } ?? false
-    }.map(\.name)
+    facts.graph.stores(using: name, knowledge).map(\.name)
   }
 }

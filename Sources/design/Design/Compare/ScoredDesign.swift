@@ -48,7 +48,7 @@ package struct ScoredDesign: Sendable {
 
   /// Whether a spec has no architecture to score.
   package static func isUnbuilt(_ analysis: Analysis) -> Bool {
-    Brief.isUnbuilt(analysis.facts.graph)
+    analysis.facts.graph.isUnbuilt
   }
 
   private static func requirements(of analysis: Analysis, misses: [Miss]) -> [Requirement] {
@@ -57,15 +57,15 @@ package struct ScoredDesign: Sendable {
         subject: $0.subject, key: $0.requirement, status: $0.size > 0 ? .missed : .unconfirmed)
     }
     let listed = Set(all.map { [$0.subject, $0.key] })
-    let verdicts = RequirementVerdicts(analysis)
-    for (index, operation) in analysis.facts.graph.operations.enumerated() {
+    for operation in analysis.facts.graph.operations {
       // A gap that the score does not count is not a requirement of this operation.
-      for verdict in verdicts[index]
-      where !verdict.hasGap && !listed.contains([operation.name, verdict.kind.rawValue]) {
-        all.append(
-          Requirement(
-            subject: operation.name, key: verdict.kind.rawValue,
-            status: [.met, .noFinding].contains(verdict.status) ? .met : .unconfirmed))
+      for (kind, result) in analysis.requirements[operation].byKind
+      where (result.isStated || !result.hasGap)
+        && !listed.contains([operation.name, kind.rawValue])
+      {
+        let status: Requirement.Status =
+          result.isUnchallenged ? .met : result.projection == .notMet ? .missed : .unconfirmed
+        all.append(Requirement(subject: operation.name, key: kind.rawValue, status: status))
       }
     }
     if analysis.description.constraints?.value.budget != nil, !listed.contains(["", "budget"]) {

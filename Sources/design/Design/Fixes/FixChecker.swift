@@ -1,3 +1,4 @@
+import TextFormatting
 import Analysis
 import Knowledge
 import Parallel
@@ -228,8 +229,18 @@ package struct FixChecker: Sendable {
     ) { first, _ in first }
     // These have a finding only because no serious problem is left, which is no fault of the fix.
     let doubts = Set(edited.verification.doubts.map(\.key))
+    let missed = Set(analysis.requirements.stated.filter { $0.status == .notMet }.map(\.kind))
+    // If a requirement is still not met, another finding explains that, and so becomes more severe.
+    func reportsOldMiss(_ new: Finding) -> Bool {
+      guard let kind = new.broken, missed.contains(kind) else { return false }
+      return before[new.fingerprint]?.contains { !$0.isPresumed } == true
+        || !new.rule.reports.isEmpty
+          && analysis.requirements[path: new.subject.path].contains {
+            $0.kind == kind && $0.conclusion.status == .notMet
+          }
+    }
     let added = after.filter { new in
-      analysis.conflict(explaining: new) == nil
+      analysis.conflict(explaining: new) == nil && !reportsOldMiss(new)
         && !(new.rule.isSearched && new.violation.map { doubts.contains($0.key) } == true)
         && !new.repeats(new.violation.flatMap { known[$0.checks[0]]?[$0.key]?.first })
         && !before[new.fingerprint, default: []].contains { old in

@@ -1,3 +1,4 @@
+import TextFormatting
 import SystemGraph
 import SystemModel
 
@@ -5,7 +6,7 @@ import SystemModel
 extension NeedsTable {
   func answer(_ need: StatedNeed, of design: BlueprintDesign) -> Answer? {
     guard need.path[2] == "requirements" else { return answer(to: need.key, by: design) }
-    if RequirementKey(rawValue: need.key)?.dependsOnProtocol == true {
+    if RequirementKind(rawValue: need.key)?.dependsOnProtocol == true {
       return answer(to: need.key, by: design)
     }
     let answers = design.instance.requests.compactMap { name in
@@ -13,7 +14,7 @@ extension NeedsTable {
         (name, $0)
       }
     }
-    return worst(of: answers)
+    return Answer.worst(of: answers)
   }
 
   /// The answer to a key of a service that only blueprints call.
@@ -22,7 +23,7 @@ extension NeedsTable {
     guard service.callers.allSatisfy({ target.blueprints.owning($0.name) != nil }) else {
       return nil
     }
-    return worst(of: designs.map { ($0.name, answer(to: need.key, by: $0)) })
+    return Answer.worst(of: designs.map { ($0.name, answer(to: need.key, by: $0)) })
   }
 
   /// Reads a line such as `Met: …` of the blueprint's text.
@@ -46,11 +47,26 @@ extension NeedsTable {
 }
 
 extension TargetDesign {
-  /// The needs under `uses` that are missed. Neither a rule nor the score knows these.
-  package var missedUseNeeds: [ProposalVerdict.Row] {
+  /// The needs under `uses`, and the system's requirements on the protocols of blueprints. Only their
+  /// designs answer these.
+  package var blueprintNeeds: [ProposalVerdict.Row] {
     guard !blueprints.isEmpty else { return [] }
-    return NeedsTable(target: self, findings: []).rows.filter {
-      $0.answer.status == .missed && $0.need.path[0] == "uses"
+    let table = NeedsTable(target: self, findings: [])
+    return table.rows.compactMap { row in
+      guard row.need.path[0] == "requirements" else {
+        return row.need.path[0] == "uses" ? row : nil
+      }
+      guard RequirementKind(rawValue: row.need.key)?.dependsOnProtocol == true else { return nil }
+      let answers = blueprints.filter {
+        row.need.key != "deadline" || $0.text.needs["deadline"] != nil
+      }.map {
+        ($0.name, table.answer(to: row.need.key, by: $0))
+      }
+      return Answer.worst(of: answers).map { .init(need: row.need, answer: $0) }
     }
+  }
+
+  package var missedUseNeeds: [ProposalVerdict.Row] {
+    blueprintNeeds.filter { $0.answer.status == .missed && $0.need.path[0] == "uses" }
   }
 }

@@ -8,10 +8,11 @@ import TextFormatting
 extension NeedsTable {
   func answer(_ need: StatedNeed, of item: DataNode) -> Answer? {
     switch need.key {
-    case _ where need.path[2] == "invariants": invariant(of: item)
+    case _ where need.path[2] == "invariants": invariant(of: item, result(of: need))
     case "expires_after": expiry(of: item)
-    case "keep_for": retention(of: item)
-    case "data_loss": dataLoss(of: item)
+    case "keep_for":
+      result(of: need).flatMap { $0.status == .met ? nil : $0 } ?? retention(of: item)
+    case "data_loss": result(of: need) ?? .met("All of it may be lost.")
     case "conflict", "escrow": conflicts(of: item)
     case "home", "written_in":
       target.undeployedReason == nil
@@ -19,7 +20,7 @@ extension NeedsTable {
         : target.source.facts.graph.item(item.name).map {
           .yours(target.placement(of: $0, built: item).decision + ".")
         }
-    case "resident": residency(of: item)
+    case "resident": result(of: need)
     case "transient":
       lifecycle(
         of: item,
@@ -41,11 +42,16 @@ extension NeedsTable {
     }
   }
 
-  private func invariant(of item: DataNode) -> Answer? {
-    let hazards = ["check-then-act-race", "invariant-not-mergeable", "conflict-unresolved"]
-    return missed(by: hazards, for: [item.name] + item.writers.map(\.name))
-      ?? step(for: item.name, topic: "disconnected-writes")
-      ?? step(for: item.name, topic: "enforced-invariants")
+  private func invariant(of item: DataNode, _ result: Answer?) -> Answer? {
+    let isOutlined = item.writers.contains { target.choices.outlinedOperations.contains($0.name) }
+    if result?.status == .missed,
+      !isOutlined || results[item].contains(where: { $0.finding != nil })
+    {
+      return result
+    }
+    return step(for: item.name, topic: "disconnected-writes") ?? step(
+      for: item.name, topic: "enforced-invariants")
+      ?? item.writers.lazy.compactMap(outline).first ?? result
   }
 
   private func expiry(of item: DataNode) -> Answer? {
@@ -67,11 +73,9 @@ extension NeedsTable {
   }
 
   private func retention(of item: DataNode) -> Answer? {
-    if let answer = missed(by: ["retention-shorter-than-required"], for: [item.name])
-      ?? choice(for: item.name, topic: "old-rows")?.page.flatMap({ _ in
-        step(for: item.name, topic: "old-rows")
-      })
-    {
+    if let answer = choice(for: item.name, topic: "old-rows")?.page.flatMap({ _ in
+      step(for: item.name, topic: "old-rows")
+    }) {
       return answer
     }
     guard let store = item.home else { return nil }
@@ -95,16 +99,6 @@ extension NeedsTable {
     return .met(
       "\(code(store.name)) is sized for the stated data. "
         + (isEndless ? "It keeps growing." : "Delete older rows, or it keeps growing."))
-  }
-
-  private func dataLoss(of item: DataNode) -> Answer? {
-    guard item.value.dataLoss?.value.limit.duration ?? .zero < .endless else {
-      return .met("All of it may be lost.")
-    }
-    let answers = unique(item.writers).compactMap { writer in
-      requirement("data_loss", of: writer, isInherited: true).map { (writer.name, $0) }
-    }
-    return worst(of: answers)
   }
 
   private func conflicts(of item: DataNode) -> Answer? {
@@ -142,18 +136,6 @@ extension NeedsTable {
     return isLocal
       ? .met("\(code(store.name)) is in \(codes(regions) ?? "one region").")
       : .met("Those regions reach \(code(store.name)), which orders all writes in one place.")
-  }
-
-  private func residency(of item: DataNode) -> Answer {
-    guard !item.writingRegions.isEmpty || item.value.home != nil else {
-      return .notDesigned("Name its regions in `written_in`.")
-    }
-    return codes(item.storesAbroad(in: graph).map(\.name)).map {
-      .missed("\($0) takes it to another region.")
-    }
-      ?? .met(
-        "No replica, backup, cache, derived copy or event leaves its region. Keep it out of central logs too."
-      )
   }
 
   private func lifecycle(of item: DataNode, hazards: [String]) -> Answer {

@@ -4,44 +4,16 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// How a design answers a need.
-package struct Answer: Sendable {
-  /// The cases are in order of increasing concern.
-  package enum Status: String, Sendable, CaseIterable {
-    case met
-    case yoursToBuild = "yours-to-build"
-    case notDesigned = "not-designed"
-    case missed
-
-    var rank: Int { Self.allCases.firstIndex(of: self)! }
-  }
-
-  package let status: Status
-  /// The mechanism, the figure or the reason, as sentences.
-  package var how: String
-  /// Of two answers with the same status, the one with the larger figure is worse.
-  var figure = 0.0
-
-  static func met(_ how: String, figure: Double = 0) -> Answer {
-    .init(status: .met, how: how, figure: figure)
-  }
-  static func yours(_ how: String) -> Answer { .init(status: .yoursToBuild, how: how) }
-  static func missed(_ how: String, figure: Double = 0) -> Answer {
-    .init(status: .missed, how: how, figure: figure)
-  }
-  static func notDesigned(_ how: String) -> Answer { .init(status: .notDesigned, how: how) }
-}
-
 /// Answers each need of a spec from the analysis of its target.
 struct NeedsTable {
   let target: TargetDesign
   /// The findings that a proposal shows.
   let findings: [Finding]
-  let verdicts: RequirementVerdicts
+  let results: RequirementResults
 
   init(target: TargetDesign, findings: [Finding]) {
     (self.target, self.findings) = (target, findings)
-    verdicts = RequirementVerdicts(target.analysis, findings: findings)
+    results = target.analysis.requirements.counting(findings)
   }
 
   var analysis: Analysis { target.analysis }
@@ -97,7 +69,8 @@ struct NeedsTable {
       }
     // Neither a success nor a failure of a defective deployment says anything about the system.
     if target.undeployedReason != nil, need.path[0] != "uses" || need.path[2] == "requirements",
-      [.met, .missed].contains(answer?.status)
+      [.met, .metIf, .missed].contains(answer?.status)
+        || answer?.status == .notDesigned && need.path.contains("requirements")
     {
       return .notDesigned("It depends on the deployment, which is not designed.")
     }
@@ -121,35 +94,16 @@ struct NeedsTable {
       guard let operation = graph.operation(name) else { return declined(name).map { (name, $0) } }
       return requirement(need.key, of: operation, isInherited: true).map { (name, $0) }
     }
-    return worst(of: answers)
-      ?? (RequirementKey(rawValue: need.key) == nil ? nil : .met("It applies to no operation."))
-  }
-
-  /// The worst answer, with the operations that it is about.
-  func worst(of answers: [(name: String, answer: Answer)]) -> Answer? {
-    guard
-      var worst = answers.map(\.answer).max(by: {
-        ($0.status.rank, $0.figure) < ($1.status.rank, $1.figure)
-      })
-    else { return nil }
-    let same = answers.filter { $0.answer.how == worst.how }.map(\.name)
-    guard same.count < answers.count, let names = codes(same) else { return worst }
-    let alike = answers.filter { $0.answer.status == worst.status && !same.contains($0.name) }
-    if worst.status == .met {
-      worst.how =
-        "\(worst.figure == 0 ? "For" : "At worst, for") \(names): \(English.lowercasingFirst(worst.how))"
-      return worst
-    }
-    if !worst.how.contains(names) {
-      worst.how = "For \(names): \(English.lowercasingFirst(worst.how))"
-    }
-    if let others = codes(alike.map(\.name)) {
-      worst.how += " The same status applies to \(others)."
-    }
-    return worst
+    return Answer.worst(of: answers)
+      ?? (RequirementKind(rawValue: need.key) == nil ? nil : .met("It applies to no operation."))
   }
 
   // MARK: Shared evidence
+
+  /// The result of a need of an item or of the system.
+  func result(of need: StatedNeed) -> Answer? {
+    results.stated.first { $0.path == need.path }.map { Answer($0.conclusion) }
+  }
 
   /// Says by how much and why a requirement is missed, and what would meet it.
   func answer(_ miss: Miss) -> Answer {

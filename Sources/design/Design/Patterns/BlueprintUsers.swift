@@ -1,3 +1,4 @@
+import TextFormatting
 import Blueprints
 import SystemGraph
 import SystemModel

@@ -1,3 +1,4 @@
+import TextFormatting
 import Knowledge
 import SystemGraph
 import SystemModel

@@ -1,3 +1,4 @@
+import TextFormatting
 import SystemGraph
 import SystemModel
 import YAMLDocument

@@ -1,3 +1,4 @@
+import TextFormatting
 import Budgets
 import SystemGraph
 import SystemModel
@@ -67,7 +68,9 @@ enum Projections {
       !workload.graph.stores.contains(where: { $0.value.legacy?.value == true })
     else { return nil }
     // The sources can lag too, and that uses up part of the bound.
-    let lag = item.value.derivedFrom.values.compactMap { workload.graph.item($0)?.lag?.seconds }
+    let lag = item.value.derivedFrom.values.compactMap {
+      workload.graph.item($0)?.age.waits.seconds
+    }
     let rest = bound - (lag.max() ?? 0)
     let interval = min(refreshInterval.longest, max(refreshInterval.shortest, rest / 2)).rounded(
       .down)

@@ -1,3 +1,4 @@
+import TextFormatting
 import Budgets
 import SystemGraph
 import SystemModel

@@ -28,7 +28,7 @@ package struct Declined: Sendable {
   /// Designs a spec, and leaves out its busiest operations if that is what makes the design reasonable.
   static func designing(_ brief: Brief, by design: (Brief) -> TargetDesign) -> TargetDesign {
     let whole = design(brief)
-    guard Brief.isUnbuilt(brief.analysis.facts.graph), whole.obstacles.isEmpty else { return whole }
+    guard brief.analysis.facts.graph.isUnbuilt, whole.obstacles.isEmpty else { return whole }
     var current = whole
     var declined: [Declined] = []
     while let next = Declined(in: current) {

@@ -1,3 +1,4 @@
+import TextFormatting
 import Knowledge
 
 /// Fills the figures into the texts of an option.

@@ -48,13 +48,13 @@ package struct CostEstimate: Sendable {
   /// The factors between the estimate and the ends of its range.
   private static let spread = (low: 0.75, high: 1.5)
 
-  init(_ analysis: Analysis, outlines: [TargetDesign.Choice]) {
-    let graph = analysis.facts.graph
+  init(_ facts: FactBase, _ knowledge: KnowledgeBase, outlines: [TargetDesign.Choice]) {
+    let graph = facts.graph
     paths =
       graph.data.count { !$0.value.derivedFrom.isEmpty }
       + graph.operations.count { $0.value.batch != nil }
-    var pricing = Pricing(analysis, outlines: outlines)
-    var lines = analysis.facts.graph.stores.compactMap { pricing.line(for: $0) }
+    var pricing = Pricing(facts, knowledge, outlines: outlines)
+    var lines = facts.graph.stores.compactMap { pricing.line(for: $0) }
     lines += pricing.serverLine().map { [$0] } ?? []
     self.lines = lines
     date = pricing.prices.oldest
@@ -140,4 +140,33 @@ package struct CostEstimate: Sendable {
 extension CostEstimate {
   /// The names of the stores that the team must run itself.
   var selfHosted: [String] { lines.filter(\.needsOperator).map(\.name) }
+
+  package static let budgetCheck: BudgetCheck = { facts, knowledge in
+    facts.graph.isUnbuilt
+      ? .notShown("the spec has no deployment to price")
+      : CostEstimate(facts, knowledge, outlines: Outline.all(in: facts, knowledge: knowledge))
+        .conclusion(in: facts.graph.description)
+  }
+
+  /// Whether the estimate is within the budget; `nil` if the spec has none.
+  func conclusion(in spec: SystemDescription) -> Conclusion? {
+    guard let budget = spec.constraints?.value.budget?.value.dollars else { return nil }
+    let (low, high) = Self.range(total)
+    guard total > budget else {
+      let doubt = high > budget ? ", but the top of the range is above the budget" : ""
+      return .met(
+        "stores and servers cost an estimated \(dollarText(total)) a month in the first year\(doubt)"
+      ).with(basis: .estimate)
+    }
+    let largest = lines.max { $0.dollars < $1.dollars }.map {
+      " Start with \($0.name.isEmpty ? "the servers" : code($0.name)), at about \(dollarText($0.dollars))."
+    }
+    return .notMet(
+      "it costs about \(dollarText(total)) a month\(proviso(in: spec)), against \(dollarText(budget))",
+      fix: "Compare the estimate with your bill, and then reduce the cost or raise the `budget`."
+        + (largest ?? "")
+    ).with(
+      ratio: total / budget, attained: dollarText(total), basis: .estimate,
+      caveat: low <= budget ? .rough : nil)
+  }
 }

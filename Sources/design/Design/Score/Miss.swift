@@ -31,13 +31,6 @@ package struct Miss: Sendable {
   /// The availability from which a manual recovery misses the SLO. An operator takes more than the
   /// 13 minutes that four nines allow in a quarter.
   private static let availabilityWithoutOperator = 0.9999
-  /// The factor by which an estimate of downtime can be wrong, because failure rates are assumed.
-  private static let downtimeError = 4.0
-  /// The quantile that stands in for higher ones, because an estimated latency has no maximum.
-  private static let highestQuantile = 0.9999
-
-  /// The p99 of a request that does nothing, with the default times, in seconds.
-  private static let assumedOverhead = 0.006
 
   func isSame(as other: Miss) -> Bool {
     (subject, requirement) == (other.subject, other.requirement)
@@ -47,12 +40,21 @@ package struct Miss: Sendable {
     "it misses `\(requirement)`\(subject.isEmpty ? "" : " for \(code(subject))"): \(reason)"
   }
 
-  static func all(in analysis: Analysis, findings: [Finding], costing cost: CostEstimate) -> [Miss]
-  {
-    let verdicts = RequirementVerdicts(analysis, findings: findings)
+  /// - Parameter outlined: The operations whose steps are the user's to build.
+  static func all(
+    in analysis: Analysis, results: RequirementResults, outlined: [String],
+    costing cost: CostEstimate
+  ) -> [Miss] {
     let spec = analysis.description
-    var misses = analysis.operations.indices.flatMap { index in
-      verdicts[index].compactMap { Miss($0, at: index, in: analysis) }
+    var misses = analysis.facts.graph.operations.flatMap { node in
+      let own = results[node].filter {
+        !($0.kind.dependsOnProtocol && $0.kind != .deadline && $0.finding == nil
+          && outlined.contains(node.name))
+      }
+      return own.compactMap { Miss($0, of: node, analysis.knowledge) }.groups(by: \.requirement)
+        .compactMap {
+          $0.max { $0.size < $1.size }
+        }
     }
     for store in analysis.facts.graph.stores {
       guard let (factor, load) = store.loadFactor, factor <= 1, isOverCapacity(factor * spec.growth)
@@ -63,16 +65,15 @@ package struct Miss: Sendable {
           reason: "it has \(load), and a year of growth exceeds that", goal: .availability,
           size: atRisk * doublings(factor * spec.growth)))
     }
-    if let budget = spec.constraints?.value.budget?.value.dollars, cost.total > budget {
-      let isClose = CostEstimate.range(cost.total).low <= budget
+    if let budget = spec.constraints?.value.budget?.value.dollars,
+      let price = cost.conclusion(in: spec), !price.holds
+    {
       misses.append(
         Miss(
-          subject: "", requirement: "budget", stated: dollarText(budget),
-          attained: dollarText(cost.total),
-          reason:
-            "it costs about \(dollarText(cost.total)) a month\(cost.proviso(in: spec)), against \(dollarText(budget))",
-          goal: .cost, size: isClose ? atRisk : notMet * doublings(cost.total / budget),
-          isRough: isClose))
+          subject: "", requirement: "budget", stated: dollarText(budget), attained: price.attained,
+          reason: price.reason,
+          goal: .cost, size: price.caveat == .rough ? atRisk : notMet * doublings(price.ratio),
+          isRough: price.caveat == .rough))
     }
     if spec.team?.value.operators?.value == 0, let line = cost.lines.first(where: \.needsOperator) {
       misses.append(
@@ -94,151 +95,40 @@ package struct Miss: Sendable {
 }
 
 extension Miss {
-  fileprivate init?(_ verdict: RequirementVerdict, at index: Int, in analysis: Analysis) {
-    // Findings that apply to almost any system, or only to the requirements, do not tell designs apart.
-    let category = verdict.threat.flatMap { analysis.knowledge.category(of: $0.rule) }
-    let threat =
-      category?.isUsual == true || category?.id == "requirements-conflict" ? nil : verdict.threat
-    let isUnchecked = verdict.kind == .deadline && verdict.isUndecided
-    let estimate = analysis.numbers.operations[index].latency
-    let isAssumed =
-      verdict.kind == .latency && verdict.isUndecided && estimate?.assumesDistance == true
-    guard verdict.hasGap || threat != nil || isUnchecked || isAssumed else { return nil }
-    let node = analysis.facts.graph.operations[index]
-    let numbers = analysis.numbers.operations[index]
-    let required = node.plan.requirements
-    let isCertain = verdict.status == .notMet
-    if [.availability, .recoveryTime, .onPartition].contains(verdict.kind), !verdict.isStated {
+  /// Weighs a result for the ranking of designs. Returns `nil` if it does not count against one.
+  fileprivate init?(_ result: RequirementResult, of node: OperationNode, _ knowledge: KnowledgeBase)
+  {
+    let (kind, checked, required) = (result.kind, result.checked, node.plan.requirements)
+    guard result.isStated || ![.availability, .recoveryTime, .onPartition].contains(kind) else {
       return nil
     }
+    // Findings that apply to almost any system, or only to the requirements, do not tell designs apart.
+    let category = result.finding.flatMap { $0.isPresumed ? nil : knowledge.category(of: $0.rule) }
+    let isThreatened = category.map { !$0.isUsual && $0.id != "requirements-conflict" } == true
+    let isConditional =
+      result.hasGap || checked.caveat == .assumedMiss
+      || kind == .survive && checked.caveat == .needsOperator
+      || kind == .deadline && checked.status == .notShown
+    // An overload is a flaw already.
+    guard isThreatened || isConditional, checked.caveat != .overloaded else { return nil }
     self.init(
-      subject: node.name, requirement: verdict.kind.rawValue,
-      stated: required.text(of: verdict.kind),
-      reason: threat.map {
-        English.lowercasingFirst($0.quotedTopic) + " (`\($0.rule.id)`)"
-      } ?? "", goal: verdict.kind.goal,
-      size: isCertain ? Self.notMet : Self.atRisk)
-    if isUnchecked { (reason, size) = ("the analysis cannot compute it from the spec", 0) }
-    guard verdict.hasGap || isAssumed else { return }
-    let key = verdict.kind.rawValue.replacing("_", with: "-")
-    if let over = analysis.budgets.budgets.first(where: {
-      $0.subject === node && $0.kind.rawValue == key && $0.status == .over
-        && $0.scenario != .retries
-    }) {
-      attained = over.unit.text(over.demand.low)
-      reason =
-        "the waits add up to \(attained)\(over.scenario == .failure ? " after a failure" : "")"
-      size = Self.notMet * doublings(over.utilization)
-      return
-    }
-    switch verdict.kind {
-    case .consistency:
-      attained = "eventual"
-      reason =
-        "with these settings, it is not \(codes(analysis.operations[index].missing) ?? "consistent")"
-    case .staleness where !isCertain:
-      reason = "nothing enforces the bound, so alert on the lag"
-      size = threat == nil ? 0 : size
-    case .staleness: reason = "its data can be older"
-    case .survive where !isCertain:
-      reason = "recovery from the worst failure needs an operator"
-      let availability = required.availability?.value.fraction ?? 0
-      let isTight = required.recoveryTime == nil && availability >= Self.availabilityWithoutOperator
-      size = isTight ? Self.atRisk : 0
-    case .survive: reason = "it stops if \(verdict.causes.first.map(code) ?? "a node") fails"
-    case .recoveryTime:
-      size = Self.notMet
-      reason =
-        verdict.causes.isEmpty
-        ? "a failover takes longer" : "a regional failover waits for an operator"
-    case .onPartition: (attained, reason) = ("refuse", "it stops in an isolated region")
-    case .dataLoss where verdict.event == "power-loss":
-      reason = "a power loss on all replicas at once can lose the latest writes"
-      if required.survive?.value != .powerLoss { size = 0 }
-    case .dataLoss:
-      let events = ["node-loss": "the loss of a node", "process-crash": "a crash"]
-      let outage = "the loss of a \(required.survive?.value.rawValue ?? "node")"
-      reason =
-        verdict.event.map { "\(events[$0] ?? "a failover") can lose the latest writes" }
-        ?? "\(outage) can lose data"
-      size = Self.notMet
-    case .latency:
-      guard let estimate = numbers.latency, let targets = required.latency?.value.entries else {
-        return
-      }
-      let times = targets.map {
-        (
-          key: $0.key, target: $0.duration.value.inSeconds,
-          time: estimate.milliseconds(atQuantile: min($0.percent.fraction, Self.highestQuantile))
-            / 1000
-        )
-      }
-      guard let worst = times.max(by: { $0.time / $0.target < $1.time / $1.target }) else { return }
-      attained = "\(worst.key) \(latencyText(worst.time))"
-      reason = "the estimate is \(attained), against \(Unit.seconds.text(worst.target))"
-      size = Self.notMet * doublings(worst.time / worst.target)
-      // The median follows from the round trips, and the tail from assumed distributions.
-      isRough = estimate.milliseconds(atQuantile: 0.5) / 1000 <= worst.target
-      if isAssumed {
-        risk = worst.time > worst.target ? size : 0
-        size = 0
-        reason =
-          "it depends on a round trip that the spec does not give. With the assumed one, \(reason)"
-      } else if worst.time < Self.assumedOverhead * 3, node.service?.value.latency == nil {
-        reason +=
-          ", including up to \(latencyText(Self.assumedOverhead)) that are assumed for the service and its network"
-      }
-    case .deadline where verdict.event == "failover":
-      let pause = numbers.requiredPause(surviving: required.survive?.value)
-      reason =
-        "a failover that it must survive holds up its work for about \(timeText(roundTime(pause)))"
+      subject: node.name, requirement: (kind == .session ? .consistency : kind).rawValue,
+      stated: required.statement(of: kind)?.value ?? "",
+      attained: checked.holds ? "" : checked.attained,
+      reason: isThreatened ? result.conclusion.clause : checked.clause, goal: kind.goal,
+      size: isThreatened ? Self.atRisk : 0, isRough: checked.caveat == .rough)
+    let isLight = kind == .availability || checked.caveat == .duringFailover
+    let full =
+      (isLight ? Self.atRisk : Self.notMet)
+      * (kind == .recoveryTime || checked.ratio <= 1 ? 1 : doublings(checked.ratio))
+    if checked.status == .notMet {
+      size = full
+    } else if checked.caveat == .assumedMiss {
+      (risk, size) = (full, 0)
+    } else if checked.caveat == .needsOperator, required.recoveryTime == nil,
+      required.availability?.value.fraction ?? 0 >= Self.availabilityWithoutOperator
+    {
       size = Self.atRisk
-    case .availability:
-      let target = required.availability?.value.fraction ?? 0
-      let estimate = numbers.availability?.availability ?? 0
-      attained = NumberText.percent(estimate)
-      // A narrow miss must not round to its target.
-      if attained == stated { attained = NumberText.percent(1 - rounded(1 - estimate, .up)) }
-      reason = "the estimate is \(attained), against \(stated)"
-      size = Self.atRisk * doublings((1 - estimate) / (1 - target))
-      isRough = 1 - estimate <= Self.downtimeError * (1 - target)
-    default: break
     }
-  }
-}
-
-extension Requirements {
-  fileprivate func text(of kind: RequirementKind) -> String {
-    func time(_ duration: Duration?) -> String? {
-      duration.map { $0 == .zero ? "none" : timeText($0.inSeconds) }
-    }
-    let text: String? =
-      switch kind {
-      case .latency:
-        latency?.value.entries.map { "\($0.key) \(time($0.duration.value) ?? "")" }
-          .joined(separator: ", ")
-      case .availability: availability.map { NumberText.percent($0.value.fraction) }
-      case .onPartition: onPartition?.value.rawValue
-      case .survive: survive?.value.rawValue
-      case .dataLoss: time(dataLoss?.value.duration)
-      case .recoveryTime: time(recoveryTime?.value)
-      case .staleness: time(staleness?.value.duration)
-      case .deadline: time(deadline?.value)
-      case .consistency: consistency?.value.rawValue
-      case .ordering: ordering?.value.rawValue
-      case .atomicity: atomicity?.value.rawValue
-      case .exactlyOnce: exactlyOnce.map { "\($0.value)" }
-      }
-    return text ?? ""
-  }
-}
-
-extension StoreNode {
-  /// The load as a multiple of the planning figure or tested load, with a phrase for both.
-  var loadFactor: (factor: Double, text: String)? {
-    guard case .double(let factor)? = record["load_factor"],
-      case .string(let text)? = record["load_text"]
-    else { return nil }
-    return (factor, text)
   }
 }

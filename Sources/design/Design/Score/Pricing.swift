@@ -7,7 +7,8 @@ import TextFormatting
 
 /// The lines of a design's bill, and the work that each takes to operate.
 struct Pricing {
-  private let analysis: Analysis
+  private let facts: FactBase
+  private let knowledge: KnowledgeBase
   private let outlines: [TargetDesign.Choice]
   let prices: PriceList
   private var products: Set<String> = []
@@ -17,18 +18,19 @@ struct Pricing {
   /// The factors on the work of operating a product.
   private static let effort = (selfHosted: 3.0, withoutOperators: 6.0, unfamiliar: 2.0, second: 0.5)
 
-  private var spec: SystemDescription { analysis.description }
+  private var spec: SystemDescription { facts.graph.description }
 
-  init(_ analysis: Analysis, outlines: [TargetDesign.Choice]) {
-    self.analysis = analysis
+  init(_ facts: FactBase, _ knowledge: KnowledgeBase, outlines: [TargetDesign.Choice]) {
+    (self.facts, self.knowledge) = (facts, knowledge)
     self.outlines = outlines
-    prices = PriceList(analysis.knowledge)
+    prices = PriceList(knowledge)
   }
 
   /// The new services, and their load balancers.
   func serverLine() -> CostEstimate.Line? {
-    let services = analysis.facts.graph.services.filter { service in
-      !service.isExternal && !service.operations.isEmpty && service.value.existing?.value != true
+    let services = facts.graph.services.filter { service in
+      !service.isExternal && (!service.operations.isEmpty || service.value.instanceRange != nil)
+        && service.value.existing?.value != true
         && !service.places.contains { spec.topology?.value.regions[$0.region]?.value.kind != nil }
     }
     let cloud = services.lazy.flatMap(\.places).compactMap { [spec] in spec.provider(of: $0.region)
@@ -36,7 +38,7 @@ struct Pricing {
     var (steady, idle, micro) = (0, 0, 0)
     var peak = (instances: 0, months: 0.0)
     for service in services {
-      let rate = service.operations.reduce(0) { $0 + Servers.requests(of: $1, analysis.budgets) }
+      let rate = service.operations.reduce(0) { $0 + Servers.requests(of: $1, facts.budgets) }
       let range = service.value.instanceRange
       let needed = Servers.instances(for: rate)
       // An autoscaled service runs what its load needs, and not its maximum.
@@ -46,7 +48,7 @@ struct Pricing {
       let isIdle =
         rate / Double(count) <= Self.burstableLoad * Servers.instanceRate
         && !service.operations.contains { $0.value.pushes != nil }
-      let duty = Servers.peakShare(of: service.operations, analysis.facts)
+      let duty = Servers.peakShare(of: service.operations, facts)
       let usual = min(count, Servers.instances(for: rate * duty))
       if !isIdle {
         steady += usual
@@ -78,7 +80,7 @@ struct Pricing {
     let regions = Set(requests.flatMap { $0.service?.places.map(\.region) ?? [] }).count
     if cloud != nil, regions > 0, steady + idle + micro > 1 {
       let millions =
-        requests.reduce(0) { $0 + analysis.facts.averageRate(of: $1) } * StoreBill.month / 1e6
+        requests.reduce(0) { $0 + facts.averageRate(of: $1) } * StoreBill.month / 1e6
       charges += [
         prices.plain(.balancer, in: cloud).charge(
           Double(regions), English.count(regions, "load balancer")),
@@ -92,7 +94,7 @@ struct Pricing {
   /// Returns `nil` for a store on devices or at sites, whose hardware is not part of the bill.
   mutating func line(for store: StoreNode) -> CostEstimate.Line? {
     let profile = StoreProfile(
-      store, in: analysis.facts, knowledge: analysis.knowledge, outlines: outlines)
+      store, in: facts, knowledge: knowledge, outlines: outlines)
     guard !profile.isOnClients else { return nil }
     var line = CostEstimate.Line(
       name: store.name, product: (store.product?.id ?? "") + (profile.offering?.skill ?? ""),

@@ -36,7 +36,9 @@ package struct Score: Sendable {
   package init(_ analysis: Analysis, breaking broken: [String] = []) {
     let outlines = Outline.all(in: analysis.facts, knowledge: analysis.knowledge)
     let findings = analysis.findings.filter { !outlines.cover($0) }
-    let open = findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }
+    let open = findings.filter {
+      !$0.isAccepted && $0.rule.severity >= .medium && $0.rule.reports.isEmpty
+    }
     var flaws = broken.map { Flaw(kind: .forbidden, key: $0, subject: "", text: $0) }
     let profiles = analysis.facts.graph.stores.map {
       StoreProfile($0, in: analysis.facts, knowledge: analysis.knowledge, outlines: outlines)
@@ -78,8 +80,12 @@ package struct Score: Sendable {
     ports = analysis.description.instances.compactMap { instance in
       BlueprintDesign.database(of: instance, in: analysis).map { (instance.name, $0.fit) }
     }.filter { $0.fit != .tested }
-    cost = CostEstimate(analysis, outlines: outlines)
-    misses = Miss.all(in: analysis, findings: findings, costing: cost)
+    cost = CostEstimate(analysis.facts, analysis.knowledge, outlines: outlines)
+    let results =
+      findings.count == analysis.findings.count
+      ? analysis.requirements : analysis.requirements.counting(findings)
+    misses = Miss.all(
+      in: analysis, results: results, outlined: Array(outlines.outlinedOperations), costing: cost)
     priorities = PriorityOrder(analysis.description)
   }
 

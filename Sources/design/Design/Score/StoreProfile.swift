@@ -254,8 +254,7 @@ struct StoreProfile {
   var billedShare: Double { laterBytes > 0 && laterBytes < bytes ? 1 - laterBytes / bytes : 1 }
   var shards: Int { store.partitions?.count.value ?? 1 }
   var isManaged: Bool {
-    store.product?.managed == .only || store.product?.platform != nil
-      || store.value.run.deployment?.value.isManaged == true
+    store.isManaged
   }
   var hasSinglePrimary: Bool {
     archetype.map { $0.shard[.writes] == nil && $0.envelope[.writes] != nil } ?? false

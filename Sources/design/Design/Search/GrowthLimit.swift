@@ -1,3 +1,4 @@
+import TextFormatting
 import Analysis
 import SystemGraph
 import SystemModel

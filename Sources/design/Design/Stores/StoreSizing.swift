@@ -1,3 +1,4 @@
+import TextFormatting
 import Analysis
 import Knowledge
 import SystemGraph

@@ -44,27 +44,12 @@ struct Brief: Sendable {
   var constraints: Constraints { spec.constraints?.value ?? Constraints() }
   var team: Team { spec.team?.value ?? Team() }
 
-  /// Whether a spec describes a system that has no architecture yet.
-  static func isUnbuilt(_ graph: Graph) -> Bool {
-    let stage = graph.description.system.value.stage?.value
-    guard stage == .greenfield else {
-      let hasStores = graph.stores.contains {
-        graph.description.blueprints.owner(of: $0.name, in: "stores") == nil
-      }
-      return stage != .production && (stage != nil || !hasStores)
-        && graph.data.contains(where: \.stores.isEmpty)
-    }
-    let databases = graph.stores.filter { $0.isSourceOfTruth && !$0.data.isEmpty }
-    return graph.data.contains { $0.stores.allSatisfy { $0.isBare && $0.value.product == nil } }
-      || !databases.isEmpty && databases.allSatisfy(\.isBare)
-  }
-
   /// Returns `nil` if the spec leaves nothing to choose.
   init?(_ analysis: Analysis) {
     self.analysis = analysis
     let graph = analysis.facts.graph
     let stage = analysis.description.system.value.stage?.value
-    let isNew = graph.stores.isEmpty || [nil, .greenfield].contains(stage) && Self.isUnbuilt(graph)
+    let isNew = graph.stores.isEmpty || [nil, .greenfield].contains(stage) && graph.isUnbuilt
     let unfit = Self.unfitStores(analysis)
     openStores = graph.stores.filter {
       $0.value.legacy?.value != true && (isNew && $0.isBare || unfit.contains($0.name))
@@ -85,7 +70,7 @@ struct Brief: Sendable {
     self.tree = tree
     self.tree.listEntries(of: spec.blueprints)
     // The target must still be recognized as a system that nobody has built.
-    if Self.isUnbuilt(graph) { self.tree.rest.fill(["system": ["stage": "greenfield"]]) }
+    if graph.isUnbuilt { self.tree.rest.fill(["system": ["stage": "greenfield"]]) }
     for name in openStores where unfit.contains(name) {
       for key in Self.productKeys { self.tree["stores"][name][key] = nil }
     }
@@ -179,20 +164,6 @@ struct Brief: Sendable {
       operation.value.from.values.map(\.region).compactMap { origin in
         regions.min { roundTrip(origin, $0) < roundTrip(origin, $1) }
       })
-  }
-}
-
-extension StoreNode {
-  /// Whether all of its settings come from a product name such as `rds-mysql`.
-  var hasOnlyImpliedSettings: Bool {
-    value.settings?.value.entries.allSatisfy { $0.nameSpan == $0.span } == true
-  }
-
-  /// Whether the spec says at most which product the store uses.
-  var isBare: Bool {
-    value.replicas.isEmpty && value.guarantees == nil
-      && (value.settings == nil || hasOnlyImpliedSettings)
-      && value.failover == nil && value.per == nil && !isLocal
   }
 }
 

@@ -6,15 +6,6 @@ import YAMLDocument
 /// must name it as a condition.
 typealias Figures = [String: String?]
 
-func code(_ name: String) -> String { CodeSpans.enclosing(VisibleText.line(name)) }
-
-/// Names as code spans, or `nil` if there are none. A long list is truncated.
-func codes(_ names: [String]) -> String? {
-  let shown =
-    names.count > 6 ? names.prefix(5).map(code) + ["\(names.count - 5) more"] : names.map(code)
-  return names.isEmpty ? nil : English.list(shown)
-}
-
 /// A whole number of at least 1, which is bounded so that absurd loads cannot overflow.
 func whole(_ value: Double) -> Int { max(1, Int(min(value * (1 - 1e-9), 1e12).rounded(.up))) }
 

@@ -1,3 +1,4 @@
+import Design
 import Analysis
 import ArgumentParser
 import Diagnostics
@@ -156,7 +157,9 @@ struct Rules: ParsableCommand {
           && ([file.path] + file.ids).contains { only == nil || $0.contains(only!) }
       }.map(\.path)
       if let only, wanted.isEmpty { throw ValidationError("no path or id contains '\(only)'") }
-      let outcome = ExampleRunner(knowledge: knowledge).run(only: wanted.contains)
+      var runner = ExampleRunner(knowledge: knowledge)
+      runner.budgetCheck = CostEstimate.budgetCheck
+      let outcome = runner.run(only: wanted.contains)
       Terminal.report(outcome.failures)
       Terminal.print("\(outcome.passed) examples passed, \(outcome.failures.count) failed\n")
       if !outcome.failures.isEmpty { throw ExitCode(1) }

@@ -1,3 +1,4 @@
+import SystemModel
 import Diagnostics
 import Expressions
 import YAMLDocument

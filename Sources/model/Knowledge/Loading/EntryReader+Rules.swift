@@ -30,11 +30,12 @@ extension EntryReader {
         "id", "title", "category", "severity", "for", "let", "when", "unless", "harm", "message",
         "why", "instead", "except", "points", "sources", "counterexample", "milestone",
         "unless_found", "formerly", "pressing", "cause", "caution",
-        "conflict", "search", "refuted_by", "threatens", "examples",
+        "conflict", "search", "refuted_by", "threatens", "reports", "examples",
       ],
-      required: ["id", "category", "severity", "for"] + (node["search"] == nil ? ["when"] : []) + [
-        "message", "why", "instead", "sources", "examples",
-      ])
+      required: ["id", "category", "severity", "for"]
+        + (node["search"] ?? node["reports"] == nil ? ["when"] : []) + [
+          "message", "why", "instead", "sources", "examples",
+        ])
     guard let id = identifier(fields["id"]),
       let subject = word(fields["for"], "subject", as: SubjectKind.self),
       let severity = word(fields["severity"], "severity", as: Severity.self)
@@ -50,12 +51,14 @@ extension EntryReader {
     }
     let never = YAMLNode(content: .scalar("false", .plain), span: node.span)
     let when = condition(
-      isSearched ? never : fields["when"], unless: fields["unless"], in: environment)
+      isSearched ? never : fields["when"] ?? fields["reports"].map { _ in never },
+      unless: fields["unless"], in: environment)
     let texts = parseLazily { $0.findingTexts(fields, id: id, in: environment) }
     guard let when, let texts else { return nil }
     return FindingRule(
       id: id, severity: severity, subject: subject, when: when, examples: examples,
-      location: location(node), isSearched: isSearched, texts: texts)
+      location: location(node), isSearched: isSearched,
+      reports: requirementKinds(fields["reports"]) ?? [], texts: texts)
   }
 
   private func findingTexts(

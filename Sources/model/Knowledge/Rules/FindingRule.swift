@@ -1,3 +1,4 @@
+import SystemModel
 import Diagnostics
 import Expressions
 import Parallel
@@ -16,6 +17,8 @@ public final class FindingRule: KnowledgeEntry {
   public let location: SourceLocation
   /// Whether the model checker reports this rule's findings. If so, `when` is always false.
   package let isSearched: Bool
+  /// The requirements for which it reports a result of "not met" that no other finding explains.
+  package let reports: [RequirementKind]
   private let texts: Once<Texts>
   /// The kind of violation that a finding reports. Its texts override those of the rule.
   private let kind: SearchKind?
@@ -24,7 +27,7 @@ public final class FindingRule: KnowledgeEntry {
 
   init(
     id: String, severity: Severity, subject: SubjectKind, when: Program, examples: RuleExamples,
-    location: SourceLocation, isSearched: Bool, texts: Once<Texts>,
+    location: SourceLocation, isSearched: Bool, reports: [RequirementKind], texts: Once<Texts>,
     kind: SearchKind? = nil, aliases: [String] = []
   ) {
     self.id = id
@@ -34,6 +37,7 @@ public final class FindingRule: KnowledgeEntry {
     self.examples = examples
     self.location = location
     self.isSearched = isSearched
+    self.reports = reports
     self.texts = texts
     self.kind = kind
     self.aliases = aliases
@@ -45,7 +49,8 @@ public final class FindingRule: KnowledgeEntry {
   {
     FindingRule(
       id: id, severity: severity, subject: subject, when: when, examples: examples,
-      location: location, isSearched: isSearched, texts: texts, kind: kind ?? self.kind,
+      location: location, isSearched: isSearched, reports: reports, texts: texts,
+      kind: kind ?? self.kind,
       aliases: self.aliases + aliases)
   }
 

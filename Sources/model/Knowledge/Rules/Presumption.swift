@@ -1,3 +1,4 @@
+import SystemModel
 import Expressions
 
 /// A protection that must be built or enabled explicitly, and that a spec may omit.

@@ -87,10 +87,10 @@ extension OperationNode {
     return optionalComponents.contains(identical: store) ? nil : store
   }
 
-  var worksBeforeResponding: Bool { value.ack?.value != .beforeProcessing }
+  package var worksBeforeResponding: Bool { value.ack?.value != .beforeProcessing }
 
   /// The calls that are neither optional nor covered by a fallback.
-  var requiredCalls: [OperationPlan.Call] {
+  package var requiredCalls: [OperationPlan.Call] {
     guard !calls.isEmpty else { return [] }
     let optional = optionalComponents
     return plan.calls.filter { !optional.contains(identical: $0.service) }

@@ -76,6 +76,10 @@ package struct StoreShape: Hashable, Sendable {
   /// Whether failover relies on observers that have no location in the spec. They are assumed to be
   /// co-located with the replicas.
   package var hasUnplacedObservers: Bool
+  /// Where the detectors that start its failover run; empty if the spec does not say.
+  package var detectors: [Place]
+  /// Whether more than half of `detectors` must agree.
+  package var needsDetectorQuorum: Bool
   package var mode: FailoverMode?
   /// How a failover to another region is triggered.
   package var regionMode: FailoverMode?
@@ -158,6 +162,9 @@ package struct StoreShape: Hashable, Sendable {
     hasUnplacedObservers =
       provided[.failsOver] == "any-replica" && !isManagedService
       && !store.dependsOn.contains { ($0 as? StoreNode)?.role == .coordination }
+    let watchers = store.watchedBy.map(\.value).filter { $0.onSuspect?.value == .failover }
+    detectors = watchers.contains(where: \.runsIn.isEmpty) ? [] : watchers.flatMap(\.runsIn.values)
+    needsDetectorQuorum = watchers.count == 1 && watchers[0].quorumOfObservers?.value == true
     mode = value.failover?.mode?.value
     regionMode = value.failover?.regionMode?.value ?? mode
     let typical = store.product?.latency.map {
@@ -245,6 +252,13 @@ package struct StoreShape: Hashable, Sendable {
   /// Whether a voter replaces a failed leader automatically. If all voters are in one region, the
   /// store does so itself, and `failover.mode` describes the move to another region.
   package var promotesVoters: Bool? { scheme.home == nil ? scheme.isAutomatic : true }
+
+  /// Whether enough detectors remain to start a failover. A consensus group needs none.
+  package func hasDetectors(without lost: [Place]) -> Bool {
+    guard !detectors.isEmpty, !isConsensus else { return true }
+    let left = detectors.count { place in !lost.contains { $0.includes(place) } }
+    return left > (needsDetectorQuorum ? detectors.count / 2 : 0)
+  }
 
   /// The quorum sizes needed to keep a leader and to elect one. A write quorum smaller than a
   /// majority requires a larger election quorum, because the two must intersect.

@@ -33,7 +33,7 @@ package enum PathGuarantee {
     if operation.plan.requirements.consistency?.value == .boundedStaleness,
       operation.writes.isEmpty,
       case .atMost? = operation.plan.requirements.staleness?.value,
-      StalenessCheck.isEnforced(by: operation) == true
+      operation.enforcesStalenessBound == true
     {
       common = common.join(ModelSet([.boundedStaleness]))
     }
@@ -149,6 +149,15 @@ package enum PathGuarantee {
       return ModelSet(isolation).join(ModelSet([.eventual]))
     }
     return common
+  }
+
+  /// Whether a read sees the latest write to the store itself, or lags only by a configured time.
+  static func readsLatest(from store: StoreNode, by operation: OperationNode) -> Bool? {
+    let isBehindCopy = isDerivedCopy(store, operation) || operation.value.readsFrom?.value == .cache
+    let models =
+      isBehindCopy && ![.follower, .nearest].contains(operation.value.readsFrom?.value)
+      ? operation.models(.reads, of: store) : models(of: store, for: operation)
+    return models.map { $0.implies(.regular) || $0.implies(.boundedStaleness) }
   }
 
   /// Returns whether requests for one item can reach different instances of a store that is
@@ -305,7 +314,14 @@ package enum PathGuarantee {
   private static func session(_ operation: OperationNode) -> [ConsistencyModel]? {
     switch operation.value.sessionBy?.value {
     // A client that stays with one follower still writes to the leader.
-    case .sticky? where operation.value.readsFrom?.value == .follower: [.monotonicReads]
+    case .sticky?
+    where operation.value.readsFrom?.value == .follower
+      || operation.value.readsFrom?.value == .nearest
+        && operation.readStores.contains {
+          $0.nodes.nodes.count > 1 && $0.nodes.leader != nil && !$0.isRegional && !$0.isCache
+            && !$0.provided.has(.multiWriter)
+        }:
+      [.monotonicReads]
     case .leader?, .position?, .sticky?: [.readYourWrites, .monotonicReads]
     default: operation.plan.overlaysOwnWrites ? [.readYourWrites] : nil
     }

@@ -10,11 +10,11 @@ package struct CallHandlers: Sendable {
   package var always: [OperationNode] = []
   /// The operations that can handle the call. The list is empty if there are too many to compare.
   package var possible: [OperationNode] = []
-  /// Whether the call is known to run each operation in `always` once and do nothing else.
+  /// Whether the call is known to run each operation in `always` and do nothing else.
   package var isComplete = false
 
   /// Whether the spec leaves open which of the service's operations handles the call.
-  var isAmbiguous: Bool { always.isEmpty && !isComplete }
+  package var isAmbiguous: Bool { always.isEmpty && !isComplete }
 
   /// The sets of operations that the call can run. What holds for each of them holds for the call.
   var alternatives: [[OperationNode]] {
@@ -76,7 +76,7 @@ struct CallRoutes: Sendable {
       }
     } else {
       (found.always, found.possible) = (candidates, candidates)
-      found.isComplete = found.invoked.allSatisfy { $0.count.value <= 1 }
+      found.isComplete = true
     }
     if candidates.count == 1, candidates[0] !== caller { found.callee = candidates[0] }
     return found

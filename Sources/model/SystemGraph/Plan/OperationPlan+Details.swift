@@ -49,7 +49,7 @@ extension OperationPlan.ItemAccess {
   }
 
   /// The guard of a write. A state test in the write counts as one if there is no other.
-  var effectiveGuard: Resolved<GuardKind> {
+  package var effectiveGuard: Resolved<GuardKind> {
     guard let conditionSpan, [nil, .unguarded].contains(guardKind.value) else { return guardKind }
     return .declared(
       states == [Lifecycle.absent] ? .uniqueIndex : .compareAndSet, at: conditionSpan)

@@ -162,7 +162,7 @@ package struct OperationPlan: Sendable {
   /// The key that deduplicates the whole operation.
   package internal(set) var idempotencyKey = Resolved<String>.unknown
   /// Whether clients see their own writes, whichever copy serves the read.
-  var overlaysOwnWrites = false
+  package internal(set) var overlaysOwnWrites = false
   /// The connections to one store that a request holds at a time.
   package internal(set) var connections = Resolved<Int>.unknown
   package internal(set) var lock = Resolved<CoordinationNode>.unknown

@@ -25,7 +25,7 @@ package struct PlanResolver: Sendable {
     linkRepairs(in: graph)
     RequirementFlow.resolve(graph)
     RepeatFlow.resolve(graph)
-    UpdateDelays.resolve(graph)
+    graph.flow = DataFlow(graph)
   }
 
   // MARK: Triggers and events

@@ -33,28 +33,43 @@ extension DataNode {
 
   /// The item, and everything that is derived from it.
   package func copies(in graph: Graph) -> [DataNode] {
-    var found = [self]
-    var next = 0
-    while next < found.count {
-      let name = found[next].name
-      found += graph.data.filter {
-        $0.value.derivedFrom.values.contains(name) && !found.contains(identical: $0)
-      }
-      next += 1
+    let paths = graph.flow.downstream(from: .item(self)) {
+      if case .copy = $0 { true } else { false }
     }
-    return found
+    return unique(
+      [self] + paths.edges.compactMap { if case .item(let copy) = $0.to { copy } else { nil } })
+  }
+
+  /// The regions that a resident item must stay in.
+  package var homeRegions: [String] {
+    writingRegions.isEmpty && value.home != nil
+      ? unique(writers.flatMap(\.clientRegions)) : writingRegions
+  }
+
+  /// The paths that carry the item itself: its copies, and the events of its writers, pollers and relays.
+  package func carriers(in graph: Graph) -> [DataFlow.Paths] {
+    let starts =
+      [FlowPoint.item(self)]
+      + unique(writers.flatMap(\.publishes).map(\.event)).map(FlowPoint.event)
+    return starts.map { start in
+      graph.flow.downstream(from: start) { edge in
+        switch edge {
+        case .copy, .poll, .deliver: true
+        case .publish(let sender, _): sender.value.polls != nil || sender.writes.isEmpty
+        case .commit, .read, .call: false
+        }
+      }
+    }
   }
 
   /// The stores whose replicas or backups take the item, a derived copy or an event about it out of the
   /// regions that write it. With home regions, each row must stay in its own.
   package func storesAbroad(in graph: Graph) -> [StoreNode] {
-    let homes =
-      writingRegions.isEmpty && value.home != nil
-      ? unique(writers.flatMap(\.clientRegions)) : writingRegions
+    let homes = homeRegions
     guard !homes.isEmpty else { return [] }
-    let carriers =
-      copies(in: graph).flatMap(\.stores) + writers.flatMap(\.publishes).compactMap(\.store)
-    return unique(carriers).filter { store in
+    let brokers = writers.flatMap(\.publishes).compactMap(\.store)
+    return unique(stores + carriers(in: graph).flatMap(\.edges).flatMap(\.stores) + brokers).filter
+    { store in
       let backups = store.value.backups?.value.at.values.map(\.region) ?? []
       let regions = store.allRegions.filter {
         graph.description.topology?.value.regions[$0]?.value.kind == nil

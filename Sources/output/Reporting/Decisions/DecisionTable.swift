@@ -78,7 +78,9 @@ package struct DecisionTable {
       of: topic, stressing: Set(changes.flatMap(\.finding.culprits)))
     let asked = facts.requirements(of: topic)
     let today = Phrasing.capitalized(description ?? "–")
-    let kept = [asked.sentence].compactMap(\.self) + facts.reasons(for: topic)
+    let purpose = asked.isEmpty ? nil : "For \(facts.names(unique(asked.entries.map(\.text))))"
+    let kept =
+      [report.isProposal ? purpose : asked.summary].compactMap(\.self) + facts.reasons(for: topic)
     let why = kept.isEmpty ? "No stated requirement needs more" : kept.joined(separator: ". ")
     if report.isProposal {
       let decision = [description, facts.shortfall(of: topic)].compactMap(\.self)
@@ -94,7 +96,7 @@ package struct DecisionTable {
       let reasons = unique(ranked.map(\.direction.why)).prefix(isFull ? 12 : 1)
       return [
         topic.title, today, recommended(ranked),
-        ([asked.broken].compactMap(\.self) + reasons).joined(separator: ". "),
+        ([asked.shortfall].compactMap(\.self) + reasons).joined(separator: ". "),
       ]
     }
     let others = steps.indices.filter { index in
@@ -103,21 +105,16 @@ package struct DecisionTable {
       }
     }
     guard others.isEmpty else {
-      return [topic.title, today, "See \(label(others))", asked.broken ?? steps[others[0]].name]
+      return [topic.title, today, "See \(label(others))", asked.shortfall ?? steps[others[0]].name]
     }
-    guard let gap = asked.broken else {
-      return description == nil
-        ? nil
-        : [
-          topic.title, today, "Keep",
-          [why, asked.undecided].compactMap(\.self).joined(separator: ". "),
-        ]
+    guard let gap = asked.shortfall else {
+      return description == nil ? nil : [topic.title, today, "Keep", why]
     }
-    let remedy =
-      asked.unenforced.isEmpty
-      ? "Close the gap, or relax the requirement"
-      : "\(facts.names(asked.unenforced)): check the age of the copy, and beyond the bound, refuse or read its source"
-    return [topic.title, today, remedy, gap]
+    let isAccepted = asked.entries.allSatisfy { $0.conclusion.holds || $0.isAccepted }
+    return [
+      topic.title, today, isAccepted ? "Accepted as it is" : "Open: see the requirements above",
+      gap,
+    ]
   }
 
   /// Whether a finding about another topic rules out keeping this one as it is.

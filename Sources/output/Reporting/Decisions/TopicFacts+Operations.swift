@@ -52,7 +52,7 @@ extension TopicFacts {
     }
     if node.laggingCopy != nil || !copies.isEmpty { return "from a derived copy" }
     guard let models = analysis.operations[index].provided, !node.reads.isEmpty,
-      !models.contains("linearizable"), !models.contains("strict-serializable")
+      !node.readAge.isCurrent
     else { return nil }
     return node.readsFromNonLeader
       ? "from a replica" : models.contains("eventual") ? "eventually consistent" : nil

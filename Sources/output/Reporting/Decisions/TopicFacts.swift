@@ -16,7 +16,7 @@ struct TopicFacts {
   let proposal: TargetDesign?
   /// The indices of the user's operations.
   let indices: [Int]
-  private let verdicts: [[RequirementVerdict]]
+  private let stated: [StatedRequirement]
   private let limit: Int
 
   /// The most operations that are described.
@@ -32,8 +32,9 @@ struct TopicFacts {
     indices = analysis.operations.indices.prefix(Self.operationLimit).filter {
       proposal?.isUsers(analysis.operations[$0].subject) != false
     }
-    let all = RequirementVerdicts(analysis)
-    verdicts = indices.map { all[$0] }
+    stated = analysis.requirements.stated.filter {
+      $0.results.contains { proposal?.isUsers($0.subject) != false }
+    }
   }
 
   func names(_ names: [String]) -> String {
@@ -41,7 +42,7 @@ struct TopicFacts {
   }
 
   func requirements(of topic: DesignTopic) -> TopicRequirements {
-    TopicRequirements(topic, of: indices, in: graph, verdicts: verdicts, names: names)
+    TopicRequirements(entries: stated.filter { topic.kinds.contains($0.kind) }, names: names)
   }
 
   private func entries(of topic: DesignTopic) -> [Entry] {
@@ -140,7 +141,7 @@ struct TopicFacts {
       return nil
     }
     let alike = rows.filter { $0.answer.status == first.answer.status }
-    return "**\(first.answer.status == .missed ? "Missed" : "Not designed"):** "
+    return "**\(first.answer.status == .missed ? "Not met" : "Not shown"):** "
       + Phrasing.subjects(unique(alike.map(\.need.text)), limit: limit) { $0 }
   }
 

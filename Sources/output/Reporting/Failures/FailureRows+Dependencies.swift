@@ -10,7 +10,7 @@ extension FailureRows {
   /// A proposal says how it handles each. For an existing system, only those that spread have a row.
   var dependencies: [FailureRow] {
     guard let proposal else {
-      return coldCaches + NumbersSections(analysis: analysis).amplifiedFaults
+      return preparedLocks + coldCaches + NumbersSections(analysis: analysis).amplifiedFaults
     }
     let callees = graph.services.filter { !$0.callers.isEmpty }.map { row(for: $0, in: proposal) }
     let caches = proposal.stores.filter { graph.store($0.name)?.isCache == true }.map { cache in
@@ -33,6 +33,21 @@ extension FailureRows {
         loss: failure.loss)
     }
     return callees + caches + parts
+  }
+
+  /// The writers that wait while a two-phase commit is in doubt.
+  private var preparedLocks: [FailureRow] {
+    graph.coordinators.prefix(MarkdownReport.rowLimit).filter { !$0.blockedWriters.isEmpty }.map {
+      coordinator in
+      let outage = graph.outage(among: coordinator.committingRegions).map {
+        ", for up to \(durationText($0.seconds)) in a partition"
+      }
+      return FailureRow(
+        failure: "\(coordinator.label) crashes or is cut off after its prepare phase",
+        effect:
+          "\(names(coordinator.blockedWriters.map(\.name))): blocked on the prepared rows until it returns\(outage ?? "")"
+      )
+    }
   }
 
   /// The caches whose loss can overload their source.

@@ -131,11 +131,13 @@ package struct FindingSummary: Sendable {
       separator: " ")
   }
 
-  /// The stated requirements that serious findings show to be broken.
+  /// The stated requirements that are not met.
   private var broken: String? {
     guard report.verdict.status == .notReady else { return nil }
-    let kinds = report.analysis.findings.filter { !$0.isAccepted }.compactMap(\.broken).uniqued()
-    let names = kinds.map { MarkdownText.code($0.rawValue) }
+    let kinds = report.analysis.requirements.stated.filter {
+      $0.status == .notMet && !$0.isAccepted
+    }
+    let names = kinds.map(\.name).uniqued().map(MarkdownText.code)
     return names.isEmpty
       ? nil
       : "It does not meet your \(Phrasing.joined(names)) \(names.count == 1 ? "requirement" : "requirements")."
@@ -179,6 +181,7 @@ extension Cause {
     return [
       root.rule.id, root.rule.title, severity.rawValue, root.isPresumed ? "presumed" : "stated",
       isAlone ? root.message.text.replacing(root.subject.name, with: "") : "",
+      root.rule.reports.isEmpty || !root.instead.isLiteral ? "" : root.instead.text,
       root.choice.map { "\($0.title?.text ?? "") \($0.recommended)" } ?? "",
     ]
   }

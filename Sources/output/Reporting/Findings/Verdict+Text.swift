@@ -1,3 +1,4 @@
+import SystemGraph
 import Analysis
 import Markup
 
@@ -18,17 +19,15 @@ extension Verdict {
   /// limits of the analysis after the verdict.
   package var needsScope: Bool { isClear || status == .incomplete }
 
-  var missingKeyList: String? {
-    missingKeys.isEmpty ? nil : Phrasing.subjects(missingKeys, limit: 2, style: MarkdownText.code)
-  }
-
   /// The sentences that name what fails or is undecided, unless a serious finding says it all.
   package var reasons: [String] {
     guard status != .notReady else { return [] }
     func sentence(_ label: String, _ claims: [Claim]) -> String? {
       let groups = claims.groups(by: \.name).map { alike in
-        let subjects = Phrasing.subjects(alike.map(\.subject), limit: 3, style: MarkdownText.code)
-        return "\(MarkdownText.code(alike[0].name)) of \(subjects)"
+        let subjects = Phrasing.subjects(
+          unique(alike.map(\.subject)), limit: 3, style: MarkdownText.code)
+        return MarkdownText.code(alike[0].name)
+          + (alike.contains(where: \.subject.isEmpty) ? "" : " of \(subjects)")
       }
       return groups.isEmpty ? nil : "\(label): \(groups.joined(separator: "; "))."
     }
@@ -37,7 +36,7 @@ extension Verdict {
     }
     return [
       sentence("Not met or at risk", failing), sentence("To verify", unverified),
-      sentence("Not decided", undecided), missingKeyList.map { "The spec omits \($0)." }, call,
+      sentence("Not shown", undecided), sentence("Accepted as a risk", accepted), call,
       undecidedChecks == 0
         ? nil
         : "The model checker could not decide \(undecidedChecks) of its checks; run `dsdesign verify`.",

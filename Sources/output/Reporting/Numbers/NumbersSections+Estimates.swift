@@ -121,14 +121,6 @@ extension NumbersSections {
   /// that the model omits: changes, overload and human error.
   private static let availabilityCeiling = 0.9999
 
-  /// The operations that are estimated to miss a latency or availability SLO.
-  package var operationsMissingSLOs: [String] {
-    zip(analysis.operations, numbers.operations).filter { stated, estimate in
-      stated.budget.flatMap { estimate.latency?.misses($0) } == true
-        || stated.availabilityTarget.flatMap { estimate.availability?.misses($0) } == true
-    }.map(\.0.subject.name)
-  }
-
   /// A note on operations whose availability is too complex to estimate.
   var notEstimated: [String] {
     let names = zip(analysis.operations, numbers.operations).filter(\.1.isAvailabilityLeftOut)

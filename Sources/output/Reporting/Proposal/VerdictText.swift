@@ -3,7 +3,7 @@ import Design
 import JSONDocument
 import Markup
 
-/// The texts of a proposal's verdict: its sentences for the headline, and the table of needs.
+/// The texts of a proposal's verdict.
 package struct VerdictText {
   let verdict: ProposalVerdict
 
@@ -37,63 +37,16 @@ package struct VerdictText {
     return rows.isEmpty
       ? nil
       : rows.count > 3
-        ? "**\(rows.count) needs are not designed.**" : "**Not designed:** \(Self.needs(rows))."
-  }
-
-  private static func label(_ status: Answer.Status) -> String {
-    switch status {
-    case .met: "Met"
-    case .yoursToBuild: "Yours to build"
-    case .missed: "Missed"
-    case .notDesigned: "Not designed"
-    }
-  }
-
-  /// The rows with one answer, worst first.
-  private var groups: [[ProposalVerdict.Row]] {
-    Answer.Status.allCases.reversed().flatMap { status in
-      verdict.rows.filter { $0.answer.status == status }.groups(by: \.answer.how)
-    }
+        ? "**\(rows.count) needs are not shown to be met.**" : "**Not shown:** \(Self.needs(rows))."
   }
 
   private static func needs(_ rows: [ProposalVerdict.Row]) -> String {
-    if rows.count > 1, let subject = rows[0].need.subject,
-      rows.allSatisfy({ $0.need.subject == subject && !$0.isImplied })
-    {
-      return "\(Phrasing.joined(rows.map(\.need.text))) for \(MarkdownText.code(subject))"
-    }
-    return rows.groups { $0.need.text }.map { alike in
-      let subjects = alike.compactMap(\.need.subject)
-      let names = Phrasing.subjects(subjects, limit: subjects.count, style: MarkdownText.code)
-      let scope =
-        subjects.isEmpty
-        ? "" : subjects.count < alike.count ? ", also for \(names)" : " for \(names)"
-      return alike[0].need.text + scope + (alike[0].isImplied ? " (implied)" : "")
-    }.joined(separator: "; ")
-  }
-
-  /// The table of needs; `nil` if the spec states none.
-  ///
-  /// - Parameter isFull: If `false`, a need that the steps answer has a row only if it is a requirement.
-  package func table(isFull: Bool = true) -> String? {
-    let shown = groups.map { alike in
-      alike.filter { row in
-        isFull || [.missed, .notDesigned].contains(row.answer.status)
-          || row.need.path.contains { ["requirements", "constraints"].contains($0) }
-      }
-    }
-    return MarkdownText.table(
-      ["you asked for", "status", "how"],
-      shown.filter { !$0.isEmpty }.map { alike in
-        let (status, label) = (alike[0].answer.status, Self.label(alike[0].answer.status))
-        return [Self.needs(alike), status == .missed ? "**\(label)**" : label, alike[0].answer.how]
-          .map(MarkdownText.cell)
-      })
+    RequirementTable.names(of: rows.map(RequirementTable.Row.init))
   }
 
   /// A line for each answer that is a miss.
   package var misses: [String] {
-    groups.filter { $0[0].answer.status == .missed }.map {
+    verdict.rows.filter { $0.answer.status == .missed }.groups(by: \.answer.how).map {
       "**It misses** \(Self.needs($0)). \($0[0].answer.how)"
     }
   }
@@ -114,7 +67,9 @@ package struct VerdictText {
         [
           "path": .string($0.need.path.joined(separator: ".")),
           "stated": .string(MarkdownText.plain($0.need.text)),
-          "implied": .bool($0.isImplied), "status": .string($0.answer.status.rawValue),
+          "implied": .bool($0.isImplied),
+          "status": .string(
+            ($0.answer.status == .metIf ? .yoursToBuild : $0.answer.status).rawValue),
           "how": .string(MarkdownText.plain($0.answer.how)),
         ]
       })

@@ -14,8 +14,10 @@ extension MarkdownReport {
       report.isProposal && !analysis.choices.isEmpty
       ? "The design below keeps your requirements as they are. To take a way out, change the spec."
       : "The rest of this report follows the recommended \(choices.count == 1 ? "way" : "ways")."
-    view["context"] =
-      (proposal.map(hardParts) ?? facts) + choices + (choices.isEmpty ? [] : [follows])
+    let table = RequirementTable(report).markdown(isFull: isFull)
+    if report.isProposal { view["needs"] = table }
+    let paragraphs = (proposal.map(hardParts) ?? facts) + [table].compactMap(\.self)
+    view["context"] = paragraphs + choices + (choices.isEmpty ? [] : [follows])
     view["shortfalls"] = sections.flatMap {
       TargetSections.list(
         report.isProposal ? DesignTradeOffs(report, $0).shortfalls : $0.relaxations)

@@ -16,7 +16,7 @@ extension MarkdownReport {
       report.isProposal || isFull ? omission(questions.count - shown.count, "question") : nil
     let unchecked = AnalysisScope(report).unchecked(limit: isFull ? .max : 5)
     var lines: [String?] = [
-      decisionsToMake,
+      decisionsToMake, resultsToSettle,
       unchecked.isEmpty ? nil : "**Not checked:** \(unchecked.joined(separator: "; ")).",
       isFull ? Coverage(analysis.verification).sentence : nil,
     ]
@@ -25,6 +25,17 @@ extension MarkdownReport {
     let all = lines.compactMap(\.self)
     view["next"] = TargetSections.list(
       all.isEmpty ? ["Go through `dsdesign checklist` before the next topology change."] : all)
+  }
+
+  /// A result that is not shown has no step, unless a finding is its cause.
+  private var resultsToSettle: String? {
+    let open = analysis.requirements.stated.filter {
+      $0.status == .notShown && $0.finding == nil && !$0.isAccepted
+    }
+    guard !report.isProposal, let first = open.first else { return nil }
+    let names = Phrasing.subjects(unique(open.map(\.name)), limit: 3, style: MarkdownText.code)
+    return
+      "**Not shown:** \(names). Complete the spec, or accept the risk (`dsdesign explain \(first.kind.riskID)`)."
   }
 
   private var decisionsToMake: String? {

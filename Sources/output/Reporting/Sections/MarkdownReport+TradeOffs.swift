@@ -25,7 +25,6 @@ extension MarkdownReport {
       }
       return
     }
-    view["needs"] = proposal.target.verdict.flatMap { VerdictText($0).table(isFull: isFull) }
     view["blueprintTradeOffs"] = BlueprintSections(proposal).tradeOffs
     // The verdict has the price. Its parts matter if they must fit a budget.
     let hasBudget = proposal.target.source.description.constraints?.value.budget != nil

@@ -33,7 +33,8 @@ struct TextbookLaws {
     for (sample, route) in Self.sample(all, quick: 24) {
       let spec = sample.spec(by: route, beside: .absent)
       let (analysis, found) = try hazards(in: spec, of: family)
-      if TextbookCase.Route.exempt.contains(route) {
+      // A caller waits even for a call that it can do without.
+      if TextbookCase.Route.exempt.contains(route), name != "latency" {
         var free = sample
         free.requirement = ""
         let own = try hazards(in: free.spec(by: route, beside: .absent), of: family).1

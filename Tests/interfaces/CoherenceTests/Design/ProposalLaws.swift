@@ -50,7 +50,7 @@ struct ProposalLaws {
     let (report, needs) = (proposal.markdown, json[at: "needs"].list)
     let missed = needs.count { $0[at: "status"].word == "missed" }
     #expect(report.contains("**It misses \(missed) need") == (missed > 0))
-    #expect(report.contains("| **Missed** |") == (missed > 0))
+    #expect(report.contains("| **not met** |") == (missed > 0))
     // Without a deployment, the headline gives only that reason.
     let isDeployed = proposal.design.undeployedReason == nil
     let isOutlined = !json[at: "verdict"][at: "outlined"].list.isEmpty

@@ -95,7 +95,7 @@ struct ProposalTextTests {
         data: {notes: {class: content}}
         operations: {ask: {reads: [notes], rate: 1/s\(isCalled ? ", calls: [model]" : "")}}
         """))
-    #expect(report.contains("| `residency: [eu]` | Met |") == !isCalled)
+    #expect(report.contains("| `residency: [eu]` | met |") == !isCalled)
   }
 
   @Test(arguments: [("1k", false), ("1B", true)])
@@ -196,7 +196,7 @@ struct ProposalTextTests {
     let analysis = sample.result.analysis
     let found = analysis.findings.filter { $0.rule.category == "stale-read" }
     #expect(found.contains { $0.subject.name == "find" } == isStale)
-    let misses = Score(analysis).misses.map(\.requirement)
+    let misses = Score(analysis).misses.filter { $0.size > 0 }.map(\.requirement)
     #expect(misses.contains("staleness") == isStale)
   }
 }

@@ -127,7 +127,7 @@ import Testing
     ]
     let ids = numbering.ids(numbering.findings.filter { rules.contains($0.rule.id) })
     #expect(!ids.isEmpty && verdicts["`return-goods`"] == "**not met**: \(Phrasing.joined(ids))")
-    #expect(verdicts["`view-orders`"] == "staleness bound not enforced")
+    #expect(verdicts["`view-orders`"] == "met if: `staleness`")
   }
 
   @Test func `a conflict has distinct resolutions and a recommended one`() throws {

@@ -47,7 +47,9 @@ extension MarginModel {
     {
       addFailover(of: store, timer, name, to: &found)
     }
-    if lock.isForCorrectness, isLocal { addSkew(of: timer, name, isFenced: isFenced, to: &found) }
+    if lock.isForCorrectness || purpose == .membership, isLocal {
+      addSkew(of: timer, name, isFenced: isFenced, to: &found)
+    }
     let users =
       lock.protectedStores.flatMap { $0.readers + $0.writers + $0.messaging }
       + lock.protectedServices.flatMap(\.operations)

@@ -23,6 +23,8 @@ package struct Verdict: Sendable {
   package struct Claim: Sendable {
     package let name: String
     package let subject: String
+
+    package init(name: String, subject: String) { (self.name, self.subject) = (name, subject) }
   }
 
   package private(set) var status = Status.nothingFound
@@ -30,17 +32,21 @@ package struct Verdict: Sendable {
   package private(set) var failing: [Claim] = []
   /// Those that fail only if a safeguard that the spec omits is missing, unless a finding is serious.
   package private(set) var unverified: [Claim] = []
-  /// The stated requirements that the spec gives too little information to decide.
+  /// The stated requirements that are not shown.
   package private(set) var undecided: [Claim] = []
-  /// The omitted keys that those requirements need.
-  package private(set) var missingKeys: [String] = []
+  /// The stated requirements that fall short, which the team accepts or ignores.
+  package private(set) var accepted: [Claim] = []
   package let undecidedChecks: Int
   /// The operations whose stores have unknown guarantees.
   package let unknownGuarantees: [String]
   /// The calls whose handler must meet the caller's requirements, but is not identified.
   package let ambiguousCalls: [(caller: String, service: String)]
 
-  package init(_ analysis: Analysis) {
+  /// - Parameters:
+  ///   - notMet: What the designs of its blueprints do not meet.
+  ///   - notShown: What they do not show.
+  package init(_ analysis: Analysis, notMet: [Claim] = [], notShown: [Claim] = []) {
+    (failing, undecided) = (notMet, notShown)
     let checks = analysis.verification.checks
     undecidedChecks = checks.count { $0.result == .undecided }
     unknownGuarantees = analysis.operations.filter {
@@ -49,7 +55,7 @@ package struct Verdict: Sendable {
     ambiguousCalls = analysis.graph.operations.flatMap { caller in
       caller.plan.ambiguousCallees.map { (caller.name, $0.name) }
     }
-    addRequirements(of: analysis)
+    for requirement in analysis.requirements.stated { add(requirement) }
     addChecks(of: analysis)
 
     let open = analysis.findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }
@@ -67,7 +73,7 @@ package struct Verdict: Sendable {
       status = .toVerify
     } else if !failing.isEmpty {
       status = .atRisk
-    } else if !analysis.findings.isEmpty || !analysis.suppressed.isEmpty
+    } else if !analysis.findings.isEmpty || !analysis.suppressed.isEmpty || !accepted.isEmpty
       || checks.contains(where: { $0.result == .violated })
     {
       status = .nothingSerious
@@ -77,34 +83,20 @@ package struct Verdict: Sendable {
   /// Whether a report may approve the design, or say that nothing needs to change.
   package var isClear: Bool { status == .nothingSerious || status == .nothingFound }
 
-  /// The verdict of a design that also misses a need that no finding reports.
-  package var missingNeed: Verdict {
-    var verdict = self
-    if isClear { verdict.status = .atRisk }
-    return verdict
-  }
-
-  private mutating func addRequirements(of analysis: Analysis) {
-    let verdicts = RequirementVerdicts(analysis)
-    for (index, operation) in analysis.operations.enumerated()
-    where operation.verdicts.contains(where: \.isStated) {
-      for verdict in verdicts[index] where verdict.isStated {
-        let claim = Claim(name: verdict.kind.rawValue, subject: operation.subject.name)
-        if verdict.status == .notMet || verdict.threat != nil
-          || verdict.hasGap && verdict.doubt?.isPresumed == false
-        {
-          failing.append(claim)
-        } else if let doubt = verdict.doubt, doubt.rule.severity >= .medium, !doubt.isAccepted {
-          unverified.append(claim)
-        } else if verdict.isUndecided {
-          undecided.append(claim)
-          if [.survive, .onPartition, .latency, .availability].contains(verdict.kind) {
-            missingKeys += analysis.graph.operations[index].missingLocations
-          }
-        }
+  private mutating func add(_ requirement: StatedRequirement) {
+    for result in requirement.results where !result.conclusion.holds {
+      let claim = Claim(
+        name: requirement.name, subject: result.subject.kind == .system ? "" : result.subject.name)
+      if result.isAccepted {
+        accepted.append(claim)
+      } else if result.conclusion.status == .notMet || result.finding?.isPresumed == false {
+        failing.append(claim)
+      } else if result.finding != nil {
+        unverified.append(claim)
+      } else {
+        undecided.append(claim)
       }
     }
-    missingKeys = unique(missingKeys)
   }
 
   private mutating func addChecks(of analysis: Analysis) {

@@ -40,10 +40,13 @@ extension RequirementKind {
   /// The goal that the requirement serves.
   package var goal: Priority {
     switch self {
-    case .consistency, .staleness, .ordering, .atomicity, .exactlyOnce: .correctness
-    case .dataLoss: .durability
+    case .consistency, .staleness, .ordering, .atomicity, .exactlyOnce, .session, .invariants,
+      .byzantine, .residency, .constraints:
+      .correctness
+    case .budget: .cost
+    case .dataLoss, .keepFor: .durability
     case .latency, .deadline: .latency
-    case .survive, .availability, .onPartition, .recoveryTime: .availability
+    case .survive, .availability, .onPartition, .recoveryTime, .tolerateFaults: .availability
     }
   }
 }

@@ -1,12 +1,11 @@
-import Analysis
 import TextFormatting
 
 extension Finding {
   /// The title of its rule, for use in a sentence.
-  var quotedTitle: String { Self.quoted(rule.title) }
+  package var quotedTitle: String { Self.quoted(rule.title) }
 
   /// The same up to the first colon, such as "Data loss".
-  var quotedTopic: String { Self.quoted(String(rule.title.prefix { $0 != ":" })) }
+  package var quotedTopic: String { Self.quoted(String(rule.title.prefix { $0 != ":" })) }
 
   /// A user's rule can have any title. One that could contain a tag is enclosed like a name.
   private static func quoted(_ title: String) -> String {

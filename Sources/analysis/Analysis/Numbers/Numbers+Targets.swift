@@ -1,0 +1,69 @@
+import Knowledge
+import SystemGraph
+import SystemModel
+
+extension LatencyFigures {
+  /// Whether the estimate uses the default for a round trip between regions whose distance is unknown.
+  package var assumesDistance: Bool { part.keys.keys.contains(.crossRegion) }
+
+  package func misses(_ target: Duration, atQuantile quantile: Double = 0.99) -> Bool {
+    share(withinMilliseconds: target.inMilliseconds) < quantile
+  }
+}
+
+extension AvailabilityEstimate {
+  /// Whether the SLO is missed: either the specified availabilities alone rule it out, or the
+  /// estimate misses it by more than errors in the assumptions could explain.
+  package func misses(_ target: Double) -> Bool {
+    statedCeiling < target || Self.isClearMiss(availability, of: target)
+  }
+
+  package static func isClearMiss(_ estimate: Double, of target: Double) -> Bool {
+    1 - estimate > 1.5 * (1 - target)
+  }
+}
+
+extension SystemModel.Loss {
+  /// Surviving a region outage implies surviving the loss of its zones and nodes.
+  package var failureKinds: [FailureCase.Kind] {
+    switch self {
+    case .region: [.node, .zone, .region]
+    case .zone: [.node, .zone]
+    case .node: [.node]
+    case .powerLoss: [.power]
+    }
+  }
+}
+
+extension StoreNode {
+  /// Whether a provider replaces its leader, and neither it nor the spec says how long that takes.
+  var hasUndocumentedFailover: Bool {
+    product?.managed == .only && failoverTimeout == nil && provided[.failoverTime] == nil
+      && offers(.leader) == true
+      && nodes.nodes.count > 1
+  }
+}
+
+extension FactBase {
+  /// The longest pause that the failure table shows for these operations, in seconds, among the
+  /// failures that they must survive. It is `nil` if there is none.
+  package func longestPause(of operations: [OperationNode]) -> Double? {
+    operations.compactMap { operation -> Double? in
+      guard let index = graph.description.operations.position(of: operation.name),
+        index < estimates.count
+      else { return nil }
+      return estimates[index].requiredPause(
+        surviving: operation.plan.requirements.survive?.value ?? .node)
+    }.filter { $0 > 0 }.max()
+  }
+}
+
+extension OperationNumbers {
+  /// The longest automatic failover after a failure that an operation must survive, in seconds.
+  package func requiredPause(surviving loss: SystemModel.Loss?) -> Double {
+    let kinds = loss?.failureKinds ?? []
+    return numbers.survival.single.filter { kinds.contains($0.loss.kind) }.map(
+      \.outcome.pauseSeconds
+    ).max() ?? 0
+  }
+}

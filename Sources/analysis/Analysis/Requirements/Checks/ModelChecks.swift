@@ -1,0 +1,52 @@
+import Verification
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// The model checker's results, as conclusions.
+struct ModelChecks: Sendable {
+  private let report: VerificationReport?
+  private let byID: [Check.ID: Check]
+
+  init(_ report: VerificationReport?) {
+    self.report = report
+    byID = Dictionary((report?.checks ?? []).map { ($0.id, $0) }) { first, _ in first }
+  }
+
+  /// Returns `nil` if there is no such check, or if it passes only because nothing exercises it.
+  func conclusion(_ property: Property, of node: Node) -> Conclusion? {
+    if let objection = objection(to: property, of: node) { return objection }
+    guard let check = byID[Check.ID(property: property, subject: node.name)],
+      report?.operations(passing: check).isEmpty == false
+    else { return nil }
+    return .met("in a bounded search, \(property.claim(about: node.label))").with(
+      basis: .boundedSearch)
+  }
+
+  /// A counterexample, or a search that has not finished.
+  func objection(to property: Property, of node: Node) -> Conclusion? {
+    guard let report, let check = byID[Check.ID(property: property, subject: node.name)] else {
+      return nil
+    }
+    guard let violation = check.violations.first(where: { $0.basis == .stated }) ?? check.violation
+    else {
+      return check.isComplete
+        ? nil
+        : .notShown(
+          "the search of \(node.label) reached a limit, which `dsdesign verify` names", at: node)
+    }
+    var conclusion: Conclusion
+    if violation.basis == .stated {
+      conclusion = .notMet(
+        report.clause(for: violation), fix: "Run `dsdesign verify` for the trace and its fix.")
+    } else if let line = report.settlingLines(of: violation).first {
+      conclusion = .notShown("it needs a safeguard that the spec omits, such as \(code(line))")
+    } else {
+      conclusion = .notShown(
+        "`dsdesign verify` has a counterexample for \(node.label) that rests on an assumption")
+    }
+    conclusion.causes = [violation.key.subject, node.name]
+    return conclusion.with(basis: .boundedSearch)
+  }
+}

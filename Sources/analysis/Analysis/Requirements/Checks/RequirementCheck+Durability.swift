@@ -1,0 +1,298 @@
+import Budgets
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// `data_loss`.
+extension RequirementCheck {
+  /// An item with an RPO of its own gets a result of its own.
+  func dataLossResults(of node: OperationNode, _ subject: Subject, isInferred: Bool)
+    -> [RequirementResult]
+  {
+    var results = node.writes.compactMap { item -> RequirementResult? in
+      guard let bound = item.value.dataLoss?.value.limit.duration, bound < .endless else {
+        return nil
+      }
+      return dataLoss(of: node, within: bound.inSeconds, item: item).map {
+        .init(.dataLoss, of: subject, .stated(["data", item.name, "data_loss"]), $0)
+      }
+    }
+    var (stated, origin) = (node.plan.requirements.dataLoss, origin(of: .dataLoss, for: node))
+    if node.writes.contains(where: {
+      $0.value.dataLoss != nil && $0.value.dataLoss?.span == stated?.span
+    }) {
+      (stated, origin) = (
+        graph.description.requirements?.value.dataLoss, .stated(["requirements", "data_loss"])
+      )
+    }
+    guard let bound = stated?.value.duration ?? (isInferred && results.isEmpty ? .zero : nil),
+      bound < .endless,
+      let conclusion = completed(dataLoss(of: node, within: bound.inSeconds), .dataLoss, of: node)
+    else { return results }
+    results.append(
+      .init(.dataLoss, of: subject, stated == nil ? .inferred : origin ?? .inferred, conclusion))
+    return results
+  }
+
+  /// Follows an acknowledged request to the stores that keep it.
+  ///
+  /// - Parameter item: The only item to follow; otherwise, all that have no RPO of their own.
+  func dataLoss(of node: OperationNode, within bound: Double, item: DataNode? = nil) -> Conclusion?
+  {
+    let level = node.plan.requirements.survive?.value
+    let isOwn = node.states(.dataLoss) || node.states(.survive) && level == .powerLoss
+    let buffer = budgets(of: node).first { $0.kind == .dataLoss }
+    if let buffer, buffer.demand.low > bound { return Conclusion(exceeding: buffer) }
+    let slack = bound - (buffer?.demand.low ?? 0)
+    func isKept(_ write: OperationPlan.ItemAccess) -> Bool {
+      if let item { return write.item === item }
+      let isCopy =
+        write.isCopy
+        || !write.item.value.derivedFrom.isEmpty && write.primary?.isSourceOfTruth == false
+      return write.item.value.dataLoss == nil && !isCopy
+        && (isOwn || ![.cache, .derived, .searchIndex].contains(write.primary?.role))
+    }
+    let paths = flow.downstream(from: .operation(node)) { edge in
+      switch edge {
+
+      case .call(let caller, let call, _):
+        item == nil && caller.requiredCalls.contains { $0.service === call.service }
+      // A message is the only record of an operation that writes nothing.
+      case .publish(let sender, _):
+        item == nil && sender.writes.isEmpty && sender.value.polls == nil
+      case .deliver(let consumer, _):
+        isOwn && !consumer.overrides(.dataLoss) && !consumer.value.tolerates.values.contains(.loss)
+      case .commit, .read, .poll, .copy: false
+      }
+    }
+    let keepsInput =
+      !node.value.tolerates.values.contains(.loss)
+      && (node.writes.isEmpty || node.plan.writes.contains(where: isKept))
+    let commits = ([node] + paths.operations).flatMap { writer in
+      writer.plan.writes.filter(isKept).map { FlowEdge.commit(writer, $0) }
+    }
+    let edges = commits + paths.edges + (keepsInput ? node.inputs : [])
+    let kept = edges.flatMap { edge -> [Conclusion?] in
+      func keeping(_ stores: [StoreNode], _ user: OperationNode) -> [Conclusion?] {
+        // A write that exists only on a device counts against the request that made it.
+        stores.filter {
+          user.isRequest || !$0.nodes.regions.contains(where: graph.devices.contains)
+        }.map {
+          $0.isRefilledBySweeper
+            ? .met("a sweeper sends again what \($0.label) loses")
+            : durability(in: $0, for: user, within: slack, surviving: level)
+        }
+      }
+      switch edge {
+      case .commit(let writer, let write):
+        if write.item.stores.isEmpty { return [.omitted("store", of: write.item)] }
+        if let job = write.item.drainer, bound > 0, buffer != nil || job === writer {
+          return keeping(
+            job.plan.writes.filter { $0.item !== write.item }.flatMap(\.authoritativeStores), job)
+        }
+        return keeping(write.authoritativeStores, writer)
+      case .publish(let sender, let sent):
+        return sent.store == nil
+          ? [.omitted("publishes.\(sent.event).to", of: sender)] : keeping(edge.stores, sender)
+      case .deliver(_, let taken) where taken.store?.isRefilledByOutbox == true:
+        return [.met("the outbox keeps \(code(taken.event))").with(ratio: -1)]
+      case .deliver(let consumer, _):
+        let senders = flow.edges(into: edge.from).lazy.compactMap(\.from.operation).filter {
+          $0.value.settings != nil
+        }
+        return keeping(edge.stores, senders.first ?? consumer)
+      case .call, .read, .poll, .copy: return []
+      }
+    }
+    guard !kept.isEmpty else { return nil }
+    // A crash drops only the work in progress, which a bound above zero allows.
+    let dropped = bound > 0 ? [] : edges.map(\.loss) + ([node] + paths.operations).map(abandonment)
+    let batches = ([node] + paths.operations).filter(\.isRequest).compactMap(\.deferral)
+    let batched: Conclusion? =
+      batches.seconds > bound && bound > 0
+      ? .notMet(
+        "an acknowledged write can stay only in memory for \(batches.text)", at: node,
+        fix: "Shorten that wait, or respond after the commit.") : nil
+    return worst(kept, dropped, [batched, paths.truncation])
+  }
+
+  /// Whether a store keeps an operation's acknowledged writes, except for those of the last seconds.
+  ///
+  /// - Parameter level: The failure to survive; by default, the loss of a node.
+  func durability(
+    in store: StoreNode, for user: OperationNode, within bound: Double,
+    surviving level: SystemModel.Loss?
+  ) -> Conclusion {
+    let own = user.effectiveStore(store)
+    if own.provided.has(.evicts) || own.provided.has(.dropsWhenFull)
+      || store.run.queue?.value.overflow?.value == .drop
+    {
+      return .notMet(
+        "\(store.label) drops data when it is full", at: store,
+        fix: "Make \(store.label) reject new writes when it is full.")
+    }
+    let level = level ?? .node
+    let event = own.provided[.losesAcknowledged]
+    let failure = level == .powerLoss ? "a power loss" : "the loss of a \(level.rawValue)"
+    let loss = worstLoss(in: own, for: user, surviving: level)
+    let isEphemeral = store.run.deployment?.value.storage?.value == .ephemeral
+    let isAlone =
+      store.isLocal || own.copies == 1 && !store.provided.has(.spansZones)
+      || own.provided.has(.restartEmpties)
+    let isVolatile = isEphemeral || event == "process-crash" && own.provided[.flush] == "none"
+    if isVolatile, isAlone || level == .powerLoss {
+      return restore(of: store, after: "a restart", within: bound, level, isCertain: true)
+    }
+    if loss == .everyCopy {
+      return restore(of: store, after: failure, within: bound, level, isCertain: false)
+    }
+    // The default replication factor says nothing about a store whose replicas the spec omits.
+    let isUnknown = !store.isPlaced && (own.copies == 1 || event == nil)
+    let causes = [
+      "process-crash": "a crash", "node-loss": "the loss of a node", "failover": "a failover",
+    ]
+    var cause = loss.map { _ in failure }
+    if level == .powerLoss {
+      guard let flush = own.provided[.flush] else { return .omitted("guarantees.flush", of: store) }
+      if flush != "each-write" || event == "process-crash" { cause = failure }
+    } else if event == "process-crash"
+      || !isUnknown && own.scheme.home == nil && !(own.hasLeaderPerRegion && store.isRegional)
+    {
+      cause = causes[event ?? ""] ?? cause
+    }
+    if let cause {
+      let isUnflushed = level == .powerLoss || isAlone
+      let remedy =
+        isUnflushed
+        ? "flush each write to \(store.label) before it is acknowledged"
+        : "make each commit in \(store.label) wait for a replica \(level == .node ? "on" : "in") another \(level.rawValue)"
+      guard bound > 0 else {
+        return .notMet(
+          "\(cause) can lose the latest writes to \(store.label)", at: store, user,
+          fix: English.capitalized(remedy) + ".")
+      }
+      if !store.isPlaced, !isUnflushed { return .omitted("replicas", of: store) }
+      if isUnflushed, own.provided[.flush] == "interval",
+        let interval = user.wait(for: .flushInterval, of: store)
+      {
+        let reason = "\(store.label) flushes every \([interval].text)"
+        return [interval].seconds <= bound
+          ? .met(reason) : .notMet(reason, at: store, fix: English.capitalized(remedy) + ".")
+      }
+      if isUnflushed, own.provided[.flush] == "none" {
+        return .notShown(
+          "nothing bounds the time until \(store.label) has a write on disk; \(remedy)", at: store)
+      }
+      let lag = isUnflushed ? DataAge.Lag(flushOf: store) : DataAge.Lag(replicasOf: store)
+      var conclusion = condition(
+        on: [lag], within: bound, outlasting: level == .region, remedy: remedy)
+      conclusion.causes = [store.name]
+      return conclusion
+    }
+    if level == .powerLoss {
+      return .met("\(store.label) flushes each write before it acknowledges")
+    }
+    let isHidden =
+      store.product?.managed == .only && level != .region
+      && (level == .node || store.provided.has(.spansZones))
+    guard store.isPlaced || isHidden else { return .omitted("replicas", of: store) }
+    guard event != nil else { return .omitted("guarantees.replication", of: store) }
+    let kept = "an acknowledged write to \(store.label) outlasts \(failure)"
+    return event == "power-loss"
+      ? .met("\(kept), but not a power loss on all of its nodes at once").with(ratio: 0.01)
+      : .met(kept)
+  }
+
+  private func worstLoss(
+    in store: StoreNode, for user: OperationNode, surviving level: SystemModel.Loss
+  ) -> FailureOutcome.DataLoss? {
+    let (numbers, kinds) = (numbers(of: user), level.failureKinds)
+    if level != .powerLoss, store.isOnOneMachine { return .everyCopy }
+    return numbers.numbers.survival.single.filter { kinds.contains($0.loss.kind) }.flatMap(
+      \.outcome.storeLosses
+    )
+    .filter { ComponentPlaceholders.filled($0.store, numbers.names) == store.name }.map(\.loses)
+    .max()
+  }
+
+  /// What remains of a store that has lost every replica.
+  ///
+  /// - Parameter isCertain: Whether backups are unlikely unless the spec has them.
+  private func restore(
+    of store: StoreNode, after failure: String, within bound: Double, _ level: SystemModel.Loss,
+    isCertain: Bool
+  ) -> Conclusion {
+    let lost = "\(failure) takes every copy in \(store.label)"
+    let place =
+      level == .region || level == .zone ? "in another \(level.rawValue)" : "on another node"
+    let fix =
+      isCertain
+      ? "Keep the data in a store with durable, replicated storage."
+      : "Add a replica of \(store.label) \(place)."
+    if bound > 0, store.value.backups == nil, !isCertain {
+      return .notShown("\(lost), and the spec omits its `backups`", at: store)
+    }
+    guard bound > 0, let backups = store.value.backups?.value, backups.areTaken?.value != false
+    else {
+      return .notMet(lost, at: store, fix: fix)
+    }
+    switch store.hasBackups(outside: level) {
+    case false?:
+      return .notMet(
+        "\(lost), including its backups", at: store,
+        fix: "Keep a replica or the backups of \(store.label) \(place).")
+    case nil: return .omitted("backups.at", of: store)
+    case true?: break
+    }
+    if let every = backups.every?.value.inSeconds,
+      every <= bound || backups.pointInTime?.value != true
+    {
+      let reason =
+        "after \(failure), the last backup of \(store.label) is up to \(durationText(every)) old"
+      let fix =
+        "Back up \(store.label) every \(durationText(bound)), archive its log (`point_in_time: true`), or add a replica \(place)."
+      return (every <= bound ? Conclusion.met(reason) : .notMet(reason, at: store, fix: fix)).with(
+        ratio: min(every / bound, 1))
+    }
+    guard backups.pointInTime?.value == true else { return .omitted("backups.every", of: store) }
+    if let interval = store.limit(.archiveInterval) {
+      let reason =
+        "after \(failure), the log archive of \(store.label) is up to \(durationText(interval.worst)) old"
+      return interval.worst <= bound
+        ? .met(reason)
+        : .notMet(reason, at: store, fix: "Reduce \(interval.note), or add a replica \(place).")
+    }
+    return .assuming(
+      "the log archive of \(store.label) lags by less than \(durationText(bound))",
+      usual: graph.defaults.archiveInterval,
+      breakEven: bound, remedy: "set `backups.every` to its interval, or add a replica"
+    ).with(caveat: .unenforcedLag)
+  }
+}
+
+extension StoreNode {
+  /// Whether its backups outlast a failure that takes all of its replicas; `nil` if the spec does not say.
+  func hasBackups(outside level: SystemModel.Loss) -> Bool? {
+    let sites = value.backups?.value.at.values ?? []
+    guard level == .region else {
+      return level != .zone || sites.isEmpty
+        || sites.contains { !places.contains($0) || $0.zone == nil }
+    }
+    if data.contains(where: {
+      $0.value.resident?.value == true && ($0.value.home != nil || $0.homeRegions.count == 1)
+    }) {
+      return false
+    }
+    return sites.isEmpty
+      ? nil : allRegions.allSatisfy { region in sites.contains { $0.region != region } }
+  }
+}
+
+extension ComponentNode {
+  var isOnOneMachine: Bool {
+    run.deployment.map {
+      $0.value.spread?.value == .sameMachine || $0.value.platform?.value == .singleHost
+    } == true
+  }
+}

@@ -1,0 +1,246 @@
+import Verification
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// `atomicity` and `exactly_once`.
+extension RequirementCheck {
+  func atomicity(of node: OperationNode) -> Conclusion? {
+    guard node.plan.requirements.atomicity?.value == .allOrNothing else {
+      guard node.states(.atomicity) else { return completion(of: node) }
+      let paths = effects(of: node, .atomicity)
+      return worst(
+        ([node] + paths.operations.filter { !$0.isRequest }).map(completion), paths.edges.map(loss),
+        paths.operations.map(abandonment), [paths.truncation])
+    }
+    let commits = Commits(of: node, practices: practices)
+    guard commits.parts.count > 1 else { return single(commits, of: node) }
+    var conclusion = Conclusion.notMet(
+      "\(commits.parts[0]) and \(commits.parts[1]) commit separately",
+      fix:
+        "Make them one transaction on one shard of one store. If that is impossible, resume or compensate the steps, and require `atomicity: eventual`."
+    )
+    conclusion.causes = commits.causes
+    return conclusion
+  }
+
+  private func single(_ commits: Commits, of node: OperationNode) -> Conclusion? {
+    let events = node.publishes.isEmpty || node.writes.isEmpty ? "" : ", which includes its events"
+    return worst(
+      [commits.parts.first.map { .met("it has one commit, \($0)\(events)") }], commits.doubts)
+  }
+
+  /// Whether a run eventually has all of its effects or none.
+  func completion(of node: OperationNode) -> Conclusion? {
+    let commits = Commits(of: node, practices: practices)
+    if commits.parts.count < 2, commits.doubts.isEmpty { return single(commits, of: node) }
+    if let step = node.value.steps.values.dropLast().first(where: {
+      $0.undoReliable?.value == false
+    }),
+      node.plan.repairers.timely.isEmpty
+    {
+      return .notMet(
+        "the compensation of \(code(step.name.value)) can fail", at: node,
+        fix: "Retry the compensation until it succeeds, or add a job that `repairs` \(node.label).")
+    }
+    // The next run of a job rewrites values, but it has its own increments.
+    if commits.parts.count > 1, node.value.every != nil, !node.isResumed,
+      node.value.progress != nil,
+      node.plan.writes.contains(where: { [.increment, .decrement].contains($0.update.value) })
+    {
+      return worst([
+        checks.objection(to: .atomicity, of: node),
+        .notShown(
+          "nothing says that the next run of \(node.label) finishes a crashed one; set `progress: durable`",
+          at: node),
+      ])
+    }
+    let callees = node.awaitedOperations.map { checks.objection(to: .atomicity, of: $0) }
+    if let checked = checks.conclusion(.atomicity, of: node) { return worst([checked], callees) }
+    guard commits.parts.count > 1 else { return single(commits, of: node) }
+    if node.isResumed || practices["finishing"] == true {
+      return worst([.met("\(node.label) is resumed after a crash")], callees)
+    }
+    if Commits.isDelegated(by: node), let callee = node.awaitedOperations.first,
+      !Commits.isDelegated(by: callee)
+    {
+      return completion(of: callee)
+    }
+    return node.value.progress == nil
+      ? .omitted("progress", of: node)
+      : .notMet(
+        "nothing resumes \(node.label) after a crash between \(commits.parts[0]) and \(commits.parts[1])",
+        at: node,
+        fix: "Record each completed step (`progress: durable`), and resume after a crash.")
+  }
+
+  /// The calls and events through which a request has its effects.
+  private func effects(of node: OperationNode, _ kind: RequirementKind) -> DataFlow.Paths {
+    flow.downstream(from: .operation(node)) { edge in
+      guard edge.passesWork, let next = edge.to.operation else { return edge.passesWork }
+      if case .call(let caller, let call, _) = edge,
+        caller.optionalComponents.contains(identical: call.service)
+      {
+        return false
+      }
+      return (next.states(kind) || !next.overrides(kind))
+        && !next.value.tolerates.values.contains(.loss) && !isFromBlueprint(next)
+    }
+  }
+
+  func exactlyOnce(of node: OperationNode) -> Conclusion? {
+    guard
+      !node.writes.isEmpty || !node.publishes.isEmpty || !node.inputs.isEmpty
+        || node.plan.calls.contains(where: \.mayHaveSideEffect)
+    else { return nil }
+    let before = flow.upstream(from: .operation(node)) { _ in true }
+    // A requirement of the whole system reaches each later operation by itself.
+    let after = node.states(.exactlyOnce) ? effects(of: node, .exactlyOnce) : nil
+    let actors = [node] + (after?.operations ?? [])
+    let edges = before.edges + (after?.edges ?? flow.edges(outOf: .operation(node)))
+    return worst(
+      actors.map(deduplication), actors.map(keyLifetime), edges.map(loss),
+      (actors + before.operations).map(abandonment),
+      actors.map { checks.objection(to: .noLostMessage, of: $0) },
+      [before.truncation, after?.truncation])
+  }
+
+  /// How a hop can lose its work, including a loss in its broker.
+  private func loss(on edge: FlowEdge) -> Conclusion? {
+    if let loss = edge.loss { return loss }
+    guard case .publish(let sender, let sent) = edge, let broker = sent.store,
+      !broker.isRefilledBySweeper
+    else { return nil }
+    if sent.via.value == nil, !sender.writes.isEmpty, !sender.isResumed, practices["outbox"] != true
+    {
+      return .omitted("publishes.\(sent.event).via", of: sender)
+    }
+    // An event in the writer's own database is lost only together with its change.
+    guard !sender.writtenStores.contains(identical: broker) else { return nil }
+    let kept = durability(
+      in: broker, for: sender, within: 0, surviving: sender.plan.requirements.survive?.value)
+    return kept.status == .notMet ? kept.with(caveat: .lostWrite) : nil
+  }
+
+  /// Not met, if an operation can report success without having done its work.
+  func abandonment(by node: OperationNode) -> Conclusion? {
+    guard node.plan.repairers.timely.isEmpty, !node.value.tolerates.values.contains(.loss) else {
+      return nil
+    }
+    if node.value.onError?.value == .ignore {
+      return .notMet(
+        "\(node.label) reports success after an error", at: node,
+        fix: "Report the error, so that the work is retried.")
+    }
+    guard node.isRequest, !node.worksBeforeResponding, node.value.progress?.value != .durable else {
+      return nil
+    }
+    return .notMet(
+      "\(node.label) responds before its work is stored", at: node,
+      fix: "Store the work before the response.")
+  }
+
+  private func deduplication(by node: OperationNode) -> Conclusion? {
+    if let objection = worst(
+      [Property.atMostOnce, .oncePerEntity].map { checks.objection(to: $0, of: node) })
+    {
+      return objection
+    }
+    let steps = node.plan.steps.filter { step in
+      !step.tolerates.contains(.duplicate)
+        && (!step.writes.isEmpty
+          || step.calls.contains { $0.mayHaveSideEffect && $0.handlers.identified.isEmpty })
+    }
+    if steps.contains(where: { $0.key?.per?.value == "message" }),
+      let sender = flow.upstream(from: .operation(node), over: \.passesWork).operations.first(
+        where: \.sendsAgain)
+    {
+      return .notMet(
+        "a repeat of \(sender.label) is a new message, which the key of \(node.label) does not recognize",
+        at: node,
+        fix: "Derive the `idempotency_key` of \(node.label) from the original request.")
+    }
+    if let checked = checks.conclusion(.atMostOnce, of: node) { return checked }
+    if let key = node.plan.idempotencyKey.value {
+      return .met("\(node.label) detects a repeat by \(code(key))")
+    }
+    if node.plan.isSafeToRepeat == true || node.service?.value.idempotencyKeys?.value == true {
+      return .met("\(node.label) is safe to repeat")
+    }
+    if steps.isEmpty {
+      let isHandedOn = !node.publishes.contains { flow.edges(outOf: .event($0.event)).isEmpty }
+      return isHandedOn
+        ? .met("\(node.label) only passes its work on").with(ratio: -1)
+        : .omitted("idempotency_key", of: node)
+    }
+    if node.plan.isSafeToRepeat == false || steps.contains(where: { $0.key?.isPerAttempt == true })
+    {
+      return .notMet(
+        "a retry after a timeout repeats the effect of \(node.label)", at: node,
+        fix: "Give \(node.label) an `idempotency_key` that stays the same in every attempt.")
+    }
+    let isHarmless = steps.allSatisfy { step in
+      step.effectCalls.isEmpty
+        && step.writes.allSatisfy {
+          !$0.states.isEmpty || $0.guardKind.value == .uniqueIndex
+            || [.overwrite, .upsert, .delete].contains($0.update.value)
+              && !node.reads.contains(identical: $0.item)
+        }
+    }
+    return isHarmless || practices["idempotency"] == true
+      ? .met("a repeat of \(node.label) changes nothing") : .omitted("idempotency_key", of: node)
+  }
+
+  /// Whether the keys that detect a repeat outlast the latest one.
+  private func keyLifetime(of node: OperationNode) -> Conclusion? {
+    let windows = node.plan.steps.filter { $0.listed?.onTimeout?.value != .escalate }.flatMap {
+      step in
+      [Wait(step.key?.window, "idempotency_key.window", of: node)]
+        + step.effectCalls.map { Wait($0.value.idempotencyWindow, "idempotency_window", of: $0) }
+    }
+    guard let window = windows.compactMap(\.self).min(by: { $0.time.value < $1.time.value }) else {
+      return nil
+    }
+    let repeats =
+      flow.upstream(from: .operation(node)) { _ in true }.edges.flatMap(\.duplicates)
+      + [node.retrySpan].compactMap(\.self)
+    if let latest = repeats.max(by: { $0.time.value < $1.time.value }),
+      latest.time.value > window.time.value,
+      practices["retry_deadlines"] != true
+    {
+      let time =
+        latest.time.value == .endless
+        ? "at any time (\(code("\(latest.owner).retries")))" : "after \([latest].text)"
+      return .notMet(
+        "a repeat can come \(time), but its key is kept for \([window].text)", at: node,
+        fix:
+          "Keep the key for longer than the latest repeat, or reduce \(code("\(latest.owner).\(latest.key)"))."
+      )
+    }
+    guard node.retrySpan == nil || !node.inputs.isEmpty else { return nil }
+    return .assuming(
+      "every repeat of \(node.label) comes within \([window].text)", usual: graph.defaults.outage,
+      breakEven: window.time.value.inSeconds,
+      remedy: "keep the key longer, or set `retries.max_elapsed`")
+  }
+}
+
+extension Commits {
+  /// Whether all effects of an operation are those of one call.
+  fileprivate static func isDelegated(by node: OperationNode) -> Bool {
+    let calls = node.plan.calls
+    return node.writes.isEmpty && node.publishes.isEmpty && calls.count == 1
+      && calls[0].handlers.callee.map { FlowEdge.call(node, calls[0], handler: $0).multiplicity }
+        == 1
+  }
+}
+
+extension OperationNode {
+  /// Whether the spec shows that it can publish one piece of work as two messages.
+  fileprivate var sendsAgain: Bool {
+    !publishes.isEmpty && plan.isSafeToRepeat != true
+      && (value.retries.map { $0.value.attempts?.value.count != 1 } == true
+        || value.repeatedByUsers?.value == true || !inputs.isEmpty)
+  }
+}

@@ -1,0 +1,331 @@
+import Budgets
+import Knowledge
+import Quantities
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// `latency`, `availability` and `deadline`.
+extension RequirementCheck {
+  /// The factor by which an estimate of downtime can be wrong, because failure rates are assumed.
+  private static let downtimeError = 4.0
+  /// The quantile that stands in for higher ones, because an estimated latency has no maximum.
+  private static let highestQuantile = 0.9999
+
+  /// The estimates have no term for a queue, so they hold only within every limit on the path.
+  private func overloads(of node: OperationNode) -> [Conclusion?] {
+    guard !facts.budgets.budgets.isEmpty else { return [] }
+    let items: [Node] = path(of: node).flatMap(\.writes)
+    return (components(of: node) + items + [node]).flatMap(budgets).filter {
+      $0.scenario == .peak && $0.status == .over && $0.kind.growsWithLoad
+    }.map { Conclusion(exceeding: $0).with(caveat: .overloaded) }
+  }
+
+  /// The called services that the spec does not describe by their operations.
+  private func opaqueCallees(of node: OperationNode) -> [ServiceNode] {
+    unique(path(of: node).flatMap(\.requiredCalls).map(\.service).filter(\.isExternal))
+  }
+
+  func latency(of node: OperationNode) -> Conclusion? {
+    guard let targets = node.plan.requirements.latency?.value.entries, let last = targets.last
+    else { return nil }
+    let limit = last.duration.value.inSeconds
+    let waits = budgets(of: node).filter {
+      [.burstWait, .fanOutLatency].contains($0.kind) && $0.status == .over
+    }
+    let starts = components(of: node).compactMap { $0 as? ServiceNode }.filter {
+      $0.minimumInstances == 0
+    }.compactMap(\.coldStart)
+    let cold =
+      starts.seconds > limit
+      ? Conclusion.notShown(
+        "a request that starts an instance waits for \(starts.text); keep one running with `instances.min`"
+      ) : nil
+    return worst(
+      targets.map {
+        latency(
+          of: node, $0.key, quantile: min($0.percent.fraction, Self.highestQuantile),
+          within: $0.duration.value.inSeconds)
+      },
+      waits.map(Conclusion.init(exceeding:)), overloads(of: node),
+      [
+        cold,
+        node.value.pushes == nil
+          ? nil : .notShown("the delivery to other clients is not estimated"),
+      ],
+      path(of: node).flatMap(\.requiredCalls).map { workerWait(for: $0, within: limit) },
+      path(of: node).map { lockWait(of: $0, within: limit, share: 1 - last.percent.fraction) })
+  }
+
+  private func latency(
+    of node: OperationNode, _ name: String, quantile: Double, within limit: Double
+  ) -> Conclusion {
+    let numbers = numbers(of: node)
+    guard let estimate = numbers.numbers.worst else {
+      return missingLocation(of: node) ?? .omitted("from", of: node)
+    }
+    let seconds = estimate.milliseconds(atQuantile: quantile) / 1000
+    let attained = "\(name) \(Unit.seconds.text(rounded(seconds, .up)))"
+    let isTimed = node.value.duration != nil || node.fallbackAfterMilliseconds != nil
+    let untimed =
+      isTimed
+      ? []
+      : opaqueCallees(of: node).filter { service in
+        service.value.latency == nil
+          && !node.plan.steps.contains {
+            $0.listed?.runTime != nil && $0.calls.contains { $0.service === service }
+          }
+      }
+    let ratio = seconds / max(limit, 1e-9)
+    if estimate.share(withinMilliseconds: limit * 1000) < quantile {
+      let reason = "the estimate is \(attained), against \(Unit.seconds.text(limit))"
+      if estimate.assumesDistance {
+        return .notShown(
+          "it depends on a round trip that `topology.links` omits. With the assumed one, \(reason)"
+        )
+        .with(ratio: ratio, attained: attained, basis: .estimate, caveat: .assumedMiss)
+      }
+      if let service = untimed.first, estimate.floorMilliseconds ?? 0 <= limit * 1000,
+        seconds - Double(untimed.count) * assumed[.externalTail] <= limit
+      {
+        return .omitted("latency", of: service)
+      }
+      // The median follows from the round trips, and the tail from assumed distributions.
+      let isRough = estimate.milliseconds(atQuantile: 0.5) <= limit * 1000
+      return .notMet(reason, fix: nil).with(
+        ratio: ratio, attained: attained, basis: .estimate, caveat: isRough ? .rough : nil)
+    }
+    let spare = Unit.seconds.text(rounded(limit - seconds, .down))
+    if numbers.isLatencyBound {
+      let queries = path(of: node).flatMap(\.plan.reads).filter(\.isBulky)
+      guard missingLocation(of: node) == nil, node.value.every == nil, !queries.isEmpty,
+        queries.allSatisfy({ $0.query.value?.isSearch == true && $0.rows.value ?? 1 <= 100 })
+      else { return missingLocation(of: node) ?? .omitted("duration", of: node) }
+      return .assuming(
+        "the search of \(queries.map(\.item).labels) takes less than \(spare)",
+        usual: graph.defaults.queryTime,
+        breakEven: limit - seconds, remedy: "set the `duration` of \(node.label)")
+    }
+    guard untimed.isEmpty else {
+      let usual = assumed[.externalTail]
+      let most = rounded(min(limit, limit - seconds + usual), .down)
+      return .assuming(
+        "\(untimed.labels) responds within \(Unit.seconds.text(most))", usual: usual,
+        breakEven: most, remedy: "state its `latency`")
+    }
+    return .met("the estimate is \(attained)").with(
+      ratio: ratio, attained: attained, basis: .estimate)
+  }
+
+  /// Parallel calls take turns if the callee has fewer workers.
+  private func workerWait(for call: OperationPlan.Call, within limit: Double) -> Conclusion? {
+    let service = call.service.value
+    guard let calls = call.fanOut.value, let each = service.concurrency?.value,
+      let instances = service.instanceRange?.max,
+      let time =
+        (service.latency?.value ?? call.handlers.callee?.value.duration?.value.percentiles)?.entries
+        .first?.duration.value.inSeconds
+    else { return nil }
+    let workers = Double(each) * Double(instances) * Double(service.processes?.value ?? 1)
+    let total = (Double(calls) / workers).rounded(.up) * time
+    guard total > max(limit, time) else { return nil }
+    return .notMet(
+      "its \(calls) calls take \(durationText(total)) on the \(NumberText.decimal(workers)) workers of \(call.service.label)",
+      at: call.service,
+      fix: "Add workers to \(call.service.label), or make fewer calls.")
+  }
+
+  /// The wait for a mutex that other requests hold during slow work.
+  private func lockWait(of node: OperationNode, within limit: Double, share: Double) -> Conclusion?
+  {
+    guard let store = node.acquiredLockStore, let lock = node.plan.lock.value else { return nil }
+    for holder in holders[lock.name, default: []].prefix(100) {
+      let calls = holder.calls.compactMap {
+        $0.value.latency?.value.entries.first?.duration.value.inSeconds
+      }
+      let time =
+        holder.value.duration?.value.percentiles.entries.first?.duration.value.inSeconds
+        ?? calls.reduce(0, +)
+      let processes = store.isLocal ? Double(holder.service?.value.instances?.value ?? 1) : 1
+      let rate = (facts.budgets.rates[holder.name]?.runs ?? 0) / processes
+      guard rate * time >= 1 || rate * (time - limit) > share else { continue }
+      let reason =
+        "\(holder.label) holds \(lock.label) for \(durationText(time)) at \(Unit.perSecond.text(rate))"
+      // The spec does not say whether a lock in a store is taken for each row.
+      guard store.isLocal else {
+        if holder.writes.contains(where: { $0.value.key != nil }) { continue }
+        return .notShown(
+          "\(reason), which fits only with a lock for each row; give its items a `key`", at: lock)
+      }
+      return .notMet(
+        "\(reason), so requests queue for it", at: lock,
+        fix:
+          "Release \(lock.label) before the slow work of \(holder.label), or lock each row separately."
+      )
+    }
+    return nil
+  }
+
+  func availability(of node: OperationNode) -> Conclusion? {
+    guard let target = node.plan.requirements.availability?.value.fraction else { return nil }
+    return worst(
+      [estimatedAvailability(of: node, target)], overloads(of: node),
+      path(of: node).flatMap { failedCalls(by: $0, for: node, target) })
+  }
+
+  /// The requests that fail although no component is down. The estimate has no term for them.
+  private func failedCalls(by caller: OperationNode, for node: OperationNode, _ target: Double)
+    -> [Conclusion?]
+  {
+    guard !caller.calls.isEmpty else { return [] }
+    let attempts = Double(
+      [caller, node].map { $0.value.retries.map { $0.value.attempts?.value.count ?? 10 } ?? 1 }
+        .max() ?? 1)
+    let runs =
+      flow.edges(outOf: .operation(node)).first { $0.to.operation === caller }?.multiplicity ?? 1
+    let timeout =
+      [
+        caller.value.callTimeout?.value.duration, caller.value.timeout?.value,
+        node.value.timeout?.value,
+      ].compactMap(\.self).min() ?? .endless
+    let spared = caller.dispensableComponents
+    return caller.plan.calls.filter {
+      !spared.contains(identical: $0.service) && $0.hitRatio == nil && $0.cache == nil
+    }.map { call in
+      let service = call.service
+      if let slow = service.value.latency?.value.entries.first(where: {
+        $0.duration.value > timeout
+      }),
+        Elementary.pow(1 - slow.percent.fraction, attempts) > 1 - target + 1e-12
+      {
+        return .notMet(
+          "the \(slow.key) of \(service.label) is above the timeout of \(durationText(timeout.inSeconds))",
+          at: caller,
+          fix: "Raise the timeout, or add a retry or a `fallback`.")
+      }
+      let count =
+        Double(runs)
+        * Double(call.fanOut.value ?? call.handlers.identified.map(call.count).max() ?? 1)
+      guard count > 1, attempts == 1, let each = service.value.availability?.value.fraction,
+        Elementary.pow(each, count) < target
+      else { return nil }
+      return .notShown(
+        "it holds only if its \(NumberText.decimal(count)) calls to \(service.label) fail together, and not independently; add `retries`",
+        at: caller)
+    }
+  }
+
+  private func estimatedAvailability(of node: OperationNode, _ target: Double) -> Conclusion {
+    let numbers = numbers(of: node)
+    let services = components(of: node).compactMap { $0 as? ServiceNode }
+    let rated = services.filter { $0.value.availability != nil }
+    let ceiling =
+      numbers.availability?.statedCeiling
+      ?? rated.reduce(1) { $0 * ($1.value.availability?.value.fraction ?? 1) }
+    let estimate = numbers.availability?.availability ?? ceiling
+    let ratio = (1 - estimate) / max(1 - target, 1e-12)
+    // A narrow miss must not round to its target.
+    let attained = NumberText.percent(
+      estimate < target ? max(0, 1 - rounded(1 - estimate, .up)) : estimate)
+    if ceiling < target - 1e-12 {
+      let names = codes(numbers.factors.filter(\.isStated).map(\.name)) ?? rated.labels
+      return .notMet(
+        "the stated availability of \(names) allows at most \(NumberText.percent(ceiling))",
+        fix: "Make \(names) more available, stop depending on it, or relax `availability`."
+      ).with(ratio: ratio, attained: attained)
+    }
+    guard numbers.availability != nil else {
+      return missingLocation(of: node) ?? uncertainty(of: node, in: [])
+        ?? .notShown(
+          numbers.isAvailabilityLeftOut
+            ? "too many of its components share failure domains for an estimate"
+            : "the spec omits the `replicas` of a store")
+    }
+    let unrated = services.filter { $0.isExternal && $0.value.availability == nil }
+    let usual = 1 - unrated.reduce(1) { product, _ in product * assumed[.externalAvailability] }
+    let own = estimate / (1 - usual)
+    if AvailabilityEstimate.isClearMiss(own, of: target) {
+      return .notMet("the estimate is \(attained), against \(NumberText.percent(target))", fix: nil)
+        .with(
+          ratio: ratio, attained: attained, basis: .estimate,
+          caveat: ratio <= Self.downtimeError ? .rough : nil)
+    }
+    guard own >= target else {
+      return .notShown("the estimate of \(attained) is too close to decide it").with(
+        basis: .estimate)
+    }
+    if numbers.needsRestart {
+      return .notShown("the time to restart a service that does not reconnect is unknown")
+    }
+    if numbers.isAvailabilityBound {
+      return missingLocation(of: node) ?? .omitted("invokes", of: node)
+    }
+    guard unrated.isEmpty else {
+      return .assuming(
+        "calls to \(unrated.labels) succeed \(NumberText.percent(target / own)) of the time",
+        usual: usual,
+        breakEven: 1 - target / own,
+        remedy: "state \(unrated.count == 1 ? "its" : "their") `availability`"
+      ).with(caveat: AvailabilityEstimate.isClearMiss(estimate, of: target) ? .assumedMiss : nil)
+    }
+    return .met("the estimate is \(attained)").with(
+      ratio: ratio, attained: attained, basis: .estimate)
+  }
+
+  func deadline(of node: OperationNode) -> Conclusion? {
+    guard let limit = node.plan.requirements.deadline?.value.inSeconds else { return nil }
+    let own = budgets(of: node).filter {
+      [.deadline, .burstWait].contains($0.kind) && $0.scenario != .retries
+    }
+    let over = own.filter { $0.status == .over && $0.demand.low > limit }.map(
+      Conclusion.init(exceeding:))
+    if let late = worst(over) { return late }
+    let budget = own.first { $0.kind == .deadline && $0.scenario == .peak }
+    let known = budget?.demand.low ?? 0
+    // The budget counts only a declared failover time, which is certain.
+    let pause = numbers(of: node).requiredPause(surviving: node.plan.requirements.survive?.value)
+    if pause > limit {
+      return .notMet(
+        "a failover that it must survive holds up its work for about \(durationText(roundTime(pause)))",
+        fix: "Shorten the failover, or relax the `deadline`."
+      ).with(basis: .estimate, caveat: .duringFailover)
+    }
+    if let row = node.writes.flatMap(budgets).first(where: {
+      $0.kind == .hotKey && $0.scenario == .peak && $0.status == .over
+    }) {
+      return Conclusion(exceeding: row).with(caveat: .overloaded)
+    }
+    if pause > 0, pause + known > limit {
+      return .notShown(
+        "a failover of about \(durationText(roundTime(pause))) leaves too little time to decide it"
+      ).with(basis: .estimate)
+    }
+    if let budget, budget.demand.high > limit {
+      return .notShown(
+        "the spec omits \(codes(unique(budget.demand.guesses.map(\.path))) ?? "the capacity of its workers")"
+      )
+    }
+    // One item's time says nothing about a run that handles an unknown number of them.
+    let isTimed =
+      node.duration != nil || budget?.demand.missing.contains { $0.hasSuffix(".duration") } == false
+    let isOneItem =
+      node.value.every == nil || node.value.polls != nil || node.stores.isEmpty
+      || !node.value.invokes.isEmpty
+    guard node.duration != nil || (node.value.burst == nil ? isOneItem : isTimed) else {
+      return .omitted("duration", of: node)
+    }
+    let isSized =
+      budget?.demand.missing.isEmpty == true
+      && (node.value.polls == nil || node.value.burst != nil || node.value.rate != nil)
+    guard isTimed, isSized || node.consumes.isEmpty && node.value.polls == nil else {
+      let untimed = isTimed ? 0 : opaqueCallees(of: node).count { $0.value.latency == nil }
+      return .assuming(
+        "\(isTimed ? "the backlog" : "the backlog and one run") of \(node.label) \(isTimed ? "takes" : "take") less than \(Unit.seconds.text(limit - known))",
+        usual: graph.defaults.messageTime + Double(untimed) * assumed[.externalTail],
+        breakEven: limit - known,
+        remedy: "set its `duration` and `rate`")
+    }
+    return .met("its waits and work take an estimated \(Unit.seconds.text(known))").with(
+      ratio: known / limit, basis: .estimate)
+  }
+}

@@ -1,0 +1,251 @@
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// `ordering`.
+extension RequirementCheck {
+  func ordering(of node: OperationNode) -> Conclusion? {
+    guard let level = node.plan.requirements.ordering?.value else { return nil }
+    return worst(
+      [
+        orderUpstream(of: node, level),
+        node.states(.ordering) ? orderDownstream(of: node, level) : nil,
+      ],
+      path(of: node).map { orderOfWrites(by: $0, level) },
+      path(of: node).flatMap { flow.edges(outOf: .operation($0)) }.filter { edge in
+        edge.to.operation.map { !$0.writes.isEmpty && restoredOrder(by: $0, level) == nil } == true
+      }.map { order(on: $0, level) })
+  }
+
+  /// Whether the events of an operation reach their consumers in order.
+  func orderDownstream(of node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
+    let paths = flow.downstream(from: .operation(node)) { edge in
+      // A consumer that stores the event ends the path, and one with its own requirement is judged by that.
+      edge.passesWork
+        && edge.from.operation.map { $0 === node || $0.consumes.isEmpty || $0.writes.isEmpty }
+          != false
+        && edge.to.operation?.overrides(.ordering) != true
+    }
+    let ends = paths.operations.filter {
+      !$0.consumes.isEmpty && (!$0.writes.isEmpty || $0.publishes.isEmpty)
+    }
+    let unconsumed = paths.edges.filter {
+      $0.to.operation == nil && flow.edges(outOf: $0.to).isEmpty
+    }
+    // If the publisher keeps the order in its own data, a consumer may declare that it needs less.
+    func needs(_ end: OperationNode) -> RequiredOrdering {
+      end.consumes.count > 1 || !node.writes.isEmpty && end.consumes[0].entry.value.ordering != nil
+        ? .perKey : level
+    }
+    return worst(
+      ends.map { orderUpstream(of: $0, needs($0)) },
+      unconsumed.map { order(on: $0, level) }, [paths.truncation])
+  }
+
+  private func orderUpstream(of node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
+    if [.wallClock, .timeOrderedID].contains(node.value.orderingBy?.value) {
+      return .notMet(
+        "\(node.label) orders by clocks that can disagree", at: node,
+        fix: "Order by a sequence number or a logical clock (`ordering_by`).")
+    }
+    if let own = restoredOrder(by: node, level) { return own }
+    if case .webhook(let sender) = node.plan.trigger {
+      return .notShown(
+        "\(sender.label) can send its calls in any order; declare `guard: version`", at: node)
+    }
+    let routes = flow.routes(to: node) { edge in
+      // An operation that stores an original gives the change a new place in the order.
+      edge.to.operation.map {
+        $0 === node
+          || $0.writes.allSatisfy { !$0.value.derivedFrom.isEmpty }
+            && restoredOrder(by: $0, level) == nil
+      } != false
+    }
+    guard let routes else { return .notShown("\(node.label) has too many sources to follow") }
+    var all = routes.compactMap(\.last).map { order(on: $0, level) }
+    let sent = routes.filter { if case .publish? = $0.last { true } else { false } }
+    for route in sent {
+      let keys = unique(
+        route.filter { $0.stores.first?.partitions?.count.value != 1 }.compactMap(\.orderingKey))
+      guard keys.count > 1 else { continue }
+      all.append(
+        .notMet(
+          "its events are keyed by \(code(keys[1])) and then by \(code(keys[0])), so neither key keeps its order",
+          at: node, fix: "Use \(code(keys[1])) as the `key` of every hop."))
+    }
+    func lane(_ route: [FlowEdge]) -> [String] {
+      route.flatMap { $0.stores.map(\.name) + [$0.orderingKey ?? ""] }
+    }
+    let fix =
+      "Send them through one stream with one `key`, or reject older versions (`guard: version`)."
+    for alike in sent.groups(by: { $0.last?.from.operation?.name })
+    where Set(alike.map(lane)).count > 1 {
+      let sender = alike[0].last?.from.operation?.label ?? ""
+      all.append(
+        .notMet(
+          "the events of \(sender) reach \(node.label) on routes that can overtake each other",
+          at: node, fix: fix))
+    }
+    let lanes = Set(sent.filter { $0.count == 2 }.map(lane))
+    if case let brokers = unique(node.consumes.compactMap(\.store)), brokers.count > 1 {
+      all.append(.notMet("\(brokers.labels) have no common order", at: node, fix: fix))
+    } else if lanes.count > 1, node.consumes.contains(where: { $0.ordering.value != .total }) {
+      all.append(
+        .notShown(
+          "the events of \(node.label) have different keys, and so no common order", at: node))
+    }
+    return worst(all)
+  }
+
+  /// The mechanism by which an operation does not depend on the order of arrival.
+  private func restoredOrder(by node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
+    if node.value.commutative?.value == true { return .met("the runs of \(node.label) commute") }
+    let writes = node.plan.writes
+    if level == .perKey, !writes.isEmpty, writes.allSatisfy({ $0.guardKind.value == .version }) {
+      return .met("\(node.label) rejects older versions")
+    }
+    guard let clock = node.value.orderingBy?.value,
+      [.lamport, .hlc, .truetime, .sequence].contains(clock) || clock == .vector && level != .total
+    else { return nil }
+    return .met("\(node.label) orders its events itself (`ordering_by: \(clock.rawValue)`)")
+  }
+
+  private func order(on edge: FlowEdge, _ level: RequiredOrdering) -> Conclusion? {
+    switch edge {
+    case .publish(let sender, let sent): order(of: sent, by: sender, level)
+    case .deliver(let consumer, let taken): order(of: taken, for: consumer, level)
+    case .poll(let poller, let read):
+      edge.loss
+        ?? (poller.value.polls?.value.cursor == nil
+          ? .notShown(
+            "\(poller.label) takes the rows of \(read.item.label) in no stated order; set `polls.cursor`",
+            at: poller)
+          : .met("\(poller.label) follows \(read.item.label) in order"))
+    case .call(_, _, let handler):
+      handler.worksBeforeResponding
+        ? nil
+        : .notMet(
+          "\(handler.label) responds before it works, so a later call can overtake", at: handler,
+          fix: "Respond after the work.")
+    case .commit, .read, .copy: .notShown("dsdesign cannot follow an order through stored data")
+    }
+  }
+
+  private func order(
+    of sent: OperationPlan.Publication, by sender: OperationNode, _ level: RequiredOrdering
+  ) -> Conclusion? {
+    let (event, key) = (code(sent.event), "publishes.\(sent.event)")
+    guard let broker = sent.store else { return .omitted("\(key).to", of: sender) }
+    if let disorder = disorder(in: broker, for: sender, level) { return disorder }
+    if sender.flag(.retriesReorder, of: broker) == true {
+      return .notMet(
+        "a retry to \(broker.label) can follow a later event", at: sender, broker,
+        fix: "Use an idempotent producer.")
+    }
+    if sent.entry.value.delay?.value ?? .zero > .zero {
+      return .notMet(
+        "a later event can overtake a delayed \(event)", at: sender,
+        fix: "Publish \(event) without a `delay`.")
+    }
+    if !sender.writes.isEmpty, sender.inputs.isEmpty, sender.plan.guardKind.value != .singleWriter {
+      if sent.via.value == .dualWrite {
+        return .notMet(
+          "two runs of \(sender.label) can publish \(event) in another order than they commit",
+          at: sender,
+          fix: "Publish \(event) through an outbox (`via: outbox`).")
+      }
+      if sent.via.value == nil, practices["outbox"] != true {
+        return .omitted("\(key).via", of: sender)
+      }
+    }
+    let isDeclared = flow.edges(outOf: .event(sent.event)).contains {
+      $0.to.operation?.value.consumes[sent.event]?.value.ordering != nil
+    }
+    if broker.partitions?.count.value ?? 1 > 1, !isDeclared,
+      [nil, "none"].contains(sent.entry.value.key?.value)
+    {
+      return .omitted("\(key).key", of: sender)
+    }
+    return .met("\(broker.label) keeps the order of \(event)")
+  }
+
+  private func disorder(in broker: StoreNode, for user: OperationNode, _ level: RequiredOrdering)
+    -> Conclusion?
+  {
+    if user.provided(.conflicts, of: broker) == "merge" {
+      return .notMet(
+        "\(broker.label) can reorder its messages", at: broker, user,
+        fix:
+          "Use an ordered queue or log with a `key`, or reject older versions in the consumer (`guard: version`)."
+      )
+    }
+    guard level == .total, broker.partitions?.count.value ?? 1 > 1 || broker.isDeployedPerSite
+    else { return nil }
+    return .notMet(
+      "the partitions of \(broker.label) have no common order", at: broker, user,
+      fix: "Use one partition, or require `per-key`.")
+  }
+
+  private func order(
+    of taken: OperationPlan.Consumption, for consumer: OperationNode, _ level: RequiredOrdering
+  ) -> Conclusion? {
+    if let disorder = taken.store.flatMap({ disorder(in: $0, for: consumer, level) }) {
+      return disorder
+    }
+    let (event, source) = (code(taken.event), taken.store?.label ?? "its broker")
+    let service = consumer.service?.value
+    let isAlone = service?.hasSeveralProcesses == false || consumer.plan.needsLock
+    let hasLanes =
+      taken.store.map { $0.isPartitionedLog || consumer.flag(.oneConsumerPerKey, of: $0) == true }
+      ?? true
+    if !hasLanes, taken.ordering.value == nil {
+      if service?.concurrency?.value ?? 1 > 1 || !isAlone && service?.hasSeveralProcesses == true {
+        return .notMet(
+          "the workers of \(consumer.label) compete for \(event), and overtake each other",
+          at: consumer,
+          fix: "Give each key one worker, or reject older versions (`guard: version`).")
+      }
+      if isAlone, taken.store?.provided[.conflicts] == "log-order" {
+        return .met("one worker takes \(event) from \(source) in order")
+      }
+    }
+    switch taken.ordering.value {
+    case .total: return .met("\(source) delivers \(event) in one order")
+    case .perKey where level != .total:
+      return .met("\(source) delivers each key of \(event) in order, to one worker")
+    case .perKey, .unordered:
+      return .notMet(
+        "\(source) delivers \(event) in no \(level.rawValue) order", at: consumer,
+        fix: level == .total
+          ? "Use one partition, or require `per-key`."
+          : "Give \(event) a `key` in an ordered stream.")
+    case nil: return .omitted("consumes.\(taken.event).ordering", of: consumer)
+    }
+  }
+
+  private func orderOfWrites(by node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
+    guard restoredOrder(by: node, level) == nil else { return nil }
+    if node.isRequest, !node.worksBeforeResponding {
+      return .notShown(
+        "\(node.label) responds before it works, so a later request may overtake; declare `guard: version`",
+        at: node)
+    }
+    return worst(
+      node.plan.writes.map { write in
+        guard let store = write.primary else { return .omitted("store", of: write.item) }
+        if level != .total, [.logical, .hybrid].contains(write.item.value.timestamps?.value) {
+          return .met("logical timestamps order the writes to \(write.item.label)")
+        }
+        // One worker at a time applies the messages of a key.
+        guard node.inputs.isEmpty else { return nil }
+        if level == .total, node.commitsPerShard(in: store) || store.isDeployedPerSite {
+          return .notMet(
+            "the shards of \(store.label) have no common order", at: store,
+            fix: "Use one log, or require `per-key`.")
+        }
+        return divergence(of: write, by: node)
+          ?? .met("\(store.label) orders the writes to each item")
+      })
+  }
+}

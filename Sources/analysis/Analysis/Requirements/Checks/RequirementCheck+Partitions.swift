@@ -1,0 +1,156 @@
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// `on_partition`.
+extension RequirementCheck {
+  /// Whether only one side of a network partition serves the operation.
+  func rejection(by node: OperationNode) -> Conclusion? {
+    let required = node.plan.requirements
+    let allowsStaleReads =
+      !node.states(.onPartition) || required.staleness?.value.duration ?? .zero > .zero
+      || required.consistency?.value == .eventual
+    return worst(
+      path(of: node).flatMap { user -> [Conclusion?] in
+        let rejecting = Conclusion.met(
+          "a request that cannot reach the leader or a quorum of \(user.stores.labels) fails")
+        guard user.writes.isEmpty else {
+          return user.plan.writes.filter { $0.primary?.isSourceOfTruth != false }.map {
+            divergence(of: $0, by: user) ?? rejecting
+          }
+        }
+        guard !user.reads.isEmpty else {
+          return user.awaitedBrokers.map { broker in
+            broker.isDeployedPerSite
+              || user.access(to: broker).write.partitionBehavior == .staysAvailable
+              ? .notMet(
+                "\(broker.label) accepts events on both sides", at: broker,
+                fix: "Publish to one broker that needs a majority.")
+              : .met("a request that cannot reach \(broker.label) fails")
+          }
+        }
+        if allowsStaleReads {
+          return [.met("it writes nothing that could diverge").with(ratio: -1)]
+        }
+        guard
+          user.readAge.isCurrent
+            || OperationAccess.outcome(of: user) == .refuses
+              && !user.readStores.contains(where: \.isCache)
+        else {
+          return [
+            user.readAge.obstacle
+              ?? .notMet(
+                "a copy in \(user.readStores.labels) still answers on the isolated side", at: user,
+                fix:
+                  "Read from the leader or a quorum (`reads_from`), or state the `staleness` that you allow."
+              )
+          ]
+        }
+        return [rejecting]
+      })
+  }
+
+  /// Why two places can each accept a conflicting write; `nil` if the item has one history.
+  func divergence(of write: OperationPlan.ItemAccess, by user: OperationNode) -> Conclusion? {
+    let item = write.item
+    guard let store = write.primary else {
+      return user.replays(item) ? nil : .omitted("store", of: item)
+    }
+    let fix =
+      "Give \(item.label) one leader or a majority quorum, or give each row a home region (`home: per-item`)."
+    let regions =
+      item.writingRegions.isEmpty ? unique(user.origins.map(\.region)) : item.writingRegions
+    if store.isDeployedPerSite && item.value.home == nil
+      && (regions.count > 1 || store.value.per?.value == .zone)
+      || store.isLocal && item.value.home == nil && store.hasSeparateCopies(in: graph) == true
+    {
+      return .notMet(
+        "independent instances of \(store.label) each accept writes to \(item.label)", at: store,
+        item, fix: fix)
+    }
+    if store.run.deployment?.value.stopsInMinority?.value == false
+      || store.value.failover?.value.fencing?.value == .unfenced && store.scheme.isAutomatic == true
+        && !store.scheme.isConsensus
+    {
+      return .notMet(
+        "a deposed leader of \(store.label) still accepts writes", at: store,
+        fix: "Fence the old leader of \(store.label) before a failover.")
+    }
+    if item.value.home != nil || store.hasLeaderPerRegion && item.hasSingleWriteRegion {
+      return nil
+    }
+    let isConditional = [.compareAndSet, .uniqueIndex].contains(
+      write.effectiveGuard.value?.writeGuard)
+    return
+      switch Access(user.effectiveStore(store), isConditional: isConditional).write
+      .partitionBehavior
+    {
+    case .refuses, .independentSites: nil
+    case .staysAvailable, .diverges:
+      .notMet(
+        "\(store.label) accepts writes to \(item.label) on both sides of a network partition",
+        at: store, item, user, fix: fix)
+    case nil: .omitted("guarantees", of: store)
+    }
+  }
+
+  /// Whether each side of a network partition serves the operation.
+  func continuation(of node: OperationNode) -> Conclusion? {
+    let numbers = numbers(of: node)
+    let links = numbers.losses(of: [.link])
+    let failure =
+      links.first { $0.outcome.state == .refuses }.map { "the link \(code($0.loss.name)) is down" }
+      ?? numbers.stoppingIsolations.first.map { "\(code($0)) is isolated" }
+    if let failure {
+      if node.value.fallback?.value.isPresent == true {
+        return .met("its fallback responds while \(failure)")
+      }
+      if node.retrySpan?.time.value == .endless, !node.writes.isEmpty || !node.publishes.isEmpty {
+        return node.isRequest
+          ? .notShown(
+            "its requests wait while \(failure); if clients queue them on disk, describe that as a local store"
+          )
+          : .met("its work is retried until the link returns")
+      }
+      return .notMet(
+        "it fails for some clients while \(failure)",
+        fix: "Run all that it needs on each side, or set `on_partition: refuse`."
+      ).with(attained: "refuse")
+    }
+    let path = path(of: node)
+    let remote = path.flatMap(\.writes).map { item -> Conclusion? in
+      let homes = item.writingRegions
+      guard !homes.isEmpty,
+        let region = node.clientRegions.first(where: { region in
+          !homes.contains(region) && item.stores.contains { $0.allRegions.contains(region) }
+        })
+      else { return nil }
+      return .notMet(
+        "only \(codes(homes) ?? "") can write \(item.label), so it fails in an isolated \(code(region))",
+        at: item,
+        fix:
+          "Add \(code(region)) to `written_in`, and say how a `conflict` is resolved. Otherwise set `on_partition: refuse`."
+      )
+    }
+    let blocking = coordinators.first {
+      $0.committingRegions.count > 1 && $0.blockedWriters.contains(where: path.contains(identical:))
+    }.map {
+      Conclusion.notMet(
+        "a prepared transaction of \($0.label) keeps its rows locked until the partition ends",
+        at: $0,
+        fix: "Replace the two-phase commit of \($0.label) with a saga.")
+    }
+    // Partitions inside a region are analyzed only if the spec declares them.
+    let hasRegions = graph.description.topology?.value.regions.entries.count ?? 0 > 1
+    let local =
+      links.isEmpty
+      ? "its clients and all that it needs are in one region"
+      : "each side has its own nodes of \(components(of: node).labels)"
+    let open =
+      hasRegions
+      ? uncertainty(of: node, in: links)
+      : OperationAccess.outcome(of: node) == .staysAvailable ? nil : missingLocation(of: node)
+    return worst([.met(local), open, blocking], remote)
+  }
+}

@@ -1,0 +1,233 @@
+import Consistency
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// `consistency`, `session` and `staleness`.
+extension RequirementCheck {
+  func consistency(of node: OperationNode) -> Conclusion? {
+    node.plan.requirements.consistency.flatMap { ConsistencyModel($0.value.rawValue) }.flatMap {
+      provision(of: $0, to: node)
+    }
+  }
+
+  func session(of node: OperationNode) -> Conclusion? {
+    worst(
+      node.plan.requirements.session.values.compactMap { ConsistencyModel($0.rawValue) }.map {
+        provision(of: $0, to: node)
+      })
+  }
+
+  /// The models that an operation's data suggests. They hold only for that data, so its stores decide them.
+  func inferredConsistency(of node: OperationNode, _ gap: GuaranteeGap) -> Conclusion? {
+    let isInferred = gap.needs.because.contains { requirement in
+      switch requirement.need {
+      case .consistency, .session, .convergence: requirement.rule != nil
+      default: false
+      }
+    }
+    guard isInferred, !node.reads.isEmpty || !node.writes.isEmpty else { return nil }
+    guard gap.provided != nil else { return .notShown("the guarantees of its stores are unknown") }
+    return codes(gap.missingIDs).map {
+      .notMet("with these settings, it is not \($0)", fix: nil).with(attained: "eventual")
+    }
+      ?? .met("its stores provide it")
+  }
+
+  private func provision(of model: ConsistencyModel, to node: OperationNode) -> Conclusion? {
+    let isAboutReads = [.readYourWrites, .monotonicReads].contains(model)
+    let users = path(of: node).filter { !$0.reads.isEmpty || !isAboutReads && !$0.writes.isEmpty }
+    // A write that waits in a queue takes effect in the order of its consumer.
+    let isQueued =
+      [.monotonicWrites, .writesFollowReads, .pram, .causal, .sequential].contains(model)
+      && node.writes.isEmpty
+    return worst(
+      users.map { provision(of: model, byStoresOf: $0) },
+      users.flatMap { user in
+        user.plan.reads.map { provision(of: model, by: $0, of: user, after: node) }
+      },
+      [
+        isolation(model, of: node, across: users),
+        model.family == .liveness ? nil : undeclaredCache(of: node),
+        isQueued ? orderDownstream(of: node, .perKey) : nil,
+      ])
+  }
+
+  private func provision(of model: ConsistencyModel, byStoresOf user: OperationNode) -> Conclusion?
+  {
+    if let item = (user.reads + user.writes).first(where: \.stores.isEmpty) {
+      return .omitted("store", of: item)
+    }
+    guard let provided = PathGuarantee.provided(user, forWritesOnly: false) else {
+      return user.stores.first { PathGuarantee.models(of: $0, for: user) == nil }.map {
+        .omitted("guarantees", of: $0)
+      }
+    }
+    guard provided.implies(model) else {
+      let models = codes(provided.models.map(\.id)).map { "only \($0)" } ?? "no guarantee"
+      var conclusion = Conclusion.notMet(
+        "\(user.label) gets \(models) from \(user.stores.labels)", at: user, fix: nil)
+      conclusion.causes += user.stores.map(\.name) + user.writes.map(\.name)
+      return conclusion.with(attained: "eventual")
+    }
+    if model.family == .liveness {
+      let lifetime = (user.reads + user.writes).compactMap(\.value.tombstones?.value.duration)
+        .filter { $0 < .endless }.min()
+      return lifetime.map {
+        .assuming(
+          "no replica stays away for longer than the tombstones last, \(durationText($0.inSeconds))",
+          usual: graph.defaults.outage, breakEven: $0.inSeconds, remedy: "keep them longer")
+      } ?? .met("replication in \(user.stores.labels) converges")
+    }
+    let means = [
+      model.family == .session
+        ? user.value.sessionKind.map { "`session_by: \($0.value.rawValue)`" } : nil,
+      user.value.readsFrom.map { "`reads_from: \($0.value.rawValue)`" },
+      user.value.guardKind.flatMap {
+        $0.value == .unguarded ? nil : "`guard: \($0.value.rawValue)`"
+      },
+      "the settings of \(user.stores.labels)",
+    ]
+    return .met("by \(English.list(means.compactMap(\.self)))")
+  }
+
+  /// What happens to a value before it reaches the store that serves it.
+  private func provision(
+    of model: ConsistencyModel, by read: OperationPlan.ItemAccess, of user: OperationNode,
+    after entry: OperationNode
+  ) -> Conclusion? {
+    let item = read.item
+    if let separation = worst(read.stores.map { user.separation(of: item, in: $0) }) {
+      return separation
+    }
+    // A copy that can miss a change never converges.
+    if model.family == .liveness {
+      return item.age.obstacle.flatMap { $0.status == .notMet ? $0 : nil }
+    }
+    guard model.implies(.readYourWrites) || model.implies(.regular), !user.replays(item),
+      user.isRequest || !user.writes.contains(identical: item)
+    else { return nil }
+    let session = user.value.sessionKind?.value ?? entry.value.sessionKind?.value
+    if model.family == .session,
+      session == .position || session == .overlay || user.plan.overlaysOwnWrites
+    {
+      return nil
+    }
+    let earlier = (user.value.follows.values + entry.value.follows.values).compactMap(
+      graph.operation)
+    if model.family == .session, isWrittenDirectly(item, by: earlier) { return nil }
+    let fix =
+      model.family == .session
+      ? "Make the read wait until \(item.label) has the client's write (`session_by: position`), or read its source."
+      : "Read the source of \(item.label), or update both in one transaction."
+    if item.age.isDeferred {
+      let bypasses =
+        session == .leader
+        && user.reads.contains { item.value.derivedFrom.values.contains($0.name) }
+      let time = item.age.waits.isEmpty ? "" : ", up to \(item.age.waits.text) later"
+      return bypasses
+        ? nil
+        : .notMet(
+          "\(item.label) gets a write only after its response\(time)", at: item, user, fix: fix)
+    }
+    for before in earlier {
+      let awaited = path(of: before).filter(\.worksBeforeResponding)
+      let later =
+        [before] + flow.downstream(from: .operation(before), over: \.passesWork).operations
+      if !awaited.contains(where: { $0.writes.contains(identical: item) }),
+        let writer = later.first(where: { $0.writes.contains(identical: item) })
+      {
+        return .notMet(
+          "\(before.label) responds before \(writer.label) has written \(item.label)", at: user,
+          fix: fix)
+      }
+    }
+    return item.isOnlyCached ? nil : item.age.obstacle
+  }
+
+  /// Whether a client's own requests update a copy before they respond, so that only others' changes lag.
+  ///
+  /// - Parameter earlier: The client's requests, if the spec names them.
+  private func isWrittenDirectly(_ copy: DataNode, by earlier: [OperationNode]) -> Bool {
+    let sources = copy.value.derivedFrom.values.compactMap(graph.item)
+    let requests =
+      earlier.isEmpty ? (sources + [copy]).flatMap(\.writers).filter(\.isRequest) : earlier
+    return !sources.isEmpty && !requests.isEmpty
+      && requests.allSatisfy {
+        $0.worksBeforeResponding && path(of: $0).contains { $0.writes.contains(identical: copy) }
+      }
+  }
+
+  /// A model over several items holds only within one transaction.
+  private func isolation(
+    _ model: ConsistencyModel, of node: OperationNode, across users: [OperationNode]
+  ) -> Conclusion? {
+    guard model.family == .transactional, !ConsistencyModel.strongReadCommitted.implies(model),
+      node.value.coordinatedBy?.value != .twoPhaseCommit
+    else { return nil }
+    let invocations = flow.edges(outOf: .operation(node)).filter {
+      $0.to.operation.map(users.contains(identical:)) == true
+    }
+    let count =
+      users.reduce(0) { $0 + $1.transactionCount } + invocations.count { $0.multiplicity > 1 }
+    if count > 1 {
+      return .notMet(
+        "it uses several transactions in \(users.labels), and another request can commit between them",
+        at: node,
+        fix: "Do all of its reads and writes in one `transaction`.")
+    }
+    guard let user = users.first, let store = user.stores.first, user.commitsPerShard(in: store),
+      Set((user.reads + user.writes).compactMap(\.value.key?.value)).count > 1
+    else { return nil }
+    return .notMet(
+      "its items have different shard keys, and \(store.label) isolates only one shard", at: store,
+      fix: "Give the items one `key`, or use a store with cross-shard transactions.")
+  }
+
+  func staleness(of node: OperationNode) -> Conclusion? {
+    let readers = path(of: node).filter { !$0.reads.isEmpty }
+    guard let bound = node.plan.requirements.staleness?.value.duration.inSeconds, !readers.isEmpty
+    else { return nil }
+    let age = DataAge.oldest(readers.map(\.readAge))
+    let stores = readers.flatMap(\.readStores)
+    var conclusion = Conclusion.met("it reads current data from \(stores.labels)")
+    if let longest = age.waits.max(by: { $0.time.value < $1.time.value }) {
+      conclusion =
+        age.waits.seconds <= bound
+        ? .met("the age of a value is at most \(age.waits.text)")
+        : .notMet(
+          "the age of a value can reach \(age.waits.text)",
+          fix: bound == 0
+            ? "Read the source of the data, or relax `staleness`."
+            : "Reduce \(code("\(longest.owner).\(longest.key)")) until the total is within \(durationText(bound)), or relax `staleness`."
+        )
+      conclusion = conclusion.with(
+        ratio: bound > 0 ? age.waits.seconds / bound : 1, attained: durationText(age.waits.seconds))
+    }
+    if conclusion.holds, !age.lags.isEmpty {
+      // A read that is rejected in a partition is not stale.
+      let isServed =
+        age.isDeferred || readers.contains { OperationAccess.outcome(of: $0) != .refuses }
+      let estimate = (numbers(of: node).numbers.staleness?.freshAfterMilliseconds ?? 0) / 1000
+      let isHopeless =
+        bound == 0
+        || age.waits.isEmpty && !stores.contains(where: \.isCache) && estimate > 10 * bound
+      conclusion = condition(
+        on: age.lags, within: isHopeless ? 0 : max(bound - age.waits.seconds, 0.001),
+        outlasting: isServed,
+        remedy: "read the \(age.isDeferred ? "source" : "leader"), or relax `staleness`")
+    }
+    conclusion.causes = age.waits.map(\.owner) + stores.map(\.name) + readers.map(\.name)
+    return worst([conclusion, age.obstacle, undeclaredCache(of: node)])
+  }
+
+  private func undeclaredCache(of node: OperationNode) -> Conclusion? {
+    path(of: node).flatMap(\.plan.calls).first {
+      $0.hitRatio != nil && $0.cache == nil && !$0.handlers.awaited.isEmpty
+    }.map {
+      .notShown(
+        "the cache in front of \($0.service.label) is not declared as a store with a `cache.ttl`")
+    }
+  }
+}

@@ -1,0 +1,391 @@
+import Budgets
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// `survive` and `recovery_time`.
+extension RequirementCheck {
+  private typealias Outcome = (loss: FailureCase, outcome: FailureOutcome)
+
+  /// The seconds in which an operator can be paged, decide and fail over.
+  private static let fastestOperator = 600.0
+  /// The longest failover that a provider in the catalog documents, in seconds.
+  private static let slowestManagedFailover = 600.0
+
+  /// The failures that the operation must survive, or else those of a node. A site fails together
+  /// with its own clients.
+  private func outcomes(of node: OperationNode) -> [Outcome] {
+    let kinds = node.plan.requirements.survive?.value.failureKinds ?? [.node]
+    return numbers(of: node).losses(of: kinds).filter {
+      $0.loss.kind != .region
+        || graph.description.topology?.value.regions[$0.loss.name]?.value.kind == nil
+    }
+  }
+
+  /// Not shown, if the failure analysis lacks a location.
+  func missingLocation(of node: OperationNode) -> Conclusion? {
+    if let item = (node.reads + node.writes).first(where: \.stores.isEmpty) {
+      return .omitted("store", of: item)
+    }
+    let keys = components(of: node).compactMap { part -> String? in
+      guard part.places.isEmpty else { return nil }
+      guard let store = part as? StoreNode else {
+        return (part as? ServiceNode)?.isExternal == true ? nil : "\(part.record.path).runs_in"
+      }
+      return store.product?.managed == .only ? nil : "\(part.record.path).replicas"
+    }
+    return codes(keys).map { .notShown("the spec omits \($0)") }
+  }
+
+  /// Not shown, if the effect of a failure is unknown.
+  func uncertainty(
+    of node: OperationNode, in outcomes: [(loss: FailureCase, outcome: FailureOutcome)]
+  ) -> Conclusion? {
+    if let missing = missingLocation(of: node) { return missing }
+    let open = outcomes.first { $0.outcome.state == .unknown || $0.outcome.isIncomplete }
+    guard open != nil || numbers(of: node).numbers.survival.single.isEmpty else { return nil }
+    let stores = components(of: node).compactMap { $0 as? StoreNode }
+    if let store = stores.first(where: { !$0.isPlaced }) { return .omitted("replicas", of: store) }
+    guard let open else { return .omitted("service", of: node) }
+    return stores.first { $0.scheme.isAutomatic == nil && $0.value.failover == nil }.map {
+      .omitted("failover", of: $0)
+    }
+      ?? .notShown(
+        "dsdesign cannot tell whether a failover succeeds without \(code(open.loss.name))")
+  }
+
+  func survival(of node: OperationNode) -> Conclusion? {
+    guard let level = node.plan.requirements.survive?.value else { return nil }
+    if level == .powerLoss {
+      return dataLoss(
+        of: node, within: node.plan.requirements.dataLoss?.value.duration.inSeconds ?? 0)
+    }
+    let (outcomes, parts) = (outcomes(of: node), components(of: node))
+    let own = parts.filter { ($0 as? ServiceNode)?.isExternal != true }
+    let stopped = outcomes.filter { $0.outcome.state == .refuses }.map {
+      loss, outcome -> Conclusion in
+      // Many teams deliberately leave the move to another region to an operator.
+      guard loss.kind == .region, !outcome.needsRestart,
+        let moved = movedByOperator(for: node, from: loss)
+      else {
+        return stop(of: node, by: (loss, outcome))
+      }
+      return .met("after the loss of a region, an operator moves \(moved.labels)").with(
+        ratio: 1, caveat: .needsOperator)
+    }
+    let overloads = (parts as [Node] + [node]).flatMap(budgets).filter {
+      $0.scenario == .zoneLoss && $0.isReported
+    }
+    let pause = outcomes.map(\.outcome.pauseSeconds).max() ?? 0
+    let failover = pause > 0 ? "; a failover takes about \(durationText(rounded(pause)))" : ""
+    return worst(
+      [
+        .met(
+          "\(own.labels) \(own.count == 1 ? "keeps" : "keep") enough nodes after the loss of a \(level.rawValue)\(failover)"
+        ).with(ratio: pause / (pause + 1))
+      ], stopped,
+      [uncertainty(of: node, in: outcomes)], own.map { redundancy(of: $0, surviving: level) },
+      own.map { capacity(of: $0, surviving: level, outcomes) },
+      overloads.map(Conclusion.init(exceeding:)),
+      path(of: node).map(abandonedLock))
+  }
+
+  private func stop(of node: OperationNode, by failure: Outcome) -> Conclusion {
+    let (loss, parts) = (failure.loss, components(of: node))
+    if failure.outcome.needsRestart {
+      let service = parts.first { ($0 as? ServiceNode)?.value.reconnects?.value == false }
+      let reason = "\(service?.label ?? "its service") does not reconnect after a failover"
+      return service?.run.healthCheck?.value.onFailure?.value == .restart
+        ? .notShown("\(reason), unless its health check restarts it", at: service)
+        : .notMet(
+          reason, at: service,
+          fix: "Reconnect to the new leader after a failover (`reconnects: true`).")
+    }
+    let stopping = stopping(parts, by: loss)
+    let name =
+      loss.component.map { "\(loss.kind == .node ? "a node" : "the zone") of \(code($0))" }
+      ?? "\(loss.kind.rawValue) \(code(loss.name))"
+    if let store = stopping.first as? StoreNode, loss.component == nil,
+      !StoreShape(store).hasDetectors(without: [Place(loss.name)])
+    {
+      return .notMet(
+        "the loss of \(name) also takes the detector that would fail \(store.label) over",
+        at: store.watchedBy.first,
+        fix: "Run the detector of \(store.label) in three \(loss.kind.rawValue)s.")
+    }
+    let names = stopping.isEmpty ? node.label : stopping.labels
+    var conclusion = Conclusion.notMet(
+      "the loss of \(name) stops \(loss.component == nil ? names : "it")",
+      fix:
+        "Run \(names) so that a failover can replace any one \(loss.kind.rawValue), or relax the requirement."
+    )
+    conclusion.causes = (stopping + stopping.flatMap(\.neededBy)).map(\.name)
+    return conclusion
+  }
+
+  /// The components that a failure stops.
+  private func stopping(_ parts: [ComponentNode], by loss: FailureCase) -> [ComponentNode] {
+    if let name = loss.component { return parts.filter { $0.name == name } }
+    let domain = Place(loss.name)
+    return parts.filter { part in
+      guard let store = part as? StoreNode else {
+        return (part as? ServiceNode)?.isExternal == false && !part.places.isEmpty
+          && part.places.allSatisfy(domain.contains)
+      }
+      return store.isDeployedPerSite && StoreShape(store).ownership != .nothing
+        || store.tolerance?.writesContinue(without: domain.contains) == false
+          && !store.isDeployedPerSite
+        || !store.watchedBy.isEmpty && !StoreShape(store).hasDetectors(without: [domain])
+    }
+  }
+
+  /// The components that an operator must promote or restore; `nil` if one of them has nowhere to go.
+  private func movedByOperator(for node: OperationNode, from loss: FailureCase) -> [ComponentNode]?
+  {
+    let parts = components(of: node)
+    let promoted = parts.compactMap { $0 as? StoreNode }.filter { $0.hasStandby(outside: loss) }
+    // The operator takes the place of a lost failover manager.
+    let moved = stopping(parts, by: loss).filter { part in
+      (part as? StoreNode)?.role != .coordination
+        || !promoted.contains { $0.dependsOn.contains(identical: part) }
+    }
+    let canMove = moved.allSatisfy { part in
+      guard loss.kind == .region else { return true }
+      guard let store = part as? StoreNode else {
+        return graph.services.contains {
+          $0.value.standsInFor?.value.text == part.name
+            && $0.places.contains { $0.region != loss.name }
+        }
+      }
+      return promoted.contains(identical: store) || store.hasBackups(outside: .region) == true
+    }
+    return canMove && !moved.isEmpty ? moved : nil
+  }
+
+  /// What the locations of a component do not show.
+  private func redundancy(of part: ComponentNode, surviving level: SystemModel.Loss) -> Conclusion?
+  {
+    let isReplaced = (part as? ServiceNode)?.isReplaced == true
+    if let limit = deploymentLimit(of: part), limit.spares < 1, !isReplaced || part.isOnOneMachine {
+      return .notMet(limit.reason, at: part, fix: limit.fix)
+    }
+    guard let failover = (part as? ServiceNode)?.value.failover?.value,
+      failover.mode?.value == .never
+        || level == .region
+          && (failover.crossRegion?.value == false || failover.regionMode?.value == .never)
+    else { return nil }
+    return .notMet(
+      "no failover replaces the active instance of \(part.label) after the loss of its \(level.rawValue)",
+      at: part,
+      fix: "Make \(part.label) fail over to another \(level.rawValue).")
+  }
+
+  private func capacity(
+    of part: ComponentNode, surviving level: SystemModel.Loss, _ outcomes: [Outcome]
+  ) -> Conclusion? {
+    guard let capacity = part.run.capacity?.value,
+      capacity.survivesLossOf != nil || capacity.headroom != nil
+    else { return nil }
+    let covered = capacity.survivesLossOf.flatMap { SystemModel.Loss(rawValue: $0.value.rawValue) }?
+      .failureKinds.count
+    guard covered.map({ $0 < level.failureKinds.count }) ?? (part is ServiceNode),
+      part is StoreNode || outcomes.contains(where: \.outcome.isShort)
+    else { return nil }
+    return .notMet(
+      "by its stated `capacity`, \(part.label) cannot carry its peak load after the loss of a \(level.rawValue)",
+      at: part,
+      fix:
+        "Add capacity to \(part.label), and then set `capacity.survives_loss_of: \(level.rawValue)`."
+    )
+  }
+
+  private func abandonedLock(of node: OperationNode) -> Conclusion? {
+    guard node.plan.needsLock, let lock = node.plan.lock.value, lock.value.expires?.value == false
+    else { return nil }
+    return .notMet(
+      "\(lock.label) stays locked if its holder fails", at: lock,
+      fix: "Give \(lock.label) a `lease`.")
+  }
+
+  // MARK: Recovery time
+
+  func recoveryTime(of node: OperationNode) -> Conclusion? {
+    guard let limit = node.plan.requirements.recoveryTime?.value.inSeconds else { return nil }
+    let level = node.plan.requirements.survive?.value
+    let parts = components(of: node).filter { ($0 as? ServiceNode)?.isExternal != true }
+    guard level != .powerLoss else {
+      return worst(
+        parts.map { part in
+          let waits = start(of: part)
+          return worst([
+            downtime(waits, "\(part.label) starts in", within: limit),
+            waits.last?.owner == part.name ? nil : .omitted("capacity.cold_start", of: part),
+          ])
+        })
+    }
+    let outcomes = outcomes(of: node)
+    let stopped = outcomes.filter { $0.outcome.state == .refuses }.flatMap {
+      loss, outcome -> [Conclusion?] in
+      if outcome.needsRestart, limit >= Self.fastestOperator {
+        return [byOperator("restarts its service", nil, within: limit)]
+      }
+      guard !outcome.needsRestart, let moved = movedByOperator(for: node, from: loss) else {
+        return [stop(of: node, by: (loss, outcome))]
+      }
+      return moved.map { manualRecovery(of: $0, from: loss, within: limit) }
+    }
+    let pause = outcomes.max { $0.outcome.pauseSeconds < $1.outcome.pauseSeconds }.flatMap {
+      failover($0, of: node, within: limit)
+    }
+    let blocking = coordinators.filter { $0.blockedWriters.contains(identical: node) }.compactMap(
+      \.service
+    ).map { service in
+      var conclusion = takeover(by: service, within: limit, level)
+      conclusion?.reason += ", and its prepared transactions keep their locks until then"
+      return conclusion
+    }
+    let undocumented = parts.first {
+      limit < Self.slowestManagedFailover && ($0 as? StoreNode)?.hasUndocumentedFailover == true
+    }
+    return worst(
+      [.met("other nodes of \(parts.labels) serve at once")],
+      path(of: node).flatMap(\.claims).map {
+        downtime([$0], "the successor of a failed worker waits for up to", within: limit)
+      },
+      parts.compactMap { $0 as? ServiceNode }.map { takeover(by: $0, within: limit, level) },
+      stopped, blocking,
+      [
+        pause, uncertainty(of: node, in: outcomes),
+        undocumented.map { .omitted("failover.timeout", of: $0) },
+      ],
+      path(of: node).map(abandonedLock))
+  }
+
+  /// The cold start of a component, after the slowest one among those that it needs in order to start.
+  private func start(of part: ComponentNode, depth: Int = 3) -> [Wait] {
+    let earlier =
+      depth == 0 ? [] : part.recoversWith.prefix(10).map { start(of: $0, depth: depth - 1) }
+    return (earlier.max { $0.seconds < $1.seconds } ?? [])
+      + [Wait(part.run.capacity?.value.coldStart, "capacity.cold_start", of: part)].compactMap(
+        \.self)
+  }
+
+  private func failover(_ failure: Outcome, of node: OperationNode, within limit: Double)
+    -> Conclusion?
+  {
+    let seconds = failure.outcome.pauseSeconds
+    guard seconds > 0 else { return nil }
+    let part = components(of: node).first { $0.name == failure.loss.component }
+    let reason =
+      "\(part?.label ?? "without \(code(failure.loss.name)), it") fails over in about \(durationText(rounded(seconds)))"
+    let fix =
+      "Shorten the failover\(part.map { " of \($0.label)" } ?? ""), or relax `recovery_time`."
+    var conclusion = seconds <= limit ? Conclusion.met(reason) : .notMet(reason, at: part, fix: fix)
+    conclusion.causes += part?.watchedBy.map(\.name) ?? []
+    let isCertain = part is StoreNode && part?.failoverTimeout?.inSeconds ?? 0 > limit
+    return conclusion.with(
+      ratio: seconds / max(limit, 0.001), basis: isCertain ? .mechanism : .estimate)
+  }
+
+  private func takeover(by service: ServiceNode, within limit: Double, _ level: SystemModel.Loss?)
+    -> Conclusion?
+  {
+    let failover = service.value.failover?.value
+    if failover?.mode?.value == .manual
+      || level == .region && failover?.regionMode?.value == .manual
+    {
+      return byOperator("fails \(service.label) over", service, within: limit)
+    }
+    let waits =
+      service.takeover.isEmpty
+      ? [service.detection, service.coldStart].compactMap(\.self) : service.takeover
+    return waits.isEmpty
+      ? nil
+      : downtime(waits, "a failed instance of \(service.label) is replaced after", within: limit)
+  }
+
+  private func manualRecovery(of part: ComponentNode, from loss: FailureCase, within limit: Double)
+    -> Conclusion?
+  {
+    guard let store = part as? StoreNode else {
+      guard let service = part as? ServiceNode, loss.kind == .node, service.isReplaced else {
+        return byOperator("replaces \(part.label)", part, within: limit)
+      }
+      return service.takeover.isEmpty && service.coldStart == nil
+        ? .omitted("capacity.cold_start", of: part) : nil
+    }
+    if store.hasStandby(outside: loss) {
+      return byOperator("promotes a replica of \(store.label)", store, within: limit)
+    }
+    guard store.value.backups?.value.areTaken?.value != false else {
+      return .notMet(
+        "\(store.label) has neither a standby nor backups", at: store,
+        fix: "Add a replica of \(store.label).")
+    }
+    let restore = Wait(store.value.backups?.value.restoreTakes, "backups.restore_takes", of: store)
+    return
+      (restore.map { downtime([$0], "\(store.label) is restored in", within: limit) }
+      ?? .notShown(
+        "a lost \(store.label) must be restored in that time; rehearse it, and set `backups.restore_takes`",
+        at: store))
+      .with(caveat: .needsOperator)
+  }
+
+  private func byOperator(_ action: String, _ part: ComponentNode?, within limit: Double)
+    -> Conclusion
+  {
+    let stated = part?.failoverTimeout?.inSeconds ?? 0
+    guard limit >= max(Self.fastestOperator, stated) else {
+      return .notMet(
+        "it is down until an operator \(action)", at: part,
+        fix: "Make that recovery automatic, or relax `recovery_time`.")
+    }
+    let usual = stated >= Self.fastestOperator ? stated : assumed[.manualFailover]
+    guard usual <= limit else {
+      return .notShown(
+        "it holds only if an operator \(action) within \(durationText(limit)); rehearse that, and set `failover.timeout` to its time",
+        at: part
+      )
+      .with(ratio: usual / limit, caveat: .needsOperator)
+    }
+    return .met("an operator \(action), in an estimated \(durationText(usual))").with(
+      ratio: usual / limit, basis: .estimate, caveat: .needsOperator)
+  }
+
+  private func downtime(_ waits: [Wait], _ clause: String, within limit: Double) -> Conclusion {
+    let longest =
+      waits.max { $0.time.value < $1.time.value }.map { code("\($0.owner).\($0.key)") } ?? ""
+    var conclusion =
+      waits.seconds <= limit
+      ? Conclusion.met("\(clause) \(waits.text)")
+      : .notMet(
+        "\(clause) \(waits.text)", fix: "Reduce the time in \(longest), or relax `recovery_time`.")
+    conclusion.causes = waits.map(\.owner)
+    return conclusion.with(ratio: waits.seconds / max(limit, 0.001))
+  }
+}
+
+extension StoreNode {
+  /// Whether an operator can promote a replica that outlasts a failure.
+  fileprivate func hasStandby(outside loss: FailureCase) -> Bool {
+    let failover = value.failover?.value
+    guard !isDeployedPerSite,
+      !scheme.isConsensus || scheme.home != nil || nodes.voters.count < nodes.nodes.count,
+      failover?.mode?.value != .never,
+      loss.kind != .region || failover?.crossRegion?.value != false
+        || failover?.regionMode?.value == .manual
+    else { return false }
+    return loss.component == nil
+      ? nodes.holders.contains { !Place(loss.name).contains($0.place) } : copies ?? 1 > 1
+  }
+}
+
+extension ServiceNode {
+  /// Whether its platform starts a new instance in place of a failed one.
+  fileprivate var isReplaced: Bool {
+    value.failover?.value.mode?.value == .automatic || run.deployment?.value.restarts?.value == true
+      || run.healthCheck?.value.onFailure?.value == .restart
+      || value.instanceRange?.isAutoscaled == true
+  }
+}

@@ -1,0 +1,75 @@
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// The keys that bear on a requirement in a way that no fold or estimate models.
+extension RequirementCheck {
+  func unmodeledKeys(for kind: RequirementKind, of node: OperationNode) -> [Conclusion?] {
+    func key(_ key: String, of owner: Node, _ effect: String, if applies: Bool) -> Conclusion? {
+      applies
+        ? .notShown(
+          "dsdesign does not model \(effect) (\(code("\(owner.record.path).\(key)")))", at: owner)
+        : nil
+    }
+    switch kind {
+    case .exactlyOnce, .dataLoss:
+      // The client of a request sees the failure, and can send it again.
+      guard !node.inputs.isEmpty, let service = node.service, node.plan.repairers.timely.isEmpty
+      else { return [] }
+      return [
+        key(
+          "on_bad_input", of: service, "which work is skipped",
+          if: service.run.onBadInput?.value == .skip),
+        key(
+          "queue.overflow", of: service, "when work is dropped",
+          if: service.run.queue?.value.overflow?.value == .drop),
+      ]
+    case .availability, .latency, .deadline:
+      return [kind == .latency ? packetLoss(of: node) : nil]
+        + components(of: node).flatMap { part in
+          let isReached = part.run.limits.values.contains {
+            $0.now?.value.magnitude ?? 0 >= $0.at?.value.magnitude ?? .infinity
+          }
+          let store = part as? StoreNode
+          return [
+            key("limits", of: part, "a limit that is already reached", if: isReached),
+            key(
+              "tested_load", of: part, "a load above the tested one",
+              if: store?.value.testedLoad != nil && store?.loadFactor?.factor ?? 0 > 1),
+          ]
+        }
+    default: return []
+    }
+  }
+
+  private func packetLoss(of node: OperationNode) -> Conclusion? {
+    guard let tail = node.plan.requirements.latency?.value.entries.last,
+      let links = graph.description.topology?.value.links.values.filter({
+        $0.loss?.value.fraction ?? 0 > 1 - tail.percent.fraction + 1e-9
+      }), !links.isEmpty
+    else { return nil }
+    // A request crosses a link if something that it needs is only on the other side.
+    let sites = components(of: node).map { $0.places.map(\.region) }
+    let isCrossed = links.contains { link in
+      let ends = [link.between.first.value.region, link.between.second.value.region]
+      return zip(ends, ends.reversed()).contains { near, far in
+        node.clientRegions.contains(near)
+          && sites.contains { $0.contains(far) && !$0.contains(near) }
+      }
+    }
+    return isCrossed
+      ? .notShown(
+        "dsdesign does not model the retransmissions that decide its \(tail.key) (`topology.links[].loss`)"
+      ) : nil
+  }
+}
+
+extension StoreNode {
+  /// The load as a multiple of the planning figure or tested load, with a phrase for both.
+  package var loadFactor: (factor: Double, text: String)? {
+    guard case .double(let factor)? = record["load_factor"],
+      case .string(let text)? = record["load_text"]
+    else { return nil }
+    return (factor, text)
+  }
+}

@@ -1,0 +1,254 @@
+import Budgets
+import Parallel
+import Verification
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// Decides each requirement from the mechanisms of the design. It reads no finding.
+///
+/// Each extension has one function for a kind of requirement. It returns `nil` if the requirement does
+/// not apply, and otherwise the worst conclusion over all paths.
+final class RequirementCheck: Sendable {
+  let facts: FactBase
+  let knowledge: KnowledgeBase
+  let assumed: AssumedValues
+  let practices: [String: Bool]
+  let coordinators: [OperationNode]
+  /// The operations that run under each lock.
+  let holders: [String?: [OperationNode]]
+  let checks: ModelChecks
+  private let budgets: [ObjectIdentifier: [Budget]]
+
+  var graph: Graph { facts.graph }
+  var flow: DataFlow { graph.flow }
+
+  /// The requirements that rules can read, because they are decided before the model checker runs.
+  private static let early: [RequirementKind] = [
+    .consistency, .session, .staleness, .onPartition, .survive, .dataLoss, .recoveryTime, .latency,
+    .availability, .deadline, .tolerateFaults, .byzantine,
+  ]
+
+  init(_ facts: FactBase, _ knowledge: KnowledgeBase, verification: VerificationReport? = nil) {
+    (self.facts, self.knowledge) = (facts, knowledge)
+    assumed = AssumedValues(knowledge)
+    practices = facts.graph.description.practices?.value.stated ?? [:]
+    coordinators = facts.graph.coordinators
+    holders = Dictionary(grouping: facts.graph.operations) { $0.plan.lock.stated?.value.name }
+    checks = ModelChecks(verification)
+    budgets = Dictionary(grouping: facts.budgets.budgets) { ObjectIdentifier($0.subject) }
+  }
+
+  /// The results that follow from an operation's stores, failures and estimates.
+  func results(of node: OperationNode, _ subject: Subject, gap: GuaranteeGap) -> [RequirementResult]
+  {
+    let needs = gap.needs
+    return Self.early.flatMap { kind -> [RequirementResult] in
+      if kind == .dataLoss {
+        return dataLossResults(of: node, subject, isInferred: needs.durability)
+      }
+      let inferred: Conclusion? =
+        switch kind {
+        case .consistency: inferredConsistency(of: node, gap)
+        case .onPartition where needs.partition == .continue && !needs.isPartitionStated:
+          continuation(of: node)
+        default: nil
+        }
+      return [
+        result(kind, of: node, subject), inferred.map { .init(kind, of: subject, .inferred, $0) },
+      ]
+      .compactMap(\.self)
+    }
+  }
+
+  /// All results, once the model checker has run.
+  func results(of operations: [OperationAnalysis], budget: BudgetCheck?) -> [RequirementResult] {
+    let own = Chunks.map(Array(operations.indices)) { indices in
+      indices.flatMap {
+        operations[$0].results + self.protocolResults(of: self.graph.operations[$0], operations[$0])
+      }
+    }
+    return own.joined() + zip(graph.data, facts.all(.data)).flatMap { results(of: $0, $1) }
+      + constraintResults(budget: budget)
+  }
+
+  /// The results that follow from an operation's steps.
+  private func protocolResults(of node: OperationNode, _ operation: OperationAnalysis)
+    -> [RequirementResult]
+  {
+    let needs = operation.needs
+    let kinds: [(RequirementKind, isNeeded: Bool)] = [
+      (.exactlyOnce, needs.exactlyOnce), (.atomicity, needs.atomicity),
+      (.ordering, needs.ordering != "none"),
+    ]
+    return kinds.compactMap { kind, isNeeded in
+      result(kind, of: node, operation.subject)
+        ?? (isNeeded
+          ? .init(
+            kind, of: operation.subject, .inferred,
+            .notShown("the spec does not state it").with(caveat: .unchecked))
+          : nil)
+    }
+  }
+
+  private func result(_ kind: RequirementKind, of node: OperationNode, _ subject: Subject)
+    -> RequirementResult?
+  {
+    guard var origin = origin(of: kind, for: node) else { return nil }
+    if kind.dependsOnProtocol, isFromBlueprint(node) {
+      guard kind == .deadline else { return nil }
+      origin = .passedOn
+    }
+    let conclusion: Conclusion? =
+      switch kind {
+      case .consistency: consistency(of: node)
+      case .session: session(of: node)
+      case .staleness: staleness(of: node)
+      case .ordering: ordering(of: node)
+      case .atomicity: atomicity(of: node)
+      case .exactlyOnce: exactlyOnce(of: node)
+      case .onPartition:
+        node.plan.requirements.onPartition?.value == .refuse
+          ? rejection(by: node) : continuation(of: node)
+      case .survive: survival(of: node)
+      case .recoveryTime: recoveryTime(of: node)
+      case .tolerateFaults: faultTolerance(of: node)
+      case .byzantine: byzantineTolerance(of: node)
+      case .latency: latency(of: node)
+      case .availability: availability(of: node)
+      case .deadline: deadline(of: node)
+      case .dataLoss, .invariants, .residency, .budget, .keepFor, .constraints: nil
+      }
+    return completed(conclusion, kind, of: node).map { .init(kind, of: subject, origin, $0) }
+  }
+
+  /// Accounts for what the spec leaves open about an operation's callees, and for keys that are not modeled.
+  func completed(_ conclusion: Conclusion?, _ kind: RequirementKind, of node: OperationNode)
+    -> Conclusion?
+  {
+    let conclusion = conclusion.flatMap { worst([$0], unmodeledKeys(for: kind, of: node)) }
+    guard !node.calls.isEmpty, ![.onPartition, .deadline, .latency, .availability].contains(kind)
+    else {
+      return conclusion
+    }
+    let path = path(of: node)
+    // A requirement stops at a callee that states its own value, so a miss there is the user's decision.
+    if let conclusion, conclusion.status == .notMet,
+      let callee = path.dropFirst().first(where: { callee in
+        callee.overrides(kind)
+          && callee.plan.requirements.statement(of: kind)?.value
+            != node.plan.requirements.statement(of: kind)?.value
+          && callee.neededParts.contains { conclusion.causes.contains($0.name) }
+      })
+    {
+      return .notShown(
+        "\(callee.label) states its own `\(kind.rawValue)`, and \(conclusion.reason)", at: callee)
+    }
+    let ambiguous = path.first { !$0.plan.ambiguousCallees.isEmpty }
+    if conclusion == nil, ambiguous == nil, node.states(kind) {
+      return .notShown("the spec does not describe what \(node.calls.labels) does for it")
+    }
+    return worst([conclusion, ambiguous.map { .omitted("invokes", of: $0) }])
+  }
+
+  func origin(of kind: RequirementKind, for node: OperationNode) -> RequirementResult.Origin? {
+    guard let statement = node.plan.requirements.statement(of: kind) else { return nil }
+    if node.states(kind) {
+      return .stated(["operations", node.name, "requirements", kind.rawValue])
+    }
+    guard graph.description.requirements?.value.statement(of: kind)?.span == statement.span else {
+      return .passedOn
+    }
+    // The system's uptime targets are about requests, because background work catches up.
+    return !node.isRequest && [.availability, .recoveryTime].contains(kind)
+      ? .inferred : .stated(["requirements", kind.rawValue])
+  }
+
+  // MARK: Shared evidence
+
+  /// The operation, and those that it waits for.
+  func path(of node: OperationNode) -> [OperationNode] { [node] + node.awaitedOperations }
+
+  func numbers(of node: OperationNode) -> OperationNumbers {
+    facts.estimates[graph.description.operations.position(of: node.name)!]
+  }
+
+  func budgets(of node: Node) -> [Budget] { budgets[ObjectIdentifier(node)] ?? [] }
+
+  func isFromBlueprint(_ node: Node) -> Bool {
+    !graph.description.uses.isEmpty
+      && graph.description.blueprints.owner(ofPath: node.record.path) != nil
+  }
+
+  /// The stores and services without which a request fails.
+  func components(of node: OperationNode) -> [ComponentNode] {
+    let numbers = numbers(of: node)
+    let route = numbers.numbers.route
+    return numbers.names.indices.filter { index in
+      !route.optional.contains(index) || route.probes.contains { $0.component == index }
+    }.compactMap { index -> ComponentNode? in
+      let name = numbers.names[index]
+      return index == route.service ? node.service : graph.store(name) ?? graph.service(name)
+    }.filter { ($0 as? StoreNode)?.isLocal != true }
+  }
+
+  /// The condition under which lags that nothing bounds fit into the time that is left.
+  ///
+  /// - Parameter outlasting: Whether they go on while a link is down or a process pauses.
+  func condition(on lags: [DataAge.Lag], within slack: Double, outlasting: Bool, remedy: String)
+    -> Conclusion
+  {
+    let subjects = English.list(unique(lags.map(\.subject)))
+    let fix = English.capitalized(remedy) + "."
+    guard slack > 0 else { return .notMet("\(subjects) can lag", fix: fix) }
+    for lag in lags where outlasting {
+      if let (ends, seconds) = graph.outage(among: lag.regions), seconds > slack {
+        return .notMet(
+          "\(lag.subject) lags by up to \(durationText(seconds)) while the link between \(codes(ends) ?? "") is down",
+          fix: fix)
+      }
+      if let pause = graph.description.topology?.value.pauses?.value.max?.value.inSeconds,
+        pause > slack
+      {
+        return .notMet("\(lag.subject) lags by \(durationText(pause)) in a process pause", fix: fix)
+      }
+    }
+    return .assuming(
+      "\(subjects) \(lags.count == 1 ? "lags" : "together lag") by less than \(durationText(slack))",
+      usual: assumed[.lagTail], breakEven: slack, remedy: remedy
+    ).with(caveat: .unenforcedLag)
+  }
+}
+
+extension OperationNode {
+  /// Whether the operation itself states a requirement.
+  func states(_ kind: RequirementKind) -> Bool {
+    value.requirements?.value.statement(of: kind) != nil
+  }
+
+  /// Whether it has a value of its own for a requirement, even one that demands nothing.
+  func overrides(_ kind: RequirementKind) -> Bool {
+    guard let own = value.requirements?.value,
+      let position = Requirements.fields.firstIndex(where: { $0.key == kind.rawValue })
+    else { return false }
+    return own.field(position) != nil
+  }
+}
+
+extension Conclusion {
+  /// A budget that is exceeded.
+  init(exceeding budget: Budget) {
+    func text(_ marked: String) -> String {
+      marked.unicodeScalars.split(omittingEmptySubsequences: false) {
+        $0 == nameMarks.start || $0 == nameMarks.end
+      }
+      .enumerated().map { $0.isMultiple(of: 2) ? String($1) : code(String($1)) }.joined()
+    }
+    let prefix = budget.kind.growsWithLoad ? "\(budget.subject.label) is overloaded: " : ""
+    self = .notMet(prefix + text(budget.sum), at: budget.subject, fix: text(budget.fix))
+      .with(
+        ratio: budget.utilization,
+        attained: budget.kind.growsWithLoad ? "" : budget.unit.text(budget.demand.low))
+  }
+}

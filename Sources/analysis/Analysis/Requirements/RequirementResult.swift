@@ -1,0 +1,87 @@
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// Whether one operation, one item or the system meets one requirement.
+package struct RequirementResult: Sendable {
+  package enum Origin: Hashable, Sendable {
+    /// The path of a `StatedRequirement`.
+    case stated([String])
+    /// Another operation states it, and its result includes this one.
+    case passedOn
+    /// The data suggests it, or the system states it for another kind of operation.
+    case inferred
+  }
+
+  package let kind: RequirementKind
+  package let subject: Subject
+  package let origin: Origin
+  /// What the mechanisms of the design show, without any finding.
+  package let checked: Conclusion
+  /// The result. A finding can make it worse than `checked`, but never better.
+  package internal(set) var conclusion: Conclusion
+  /// The finding that reports, refutes or questions it.
+  package internal(set) var finding: Finding?
+  /// Whether the team accepts or ignores its shortfall. That changes only the approval.
+  package internal(set) var isAccepted = false
+  /// The entry of `accepted_risks` for a result that is not shown. It can have expired.
+  package internal(set) var acceptance: AcceptedRisk?
+
+  init(_ kind: RequirementKind, of subject: Subject, _ origin: Origin, _ checked: Conclusion) {
+    (self.kind, self.subject, self.origin) = (kind, subject, origin)
+    (self.checked, conclusion) = (checked, checked)
+  }
+
+  package var isStated: Bool { origin != .inferred }
+
+  /// The names of its subject, and of the entry that states it.
+  var names: [String] {
+    if case .stated(let path) = origin, path.count > 2 {
+      [subject.name, path[1]]
+    } else {
+      [subject.name]
+    }
+  }
+
+  /// Whether the design falls short of it, or nothing enforces its bound. An overload has its own rules.
+  package var hasGap: Bool {
+    checked.status == .notMet && checked.caveat != .overloaded
+      || kind == .staleness && checked.caveat == .unenforcedLag
+      || kind == .availability && checked.caveat == .assumedMiss
+  }
+
+  /// The values of `operations[].verdicts` in JSON, from best to worst.
+  package enum Projection: String, Sendable, CaseIterable {
+    case met
+    case noFinding = "no-finding"
+    case unknown
+    case atRisk = "at-risk"
+    case notMet = "not-met"
+  }
+
+  /// Whether it holds, or the data only suggests it and no finding questions it.
+  package var isUnchallenged: Bool { conclusion.holds || conclusion.caveat == .unchecked }
+
+  package var projection: Projection {
+    switch conclusion.status {
+    case .met: .met
+    case .metIf: .noFinding
+    case .notShown:
+      finding != nil || hasGap ? .atRisk : checked.caveat == .unchecked ? .noFinding : .unknown
+    case .notMet: isStated || hasGap && (finding != nil || kind == .consistency) ? .notMet : .atRisk
+    }
+  }
+}
+
+extension [RequirementResult] {
+  /// The worst result of each kind, with the session guarantees as part of consistency.
+  package var byKind: [(kind: RequirementKind, result: RequirementResult)] {
+    func key(_ result: RequirementResult) -> RequirementKind {
+      result.kind == .session ? .consistency : result.kind
+    }
+    return groups(by: key).compactMap { alike in
+      alike.max { $0.conclusion.isBetter(than: $1.conclusion) }.map { (key($0), $0) }
+    }
+  }
+}

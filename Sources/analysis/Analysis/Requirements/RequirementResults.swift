@@ -1,0 +1,66 @@
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// The one list that says whether each requirement is met. Reports and scores only read it.
+package struct RequirementResults: Sendable {
+  package private(set) var all: [RequirementResult]
+  /// Every requirement, invariant and constraint in the spec.
+  package private(set) var stated: [StatedRequirement] = []
+  private var bySubject: [String: [Int]] = [:]
+  private let index: ThreatIndex
+
+  /// - Parameter index: All findings, before any is ignored or has its severity changed.
+  init(
+    _ checked: [RequirementResult], _ index: ThreatIndex, reported: [Finding] = [],
+    suppressed: [Finding] = [],
+    risks: AcceptedRisks? = nil
+  ) {
+    self.index = index
+    all = index.applied(to: checked)
+    lazy var shown = Dictionary(reported.map { ($0.fingerprint, $0) }) { first, _ in first }
+    let ignored = Set(suppressed.map(\.fingerprint))
+    for position in all.indices {
+      let result = all[position]
+      let isExcused =
+        result.finding.map { $0.isAccepted || ignored.contains($0.fingerprint) } == true
+      all[position].finding = result.finding.map { shown[$0.fingerprint] ?? $0 }
+      all[position].acceptance = risks?.acceptance(of: result)
+      all[position].isAccepted = isExcused || all[position].acceptance?.isExpired == false
+      bySubject[all[position].subject.path, default: []].append(position)
+    }
+    let byOrigin = Dictionary(grouping: all.lazy.filter(\.isStated), by: \.origin)
+    stated = StatedRequirement.all(in: index.graph).compactMap { requirement in
+      var requirement = requirement
+      // Of equal results, the one with a critical finding gives the reason.
+      let results = byOrigin[.stated(requirement.path)] ?? []
+      func isCritical(_ result: RequirementResult) -> Bool {
+        result.finding?.rule.severity == .critical
+      }
+      requirement.results = results.filter(isCritical) + results.filter { !isCritical($0) }
+      if let worst = worst(requirement.results.map(\.conclusion)) {
+        requirement.conclusion = worst
+      } else if requirement.kind.dependsOnProtocol, !index.graph.description.uses.isEmpty {
+        // The design of each blueprint answers it.
+        return nil
+      } else if requirement.kind == .latency {
+        requirement.conclusion = .met(
+          "no request inherits it, and background work takes a `deadline`")
+      }
+      return requirement
+    }
+  }
+
+  package subscript(node: Node) -> [RequirementResult] { self[path: node.record.path] }
+
+  package subscript(path path: String) -> [RequirementResult] {
+    bySubject[path, default: []].map { all[$0] }
+  }
+
+  /// The results that only some findings bear on. An outline replaces the steps that the others are about.
+  package func counting(_ findings: [Finding]) -> RequirementResults {
+    let checked = all.map { RequirementResult($0.kind, of: $0.subject, $0.origin, $0.checked) }
+    return RequirementResults(checked, ThreatIndex(findings, in: index.graph, index.knowledge))
+  }
+}

@@ -1,0 +1,136 @@
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// Relates findings to results. A finding can explain or refute a result, but its absence proves nothing.
+struct ThreatIndex: Sendable {
+  let graph: Graph
+  let knowledge: KnowledgeBase
+  /// The findings that threaten each kind of requirement, by the name of their subject.
+  private var threats: [RequirementKind: [String: [Finding]]] = [:]
+
+  init(_ findings: [Finding], in graph: Graph, _ knowledge: KnowledgeBase) {
+    (self.graph, self.knowledge) = (graph, knowledge)
+    for finding in findings where finding.rule.severity >= .low {
+      for kind in knowledge.threatened(by: finding.rule) {
+        threats[kind, default: [:]][finding.subject.name, default: []].append(finding)
+      }
+    }
+  }
+
+  /// The finding that reports why a result is not met.
+  func explanation(of result: RequirementResult) -> Finding? {
+    let (checked, name) = (result.checked, result.subject.name)
+    func isAtCause(_ finding: Finding) -> Bool {
+      checked.causes.isEmpty || (checked.causes + [name]).contains(finding.subject.name)
+    }
+    func rank(_ finding: Finding) -> (Int, Severity) {
+      let isAnothers = !finding.rule.reports.isEmpty && finding.subject.name != name
+      return (isAtCause(finding) && !isAnothers ? 1 : 0, finding.rule.severity)
+    }
+    let atCauses = checked.causes.flatMap { name in
+      let losses = checked.caveat == .lostWrite ? threats[.dataLoss]?[name] : nil
+      return (losses ?? []) + (threats[result.kind]?[name] ?? [])
+    }
+    return (atCauses + findings(around: result)).filter { finding in
+      guard !finding.isPresumed else { return false }
+      guard finding.rule.reports.isEmpty else {
+        return true
+      }
+      let least: Severity = checked.basis == .estimate ? .low : .medium
+      return finding.rule.severity >= (isAtCause(finding) ? least : .high)
+    }.max { rank($0) < rank($1) }
+  }
+
+  func applied(to checked: [RequirementResult]) -> [RequirementResult] {
+    var results = checked
+    var explained: [ObjectIdentifier: Set<RequirementKind>] = [:]
+    for index in results.indices where results[index].checked.status == .notMet {
+      guard let finding = explanation(of: results[index]) else { continue }
+      results[index].finding = finding
+      explained[ObjectIdentifier(finding), default: []].insert(results[index].kind.family)
+    }
+    for (index, result) in checked.enumerated() where result.checked.status != .notMet {
+      // A finding about a stricter requirement says nothing about one that was checked by itself.
+      let found = findings(around: result).filter {
+        $0.rule.severity >= .medium && $0.rule.reports.isEmpty && bears($0, on: result)
+          && !(result.checked.holds
+            && explained[ObjectIdentifier($0)]?.contains(result.kind.family) == true)
+      }
+      func rank(_ finding: Finding) -> (Int, Severity) {
+        (finding.isPresumed ? 0 : 1, finding.rule.severity)
+      }
+      guard let finding = found.max(by: { rank($0) < rank($1) }) else { continue }
+      let problem = "\"\(finding.quotedTopic)\" in \(code(finding.subject.name))"
+      results[index].finding = finding
+      results[index].conclusion =
+        finding.isPresumed || finding.rule.severity < .high
+        ? .notShown("it depends on the finding \(problem)").with(ratio: .infinity)
+        : .notMet("see the finding \(problem)", fix: nil)
+    }
+    return results
+  }
+
+  /// Stale reads and lost updates are compatible with eventual consistency.
+  private func bears(_ finding: Finding, on result: RequirementResult) -> Bool {
+    result.kind != .consistency || !result.isStated
+      || finding.rule.category == "conflict-unresolved"
+      || graph.operation(result.subject.name)?.plan.requirements.consistency?.value != .eventual
+  }
+
+  private func findings(around result: RequirementResult) -> [Finding] {
+    guard let threats = threats[result.kind] else { return [] }
+    func findings(about part: Node) -> [Finding] {
+      threats[part.name]?.filter { $0.subject.record === part.record } ?? []
+    }
+    if result.subject.kind == .data, let item = graph.item(result.subject.name) {
+      let locks: [Node] = item.writers.compactMap(\.plan.lock.value)
+      // A writer of several items can have a race on any of them.
+      let races = item.writers.flatMap { writer in
+        findings(about: writer).filter {
+          $0.violation?.checks.contains { $0.subject == item.name } ?? (writer.writes.count == 1)
+        }
+      }
+      return unique([item] + item.stores + locks).flatMap(findings(about:)) + races
+    }
+    guard result.subject.kind == .operation, let operation = graph.operation(result.subject.name)
+    else {
+      let names = result.kind == .residency ? graph.stores.map(\.name) : []
+      return result.checked.status == .notMet
+        ? threats[result.subject.name] ?? [] : names.flatMap { threats[$0] ?? [] }
+    }
+    let parts = operation.neededParts
+    let running = parts.compactMap { $0 as? OperationNode }
+    return parts.filter { part in
+      threats[part.name] != nil && running.contains { $0.relies(on: part, for: result.kind) }
+    }.flatMap(findings(about:))
+  }
+}
+
+extension RequirementKind {
+  /// The requirements on reads share their rules, and so do those on redundancy.
+  fileprivate var family: RequirementKind {
+    switch self {
+    case .session, .staleness: .consistency
+    case .tolerateFaults, .recoveryTime: .survive
+    default: self
+    }
+  }
+}
+
+extension OperationNode {
+  /// Whether a problem in the part can break such a requirement of this operation.
+  fileprivate func relies(on part: Node, for kind: RequirementKind) -> Bool {
+    if part === self || part === service || part === plan.lock.value { return true }
+    if let item = part as? DataNode { return writes.contains(identical: item) }
+    guard let component = part as? ComponentNode else { return false }
+    let changed = writtenStores + publishes.compactMap(\.store) + consumes.compactMap(\.store)
+    if changed.contains(where: { $0 === part }) { return true }
+    if readStores.contains(where: { $0 === part }) { return kind != .dataLoss }
+    // Any other component matters only while it is down.
+    return [.survive, .recoveryTime, .availability, .tolerateFaults].contains(kind)
+      && !dispensableComponents.contains(identical: component)
+      && !(reads + writes).contains { $0.stores.contains { $0 === part } }
+  }
+}

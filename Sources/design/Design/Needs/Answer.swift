@@ -1,0 +1,71 @@
+import SystemGraph
+import TextFormatting
+
+/// How a design answers a need.
+package struct Answer: Sendable {
+  /// The cases are in order of increasing concern.
+  package enum Status: String, Sendable, CaseIterable {
+    case met
+    case metIf = "met-if"
+    case yoursToBuild = "yours-to-build"
+    case notDesigned = "not-designed"
+    case missed
+
+    var rank: Int { Self.allCases.firstIndex(of: self)! }
+  }
+
+  package let status: Status
+  /// The mechanism, the figure or the reason, as sentences.
+  package var how: String
+  /// Of two answers with the same status, the one with the larger figure is worse.
+  var figure = 0.0
+
+  static func met(_ how: String, figure: Double = 0) -> Answer {
+    .init(status: .met, how: how, figure: figure)
+  }
+  static func yours(_ how: String) -> Answer { .init(status: .yoursToBuild, how: how) }
+  static func missed(_ how: String, figure: Double = 0) -> Answer {
+    .init(status: .missed, how: how, figure: figure)
+  }
+  static func notDesigned(_ how: String) -> Answer { .init(status: .notDesigned, how: how) }
+}
+
+extension Answer {
+  package init(_ conclusion: Conclusion) {
+    let status: Status =
+      switch conclusion.status {
+      case .met: .met
+      case .metIf: .metIf
+      case .notShown: .notDesigned
+      case .notMet: .missed
+      }
+    let reason = (status == .metIf ? "if " : "") + conclusion.reason
+    let sentence = reason.hasPrefix("dsdesign") ? reason : English.capitalized(reason)
+    self.init(status: status, how: sentence + ".", figure: conclusion.ratio)
+  }
+
+  /// The worst answer, with the operations that it is about. Of equal ones, the first gives the reason.
+  package static func worst(of answers: [(name: String, answer: Answer)]) -> Answer? {
+    answers.map(\.answer).max { ($0.status.rank, $0.figure) < ($1.status.rank, $1.figure) }?.naming(
+      among: answers)
+  }
+
+  /// Adds the operations that have this answer, unless all of them do.
+  package func naming(among answers: [(name: String, answer: Answer)]) -> Answer {
+    let same = answers.filter { $0.answer.how == how }.map(\.name)
+    guard same.count < answers.count, let names = codes(unique(same)) else { return self }
+    var named = self
+    if status == .met {
+      named.how =
+        "\(figure > 0 ? "At worst" : "For example"), for \(names): \(English.lowercasingFirst(how))"
+      return named
+    }
+    if !how.contains(names) { named.how = "For \(names): \(English.lowercasingFirst(how))" }
+    if let others = codes(
+      unique(answers.filter { $0.answer.status == status && $0.answer.how != how }.map(\.name)))
+    {
+      named.how += " The reason differs for \(others)."
+    }
+    return named
+  }
+}

@@ -1,0 +1,32 @@
+import SystemModel
+
+extension Graph {
+  /// Whether a spec describes a system that has no architecture yet.
+  package var isUnbuilt: Bool {
+    let stage = description.system.value.stage?.value
+    guard stage == .greenfield else {
+      let hasStores = stores.contains {
+        description.blueprints.owner(of: $0.name, in: "stores") == nil
+      }
+      return stage != .production && (stage != nil || !hasStores)
+        && data.contains(where: \.stores.isEmpty)
+    }
+    let databases = stores.filter { $0.isSourceOfTruth && !$0.data.isEmpty }
+    return data.contains { $0.stores.allSatisfy { $0.isBare && $0.value.product == nil } }
+      || !databases.isEmpty && databases.allSatisfy(\.isBare)
+  }
+}
+
+extension StoreNode {
+  /// Whether all of its settings come from a product name such as `rds-mysql`.
+  package var hasOnlyImpliedSettings: Bool {
+    value.settings?.value.entries.allSatisfy { $0.nameSpan == $0.span } == true
+  }
+
+  /// Whether the spec says at most which product the store uses.
+  package var isBare: Bool {
+    value.replicas.isEmpty && value.guarantees == nil
+      && (value.settings == nil || hasOnlyImpliedSettings)
+      && value.failover == nil && value.per == nil && !isLocal
+  }
+}

@@ -1,0 +1,123 @@
+import TextFormatting
+
+/// Whether a requirement holds, on a whole path or on a part of it, and why.
+package struct Conclusion: Sendable {
+  /// The cases are ordered from best to worst.
+  package enum Status: Comparable, Sendable, CaseIterable {
+    /// A named mechanism provides it.
+    case met
+    /// It depends on a duration or rate that nothing enforces, and whose default fits ten times over.
+    case metIf
+    case notShown
+    case notMet
+  }
+
+  package enum Basis: String, Sendable {
+    case mechanism, estimate
+    case boundedSearch = "bounded-search"
+  }
+
+  /// What ranks a conclusion in a design, or relates it to findings.
+  package enum Caveat: Sendable {
+    case unenforcedLag, needsOperator
+    /// It is missed with the default of a value that the spec omits.
+    case assumedMiss
+    /// A limit on its path is exceeded.
+    case overloaded
+    /// The miss is within the error of an estimate.
+    case rough
+    /// It is missed only while a failover lasts.
+    case duringFailover
+    /// A store can lose a write, which the findings about `data_loss` explain.
+    case lostWrite
+    /// The data only suggests the requirement, so only findings judge it.
+    case unchecked
+  }
+
+  package var status: Status
+  /// A clause, with names in backticks.
+  package var reason: String
+  /// What would meet the requirement, as a sentence.
+  package var fix: String?
+  /// The names of the operations, items and components at which it falls short.
+  package var causes: [String] = []
+  /// The attained value as a multiple of the limit. Of two equal statuses, the larger is worse.
+  package var ratio = 0.0
+  /// The attained value in the words of a spec; empty if there is no such figure.
+  package var attained = ""
+  package var basis = Basis.mechanism
+  package var caveat: Caveat?
+
+  package var holds: Bool { status <= .metIf }
+  /// The reason, as a clause that can stand without the status.
+  package var clause: String { status == .metIf ? "it holds if \(reason)" : reason }
+
+  package static func met(_ reason: String) -> Conclusion { .init(status: .met, reason: reason) }
+
+  package static func metIf(_ condition: String) -> Conclusion {
+    .init(status: .metIf, reason: condition)
+  }
+
+  package static func notShown(_ reason: String, at causes: Node?...) -> Conclusion {
+    .init(status: .notShown, reason: reason, causes: causes.compactMap { $0?.name })
+  }
+
+  /// The spec omits a key that would decide it.
+  package static func omitted(_ key: String, of node: Node) -> Conclusion {
+    notShown("the spec omits \(code("\(node.record.path).\(key)"))", at: node)
+  }
+
+  package static func notMet(_ reason: String, at causes: Node?..., fix: String?) -> Conclusion {
+    .init(status: .notMet, reason: reason, fix: fix, causes: causes.compactMap { $0?.name })
+  }
+
+  /// The conclusion for a quantity that the spec omits or that nothing enforces.
+  ///
+  /// - Parameters:
+  ///   - condition: A clause with the break-even value.
+  ///   - usual: The documented default, in the unit of `breakEven`.
+  ///   - remedy: An imperative clause that would remove the condition.
+  package static func assuming(
+    _ condition: String, usual: Double, breakEven: Double, remedy: String
+  ) -> Conclusion {
+    let fits = 10 * usual <= breakEven * (1 + 1e-9)
+    return (fits ? metIf(condition) : notShown("it holds only if \(condition); \(remedy)"))
+      .with(ratio: breakEven > 0 ? usual / breakEven : 1)
+  }
+
+  package func with(
+    ratio: Double? = nil, attained: String? = nil, basis: Basis? = nil, caveat: Caveat? = nil
+  ) -> Conclusion {
+    Conclusion(
+      status: status, reason: reason, fix: fix, causes: causes, ratio: ratio ?? self.ratio,
+      attained: attained ?? self.attained, basis: basis ?? self.basis, caveat: caveat ?? self.caveat
+    )
+  }
+
+  package func isBetter(than other: Conclusion) -> Bool {
+    func rank(_ conclusion: Conclusion) -> (Status, Int, Double) {
+      let isCertainMiss = conclusion.status == .notMet && conclusion.basis != .estimate
+      return (conclusion.status, isCertainMiss ? 1 : 0, conclusion.ratio)
+    }
+    return rank(self) < rank(other)
+  }
+}
+
+/// A path is as good as its worst part. Of equal parts, the first one gives the reason.
+package func worst(_ parts: [Conclusion?]...) -> Conclusion? {
+  parts.joined().compactMap(\.self).max { $0.isBetter(than: $1) }
+}
+
+extension Node {
+  /// The name as a code span.
+  package var label: String { code(name) }
+}
+
+extension Sequence where Element: Node {
+  package var labels: String { codes(unique(map(\.name))) ?? "" }
+}
+
+/// Formats a time for a reason.
+package func durationText(_ seconds: Double) -> String {
+  NumberText.time(.seconds(min(seconds, 1e12)))
+}

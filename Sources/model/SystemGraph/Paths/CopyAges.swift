@@ -1,0 +1,207 @@
+import SystemModel
+
+/// Folds the delays from each write to each copy of it into `DataNode.age`.
+///
+/// A copy is as old as its slowest change, and a change takes the fastest path that cannot lose it.
+package struct CopyAges {
+  private let graph: Graph
+  private var visited: Set<ObjectIdentifier> = []
+  private var depth = 0
+  /// The longest chain of copies that is followed, which bounds the recursion.
+  private static let depthLimit = 16
+
+  /// A path on which changes reach a copy.
+  private struct Feed {
+    /// The writer of the source whose changes it carries, or `nil` if it carries all.
+    let origin: OperationNode?
+    let age: DataAge
+  }
+
+  /// The stores must have their guarantees.
+  package static func resolve(_ graph: Graph) {
+    var ages = CopyAges(graph: graph)
+    for item in graph.data { ages.resolve(item) }
+  }
+
+  private mutating func resolve(_ item: DataNode) {
+    guard visited.insert(ObjectIdentifier(item)).inserted else { return }
+    guard depth < Self.depthLimit else {
+      item.age = DataAge(obstacle: .notShown("its chain of copies is too long to follow"))
+      return
+    }
+    depth += 1
+    defer { depth -= 1 }
+    let names = item.value.derivedFrom.values
+    item.age = names.isEmpty ? ageOfOriginal(item) : .oldest(names.map { age(of: item, from: $0) })
+    guard item.stores.count > 1, let index = item.stores.first(where: \.isProjection) else {
+      return
+    }
+    let copiers = item.writers.filter { $0.plan.writes.contains { $0.item === item && $0.isCopy } }
+    item.projectionAge =
+      .freshest(copiers.flatMap { feeds(through: $0, from: item, to: item) }.map(\.age))
+      ?? DataAge(lags: [.init(subject: index.label, regions: index.allRegions)])
+  }
+
+  /// An original lags if its writes are acknowledged early, or wait in a buffer.
+  private func ageOfOriginal(_ item: DataNode) -> DataAge {
+    .oldest(
+      item.writers.filter {
+        $0.deferral != nil || $0.value.every != nil || !$0.worksBeforeResponding
+      }.map { writer in
+        let updates = writer.plan.writes.filter { $0.item === item }.map(\.update.value)
+        if updates.contains(where: { $0 == .increment || $0 == .decrement }),
+          writer.reads.contains(where: { $0.drainer === writer })
+        {
+          return DataAge(waits: writer.cycle, isDeferred: true)
+        }
+        if writer.isRequest, writer.deferral == nil, !writer.worksBeforeResponding {
+          return DataAge(lags: [.init(writer)], isDeferred: true)
+        }
+        let wait = updates.allSatisfy { $0 == .delete } ? nil : writer.deferral
+        return DataAge(waits: [wait], isDeferred: wait != nil)
+      })
+  }
+
+  private mutating func age(of copy: DataNode, from name: String) -> DataAge {
+    let source = graph.item(name)
+    if let source { resolve(source) }
+    let handlers = graph.service(name)?.operations.filter(\.isRequest) ?? []
+    let upstream = source?.age ?? ageOfReads(by: handlers) { _ in true }
+    // An eviction refreshes nothing by itself.
+    let writers = copy.writers.prefix(DataFlow.edgeLimit).filter { writer in
+      writer.plan.writes.contains { $0.item === copy && $0.update.value != .delete }
+        || !copy.isOnlyCached && writer.value.every == nil || !writer.consumes.isEmpty
+    }
+    var all = writers.flatMap { feeds(through: $0, from: source, to: copy) }
+    if copy.isOnlyCached, let cache = copy.stores.first {
+      let fill = ageOfReads(by: writers.filter(\.isRequest)) { $0 === source }
+      all.append(Feed(origin: nil, age: .oldest([upstream, fill]) + cache.cacheAge(of: copy)))
+    } else if let expiry = Wait(copy.value.expiresAfter, "expires_after", of: copy),
+      writers.contains(where: { $0.isRequest && $0.reads.contains(identical: copy) })
+    {
+      // A reader fills it in, so it is a cache in whatever store it is kept.
+      all.append(Feed(origin: nil, age: upstream + DataAge(waits: [expiry])))
+    }
+    guard !all.isEmpty else {
+      return source.map { FlowEdge.copy(of: $0, copy).delay }
+        ?? DataAge(obstacle: .notShown("no operation refreshes \(copy.label)", at: copy))
+    }
+    let byOrigin = Dictionary(grouping: all, by: \.origin?.name).compactMapValues {
+      DataAge.freshest($0.map(\.age))
+    }
+    let changers = source?.writers.filter { !$0.isOnlyBookkeeping(of: source) } ?? []
+    guard !changers.isEmpty else { return .freshest(all.map(\.age)) ?? upstream }
+    return .oldest(
+      changers.prefix(DataFlow.edgeLimit).map { changer in
+        DataAge.freshest([byOrigin[changer.name], byOrigin[nil]].compactMap(\.self))
+          ?? DataAge(
+            obstacle: .notShown(
+              "no event or job carries the changes of \(changer.label) to \(copy.label)", at: copy))
+      })
+  }
+
+  private mutating func feeds(
+    through writer: OperationNode, from source: DataNode?, to copy: DataNode
+  )
+    -> [Feed]
+  {
+    guard let routes = graph.flow.routes(to: writer, over: \.passesWork) else {
+      let obstacle = Conclusion.notShown("\(writer.label) has too many sources to follow")
+      return [Feed(origin: nil, age: DataAge(obstacle: obstacle, isDeferred: true))]
+    }
+    let commit = writer.plan.writes.first { $0.item === copy }.map { FlowEdge.commit(writer, $0) }
+    return routes.compactMap { route in
+      let start = route.last?.from ?? .operation(writer)
+      let workers = [writer] + route.compactMap(\.from.operation)
+      let hops = route.reversed().reduce(DataAge()) { $0 + $1.delay } + (commit?.delay ?? DataAge())
+      let readers = unique(workers + workers.flatMap(\.awaitedOperations))
+      let read = source === copy ? DataAge() : ageOfReads(by: readers) { $0 === source }
+      let upstream = source === copy ? read : .oldest([source?.age ?? read, read])
+      let carried = upstream + hops + DataAge(obstacle: worst(route.map(\.loss)))
+      guard let origin = start.operation else {
+        // The spec does not describe the publisher.
+        return graph.flow.edges(into: start).isEmpty ? Feed(origin: nil, age: carried) : nil
+      }
+      if origin.value.every != nil || origin.value.polls != nil, origin.consumes.isEmpty {
+        let read = readers.flatMap(\.reads)
+        let names = copy.value.derivedFrom.values
+        if read.contains(where: { $0 === source })
+          || !read.contains(where: { names.contains($0.name) })
+            && (!origin.writes.contains { $0 === source }
+              || route.isEmpty
+                && source?.writers.contains { !$0.writes.contains(identical: copy) } == true)
+        {
+          // A job that also writes the source refreshes both in one run.
+          let isCounted = upstream.waits.contains { $0.owner == origin.name && $0.key == "every" }
+          let run = DataAge(
+            waits: isCounted ? [] : origin.cycle,
+            lags: origin.value.every == nil ? [.init(origin)] : [],
+            isDeferred: true)
+          return Feed(origin: nil, age: upstream + run + hops)
+        }
+      }
+      guard let source else {
+        return origin.value.calledBy.isEmpty ? nil : Feed(origin: nil, age: carried)
+      }
+      if source === copy, route.isEmpty { return nil }
+      // One event can update both the source and the copy.
+      let siblings =
+        route.last.map { graph.flow.edges(outOf: $0.to).compactMap(\.to.operation) } ?? []
+      let changer = ([origin] + origin.awaitedOperations + siblings).first {
+        $0.writes.contains(identical: source)
+      }
+      return changer.map { Feed(origin: $0, age: carried) }
+        ?? (source.writers.isEmpty && carried.isDeferred ? Feed(origin: nil, age: carried) : nil)
+    }
+  }
+
+  private mutating func ageOfReads(by readers: [OperationNode], of isRead: (DataNode) -> Bool)
+    -> DataAge
+  {
+    .oldest(
+      readers.prefix(DataFlow.edgeLimit).flatMap(\.readEdges).compactMap { edge in
+        guard case .item(let item) = edge.from, isRead(item) else { return nil }
+        resolve(item)
+        return edge.delay
+      })
+  }
+}
+
+extension OperationNode {
+  /// Whether it is a job that only prunes the item, or marks the rows that it polls.
+  fileprivate func isOnlyBookkeeping(of item: DataNode?) -> Bool {
+    value.every != nil
+      && plan.writes.allSatisfy { $0.item !== item || $0.update.value == .delete || $0.isCopy }
+  }
+}
+
+extension DataNode {
+  /// The requests that change this copy themselves, although background work overwrites it from its
+  /// source. The two are one quantity with two owners.
+  package func rivalOwners(in graph: Graph) -> [OperationNode] {
+    guard age.isDeferred, !isOnlyCached, value.escrow?.value != true,
+      ![.merge, .application].contains(value.conflict?.value),
+      case let sources = value.derivedFrom.values.compactMap(graph.item), !sources.isEmpty
+    else { return [] }
+    func own(_ writer: OperationNode) -> [OperationPlan.ItemAccess] {
+      writer.plan.writes.filter { $0.item === self }
+    }
+    let overwrites = writers.filter { !$0.isRequest }.flatMap(own).filter {
+      [.overwrite, .upsert].contains($0.update.value)
+    }
+    return writers.filter { writer in
+      guard writer.isRequest, writer.calls.isEmpty, writer.publishes.isEmpty,
+        !(writer.reads + writer.writes).contains(where: sources.contains(identical:)),
+        graph.flow.edges(into: .operation(writer)).allSatisfy({
+          $0.from.operation?.isRequest == true
+        })
+      else { return false }
+      return own(writer).contains { write in
+        ![.append, .delete].contains(write.update.value)
+          && overwrites.contains {
+            $0.fields.isEmpty || $0.fields.contains(where: write.fields.contains)
+          }
+      }
+    }
+  }
+}

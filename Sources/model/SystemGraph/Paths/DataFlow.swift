@@ -1,0 +1,163 @@
+import SystemModel
+
+/// A place that a change passes on the way from its write to its readers.
+package enum FlowPoint: Hashable, Sendable {
+  case operation(OperationNode)
+  case item(DataNode)
+  case event(String)
+
+  package var operation: OperationNode? {
+    if case .operation(let operation) = self { operation } else { nil }
+  }
+
+  private var key: (section: Int, name: String) {
+    switch self {
+    case .operation(let node): (0, node.name)
+    case .item(let node): (1, node.name)
+    case .event(let name): (2, name)
+    }
+  }
+
+  package static func == (left: Self, right: Self) -> Bool { left.key == right.key }
+  package func hash(into hasher: inout Hasher) { hasher.combine(key.name) }
+}
+
+/// The graph of commits, reads, calls, events, polls and copies. A requirement about data is a fold
+/// over its edges.
+package struct DataFlow: Sendable {
+  /// The edges that a walk has crossed, nearest first.
+  package struct Paths: Sendable {
+    package var edges: [FlowEdge] = []
+    /// The operations that it has reached, without its start.
+    package var operations: [OperationNode] = []
+
+    /// Not shown, if the walk has ended at its limit.
+    package var truncation: Conclusion? {
+      edges.count < DataFlow.edgeLimit
+        ? nil
+        : .notShown("its paths have more than the \(DataFlow.edgeLimit) hops that are followed")
+    }
+  }
+
+  /// The most edges that one walk crosses, which keeps the analysis linear in the size of the spec.
+  static let edgeLimit = 500
+  private var publishers: [String: [OperationNode]] = [:]
+  private var consumers: [String: [OperationNode]] = [:]
+  private var callers: [String: [OperationNode]] = [:]
+  private var copies: [String: [DataNode]] = [:]
+
+  init() {}
+
+  init(_ graph: Graph) {
+    for operation in graph.operations {
+      for sent in operation.publishes { publishers[sent.event, default: []].append(operation) }
+      for taken in operation.consumes { consumers[taken.event, default: []].append(operation) }
+      guard !operation.calls.isEmpty else { continue }
+      for handler in unique(operation.plan.calls.flatMap(\.handlers.identified)) {
+        callers[handler.name, default: []].append(operation)
+      }
+    }
+    for item in graph.data {
+      for source in item.value.derivedFrom.values { copies[source, default: []].append(item) }
+    }
+  }
+
+  package func edges(outOf point: FlowPoint) -> [FlowEdge] {
+    switch point {
+    case .operation(let operation):
+      operation.plan.writes.map { FlowEdge.commit(operation, $0) } + calls(by: operation)
+        + operation.publishes.map { FlowEdge.publish(operation, $0) }
+    case .item(let item):
+      copies[item.name, default: []].map { FlowEdge.copy(of: item, $0) }
+        + item.readers.prefix(Self.edgeLimit).flatMap(\.readEdges).filter { $0.from == point }
+    case .event(let name):
+      consumers[name, default: []].prefix(Self.edgeLimit).flatMap(\.deliveries).filter {
+        $0.from == point
+      }
+    }
+  }
+
+  /// The edges that trigger an operation or publish an event. A stored item starts a new path.
+  package func edges(into point: FlowPoint) -> [FlowEdge] {
+    switch point {
+    case .operation(let operation):
+      operation.inputs
+        + callers[operation.name, default: []].prefix(Self.edgeLimit).flatMap(calls).filter {
+          $0.to == point
+        }
+    case .event(let name):
+      publishers[name, default: []].prefix(Self.edgeLimit).flatMap { publisher in
+        publisher.publishes.filter { $0.event == name }.map { FlowEdge.publish(publisher, $0) }
+      }
+    case .item: []
+    }
+  }
+
+  private func calls(by caller: OperationNode) -> [FlowEdge] {
+    caller.plan.calls.flatMap { call in
+      call.handlers.identified.map { FlowEdge.call(caller, call, handler: $0) }
+    }
+  }
+
+  package func downstream(from start: FlowPoint, over isCrossed: (FlowEdge) -> Bool) -> Paths {
+    walk(from: start, end: \.to) { edges(outOf: $0).filter(isCrossed) }
+  }
+
+  package func upstream(from start: FlowPoint, over isCrossed: (FlowEdge) -> Bool) -> Paths {
+    walk(from: start, end: \.from) { edges(into: $0).filter(isCrossed) }
+  }
+
+  private func walk(
+    from start: FlowPoint, end: (FlowEdge) -> FlowPoint, _ next: (FlowPoint) -> [FlowEdge]
+  ) -> Paths {
+    var paths = Paths()
+    var seen: Set<FlowPoint> = [start]
+    var queue: ArraySlice<FlowPoint> = [start]
+    while let point = queue.popFirst(), paths.edges.count < Self.edgeLimit {
+      for edge in next(point) {
+        paths.edges.append(edge)
+        guard seen.insert(end(edge)).inserted else { continue }
+        queue.append(end(edge))
+        if let operation = end(edge).operation { paths.operations.append(operation) }
+      }
+    }
+    return paths
+  }
+
+  /// Every path without a cycle that ends at an operation, with its last edge first. The empty path
+  /// and the ends of longer paths are included. The result is `nil` if there are too many.
+  package func routes(to operation: OperationNode, over isCrossed: (FlowEdge) -> Bool)
+    -> [[FlowEdge]]?
+  {
+    var routes: [[FlowEdge]] = [[]]
+    var next = 0
+    while next < routes.count {
+      guard routes.count < Self.edgeLimit else { return nil }
+      let route = routes[next]
+      let start = route.last?.from ?? .operation(operation)
+      for edge in edges(into: start)
+      where isCrossed(edge) && edge.from != start && !route.contains(where: { $0.to == edge.from })
+      {
+        routes.append(route + [edge])
+      }
+      next += 1
+    }
+    return routes
+  }
+}
+
+extension OperationNode {
+  fileprivate var deliveries: [FlowEdge] { consumes.map { .deliver(self, $0) } }
+
+  package var readEdges: [FlowEdge] {
+    plan.reads.map {
+      $0.item.name == value.polls?.value.data.value.text ? .poll(self, $0) : .read(self, $0)
+    }
+  }
+
+  /// The deliveries and the poll that give it work.
+  package var inputs: [FlowEdge] {
+    guard value.polls != nil else { return deliveries }
+    return deliveries + readEdges.filter { if case .poll = $0 { true } else { false } }.prefix(1)
+  }
+}

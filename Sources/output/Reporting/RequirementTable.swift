@@ -1,0 +1,145 @@
+import Analysis
+import Design
+import JSONDocument
+import Knowledge
+import Markup
+import SystemGraph
+import TextFormatting
+
+/// Each stated requirement with its result and reason, for an existing system or a proposal.
+package struct RequirementTable {
+  struct Row: Sendable {
+    let path: [String]
+    /// The requirement, as a code span.
+    let text: String
+    let answer: Answer
+    var isImplied = false
+    /// The entry of the analysis; `nil` if a design gives the answer.
+    var stated: StatedRequirement?
+
+    var owner: String? { path.count > 2 ? path[1] : nil }
+
+    init(_ row: ProposalVerdict.Row) {
+      (path, text, answer, isImplied) = (row.need.path, row.need.text, row.answer, row.isImplied)
+    }
+
+    init(_ stated: StatedRequirement) {
+      var answer = Answer(stated.conclusion)
+      if stated.results.count > 1 {
+        answer = answer.naming(
+          among: stated.results.map { ($0.subject.name, Answer($0.conclusion)) })
+      }
+      if let risk = stated.results.lazy.compactMap(\.acceptance).first {
+        answer.how +=
+          risk.isExpired
+          ? " Its acceptance ended on \(risk.until ?? "")."
+          : risk.because.map { " Accepted: \(code($0))." } ?? ""
+      }
+      (path, text, self.answer, self.stated) = (
+        stated.path, MarkdownText.code(stated.text), answer, stated
+      )
+    }
+  }
+
+  /// The worst results come first.
+  let rows: [Row]
+  /// The most lines of the default report.
+  private static let lineLimit = 15
+
+  init(_ rows: [Row]) {
+    self.rows = Answer.Status.allCases.reversed().flatMap { status in
+      rows.filter { $0.answer.status == status }
+    }
+  }
+
+  package init(_ report: Report) {
+    if report.isProposal {
+      self.init((report.target?.verdict?.rows ?? []).map(Row.init))
+      return
+    }
+    let blueprints = report.analysis.description.blueprints
+    // A use answers for the entries of its blueprint.
+    let own = report.analysis.requirements.stated.filter { stated in
+      stated.owner.flatMap { blueprints.owner(of: $0, in: stated.path[0]) } == nil
+        || !stated.conclusion.holds
+        || stated.kind == .invariants
+    }
+    self.init(own.map(Row.init) + report.blueprintNeeds.map(Row.init))
+  }
+
+  /// Returns `nil` if the spec states no requirement.
+  ///
+  /// - Parameter isFull: If `false`, a need that the steps of a design answer has a line only if it is a requirement.
+  package func markdown(isFull: Bool) -> String? {
+    let shown = rows.filter { row in
+      isFull || row.stated != nil || [.missed, .notDesigned].contains(row.answer.status)
+        || row.path.contains { ["requirements", "constraints", "invariants"].contains($0) }
+    }
+    let lines = shown.groups { [result(of: $0), $0.answer.how] }
+    let limit =
+      isFull || rows.allSatisfy { $0.stated == nil } ? 5 * MarkdownReport.rowLimit : Self.lineLimit
+    let rest = lines.dropFirst(limit).flatMap(\.self).groups(by: \.answer.status).map {
+      "\($0.count) \($0[0].answer.status.label)"
+    }
+    let note =
+      rest.isEmpty
+      ? ""
+      : "\n\n`\(isFull ? "--format json" : "--detail full")` has the others: \(Phrasing.joined(rest))."
+    return MarkdownText.table(
+      ["requirement", "result", "reason"],
+      lines.prefix(limit).map {
+        [Self.names(of: $0), result(of: $0[0]), $0[0].answer.how].map(MarkdownText.cell)
+      }
+    ).map { $0 + note }
+  }
+
+  private func result(of row: Row) -> String {
+    let label =
+      row.answer.status == .missed ? "**\(row.answer.status.label)**" : row.answer.status.label
+    return label + (row.stated?.isAccepted == true ? " (accepted)" : "")
+  }
+
+  /// The requirements of some rows, with the operations or items that state them.
+  static func names(of rows: [Row]) -> String {
+    if rows.count > 1, let owner = rows[0].owner,
+      rows.allSatisfy({ $0.owner == owner && !$0.isImplied })
+    {
+      return "\(Phrasing.joined(rows.map(\.text))) for \(MarkdownText.code(owner))"
+    }
+    return rows.groups(by: \.text).map { alike in
+      let owners = alike.compactMap(\.owner)
+      let names = Phrasing.subjects(owners, limit: 8, style: MarkdownText.code)
+      let scope =
+        owners.isEmpty ? "" : owners.count < alike.count ? ", also for \(names)" : " for \(names)"
+      return alike[0].text + scope + (alike[0].isImplied ? " (implied)" : "")
+    }.joined(separator: "; ")
+  }
+
+  static func json(_ row: Row) -> JSONValue {
+    var object: JSONObject = [
+      "path": .string(row.path.joined(separator: ".")),
+      "requirement": .string(CodeSpans.removed(from: row.text)),
+      "result": .string(row.answer.status.label.replacing(" ", with: "-")),
+      "reason": .string(CodeSpans.removed(from: row.answer.how)),
+      "accepted": .bool(row.stated?.isAccepted == true),
+    ]
+    if let stated = row.stated {
+      object["basis"] = .string(stated.conclusion.basis.rawValue)
+      object["subjects"] = .array(unique(stated.deciding.map(\.subject.name)).map { .string($0) })
+      object["finding"] = stated.finding.map { .string($0.fingerprint) }
+    }
+    return .object(object)
+  }
+}
+
+extension Answer.Status {
+  var label: String {
+    switch self {
+    case .met: "met"
+    case .metIf: "met if"
+    case .yoursToBuild: "yours to build"
+    case .notDesigned: "not shown"
+    case .missed: "not met"
+    }
+  }
+}
