@@ -1,5 +1,161 @@
-# Specs for the keys that no rule's example depends on. `SpecKeyLaw` removes one key at a time and expects a different
+# Specs for the keys that no rule's example depends on. `SpecKeyLaw` edits one key at a time and expects a different
 # result. As in the examples of rules, the required top-level keys can be omitted.
+
+# Sound and complete specs, in which one key can decide a requirement
+- topology: &one-region {regions: {eu: {zones: [a, b, c], availability: 99.999%}}, fault_model: crash, pauses: {max: 1s}}
+  services:
+    web:
+      runs_in: &zones [eu/a, eu/b, eu/c]
+      instances: {min: 3, max: 6}
+      availability: 99.99%
+      reconnects: true
+      concurrency: 8
+      processes: 2
+      capacity: {headroom: 50%, survives_loss_of: zone}
+      health_check: {interval: 5s, missed: 3}
+      limits: [{of: threads, at: 500, now: 50, monitored: true}]
+      deployment: {platform: cluster, spread: required}
+  stores:
+    db: &durable
+      product: postgresql
+      replicas: *zones
+      failover: {mode: automatic, timeout: 10s, fencing: stonith}
+      settings: {synchronous_standby_names: ANY 1 (*)}
+      deployment: {platform: managed, storage: persistent, voters: 3, metadata_replicas: 3, replicates: true, stops_in_minority: true}
+  data:
+    x: {store: db, invariants: [non-negative], keep_for: 1d, expires_after: 9d, resident: true, written_in: [eu], size: 9GB}
+    y: {store: db}
+  operations:
+    put:
+      service: web
+      rate: 9/s
+      duration: 20ms
+      reads: x
+      writes: [x, y]
+      guard: row-lock
+      coordinated_by: local-transaction
+      ack: after-processing
+      idempotency_key: {name: id, window: 7d}
+      retries: {attempts: 3, max_elapsed: 1m, backoff: exponential, jitter: true}
+    get: {service: web, reads: x, reads_from: leader, follows: put}
+- topology: *one-region
+  services:
+    web: &fleet {runs_in: *zones, instances: 3}
+    worker: {runs_in: *zones, instances: 3, concurrency: 4, on_bad_input: quarantine, queue: {bound: 99, overflow: block}}
+  stores:
+    db: *durable
+    log: {product: kafka, replicas: *zones, settings: {min.insync.replicas: 2, num.partitions: 6}}
+  data: {x: {store: db}, y: {store: db, derived_from: x}}
+  operations:
+    put: {service: web, rate: 9/s, burst: 9, writes: x, idempotency_key: id, publishes: {E: {to: log, via: outbox, key: id, delay: 1s}}}
+    copy:
+      service: worker
+      consumes: {E: {from: log, delivery: at-least-once, ack: after-processing, ordering: per-key, visibility_timeout: 1m}}
+      batch: {size: 9, wait: 1s}
+      duration: 1s
+      writes: y
+      idempotency_key: {name: id, window: 20d}
+      requirements: {recovery_time: 5m}
+    get: {service: web, reads: y, session_by: position}
+- topology: *one-region
+  services:
+    web: *fleet
+    api: {runs_in: *zones, instances: 1, failover: {mode: automatic, timeout: 9s}, capacity: {cold_start: 9s}}
+    maps: {external: true, read_only: true, availability: 99.99%, latency: {p99: 90ms}, rate_limit: 99/s}
+  stores: {db: *durable, locks: {product: etcd, replicas: *zones}}
+  data: {x: {store: db}, y: {store: db, derived_from: x}}
+  coordination: {lead: {purpose: leader-election, store: locks, lease: {ttl: 15s, renew_every: 3s}, fencing: token}}
+  operations:
+    show: {service: web, steps: [{do: ask, calls: api, hit_ratio: 50%}], invokes: {get: 2}}
+    find: {service: web, calls: maps, rate: 9/s, fan_out: 2, call_timeout: 1s, timeout: 2s}
+    get: {service: api, reads: x}
+    copy: {service: web, every: 9s, holds: lead, reads: x, calls: maps, writes: y, requirements: {recovery_time: 5m}}
+    list: {service: web, reads: y}
+- constraints: {residency: [eu], required: [postgresql], forbidden: [mysql], budget: 9000}
+  topology: {regions: {eu: {zones: [a, b]}, us: {}}, links: [{between: [eu, us], rtt: 80ms, outage: 9s}]}
+  stores:
+    db: {product: postgresql, replicas: [eu/a], backups: {every: 9m, point_in_time: false, restore_takes: 9m, at: [us]}}
+    far: {product: postgresql, replicas: [eu/a, us], failover: manual}
+  data: {x: {store: db}, y: {store: far}}
+  operations:
+    put: {from: eu, writes: x, requirements: {survive: region}}
+    set: {from: eu, writes: y, requirements: {survive: region}}
+    get: {from: us, reads: y, reads_from: nearest}
+- requirements: {byzantine: true, tolerate_faults: 1, survive: node}
+  topology: {regions: {p: {}, q: {}, r: {}}, trust: single-organization}
+  stores: {db: {product: custom, replicas: [p, q, {place: r, count: 2}], guarantees: {replication: bft}}}
+  data: {x: {store: db}}
+  operations: {put: {writes: x}}
+- topology: *one-region
+  services:
+    web: {runs_in: *zones, instances: 3, capacity: {headroom: 50%}, depends_on: [auth]}
+    api: {runs_in: *zones, instances: 3, capacity: {headroom: 50%, cold_start: 4m}, recovers_with: [auth]}
+    auth: {runs_in: [eu/a], instances: 1, deployment: {restarts: true}, capacity: {cold_start: 2m}}
+  stores: {db: *durable, locks: {product: etcd, replicas: *zones}}
+  data: {x: {store: db, keep_for: 9d, belongs_to: y}, y: {store: db, expires_after: 1d}}
+  coordination: {lock: {purpose: mutual-exclusion, store: locks, expires: true}}
+  operations:
+    show: {service: web}
+    boot: {service: api, requirements: {survive: power-loss}}
+    edit: {service: api, holds: lock}
+    send: {service: api, every: 1m, polls: {data: x, lease: 1m}, requirements: {recovery_time: 5m}}
+- topology: {regions: {eu: {zones: [a, b, c]}, us: {}}, links: [{between: [eu, us], rtt: 80ms, loss: 0.1%}]}
+  stores:
+    db: {product: postgresql, replicas: *zones, failover: automatic, tested_load: {reads: 90/s, writes: 90/s, size: 9GB}}
+    split: {product: postgresql, shards: 2}
+  data: {x: {store: db, size: 1GB}, y: {store: split, key: id, invariants: [unique]}, z: {store: split, key: id}}
+  operations:
+    get: {from: [eu, us], rate: 9/s, reads: x}
+    put: {from: eu, rate: 9/s, writes: x}
+    add: {writes: [y, z], guard: unique-index}
+- system: {name: Sized, scale: {average_load: 30%, data_size: 9GB, peak_rate: 900/s}}
+  stores: {db: {product: dynamodb}}
+  data: {x: {store: db}}
+  operations: {put: {writes: x, rate: 900/s}}
+- topology: {regions: {eu: {zones: [a, b, c]}, us: {}}, pauses: {max: 1s}, clocks: {sync: ntp, max_offset: 9ms}}
+  services:
+    web: *fleet
+    solo: {runs_in: *zones, instances: 1, deployment: {restarts: true}, capacity: {cold_start: 9s}}
+    maps: {external: true, read_only: true, latency: {p99: 9m}}
+  stores:
+    db: *durable
+    far: {product: postgresql, replicas: [eu/a, us], failover: manual}
+    wide: {product: cockroachdb, replicas: *zones}
+    locks: {product: etcd, replicas: *zones}
+  data:
+    x: {store: db}
+    y: {store: db, derived_from: x}
+    z: {store: db, derived_from: x}
+    u: {store: far}
+    v: {store: wide}
+    held: &bounded {store: db, invariants: [non-negative]}
+    first: *bounded
+    second: *bounded
+  coordination: {lock: {purpose: mutual-exclusion, store: locks, lease: {ttl: 9m, renew_every: 1m}, fencing: token}}
+  failure_detection: {watch: {watches: db, on_suspect: failover, timeout: 9s, observers: 3}}
+  operations:
+    boot: {service: solo, requirements: {survive: node}}
+    put: {service: web, writes: [x, y]}
+    set: {service: web, writes: x}
+    copy: {service: web, every: 9s, reads: x, calls: maps, writes: [y, z], guard: version}
+    get: {service: web, reads: y, follows: put}
+    list: {service: web, reads: z}
+    save: {from: eu, writes: u, requirements: {survive: region}}
+    look: {service: web, reads: v}
+    edit: {service: web, writes: v}
+    take: {service: web, holds: lock, reads: held, writes: held, guard: none}
+    draw: {writes: {first: {update: decrement, guard: constraint}}}
+    pull: {steps: [{do: pull, writes: {second: {update: decrement}}, guard: constraint}]}
+    both:
+      isolation: serializable
+      steps: [{do: one, reads: x, transaction: a}, {do: two, reads: x, transaction: b}]
+      requirements: {consistency: serializable}
+- requirements: {tolerate_faults: 2}
+  topology: *one-region
+  stores: {db: {product: postgresql, replicas: [eu/a, eu/a, eu/b, eu/b, eu/c], failover: automatic}}
+  data: {x: {store: db}}
+  failure_detection: {watch: {watches: db, on_suspect: failover, timeout: 9s, observers: 5}}
+  operations: {put: {writes: x}}
 
 # Practices
 - practices:

@@ -2,6 +2,7 @@ import Knowledge
 import Markup
 import Reporting
 import SystemModel
+import TextFormatting
 
 /// Pages about using dsdesign: the keys of a spec, and how to suppress a finding.
 extension Handbook {
@@ -55,8 +56,12 @@ extension Handbook {
         let children = rows.filter { keys($0.path).dropLast() == keys(row.path)[...] }.map {
           "- `\(keys($0.path).last ?? "")`: \($0.meaning)\n"
         }
+        let results =
+          row.affects.isEmpty
+          ? ""
+          : " It can change the result of \(English.list(row.affects.map { code($0.rawValue) }))."
         let standard = row.default.map { " Default: `\($0)`." } ?? ""
-        return "\n## `\(row.path)`\n\n\(row.meaning)\n\nValue: \(row.type).\(standard)\n"
+        return "\n## `\(row.path)`\n\n\(row.meaning)\n\nValue: \(row.type).\(standard)\(results)\n"
           + (children.isEmpty ? "" : "\n" + children.joined())
       }
     return sections.isEmpty

@@ -3,6 +3,7 @@ import Design
 import Foundation
 import JSONDocument
 import Reporting
+import TestScale
 import Testing
 import Verification
 import YAMLDocument
@@ -23,6 +24,25 @@ struct SpecKeyLaw {
     var condition = ""
   }
 
+  private struct Question: Hashable {
+    let kind: RequirementKind
+    let subject: String
+  }
+
+  /// Strict and lenient requirements for the examples that do not state their own.
+  private static let probes = [
+    """
+    requirements: {consistency: linearizable, session: read-your-writes, staleness: 1m, ordering: per-key,
+      atomicity: all-or-nothing, exactly_once: true, on_partition: refuse, survive: zone, data_loss: none,
+      recovery_time: 5m, tolerate_faults: 1, availability: 99.9%, latency: {p99: 1s}, deadline: 10m}
+    constraints: {budget: 1, managed_only: true}
+    """,
+    """
+    requirements: {consistency: eventual, staleness: 1d, atomicity: eventual, on_partition: continue,
+      data_loss: 1h, recovery_time: 1d}
+    """,
+  ]
+
   private let root = URL(fileURLWithPath: #filePath + "/../../../..").standardized.path
   private let knowledge: KnowledgeBase
   private let blueprints = Session().blueprints
@@ -35,18 +55,13 @@ struct SpecKeyLaw {
       $0.hasPrefix("These keys are descriptive")
     }
     let descriptive = Set((paragraph ?? "").matches(of: /`([^`]+)`/).map { String($0.1) })
-    var paths: [String: String] = [:]
-    collectKeys(of: SystemDescription.syntax, at: "", into: &paths)
+    let paths = SpecKey.all.filter { !$0.field.isRequired }.reduce(into: [:]) {
+      $0[$1.field.id] = $1.path
+    }
     #expect(paths.count > 200 && descriptive.isSubset(of: paths.values))
 
     let examples = try examples()
-    var users: [String: [Int]] = [:]
-    for (index, example) in examples.enumerated() {
-      _ = filter(example.node, SystemDescription.syntax) { field in
-        if users[field.id]?.last != index { users[field.id, default: []].append(index) }
-        return true
-      }
-    }
+    let users = users(among: examples)
     var baselines: [Int: [String]] = [:]
     for (id, path) in paths.sorted(by: <) where !descriptive.contains(path) {
       // The examples of a rule that names the key are the most likely to depend on it.
@@ -55,13 +70,67 @@ struct SpecKeyLaw {
       let likely = all.filter { examples[$0].condition.contains(name) }
       let hasEffect = (likely + all).contains { index in
         let example = examples[index]
-        let reduced = filter(example.node, SystemDescription.syntax) { $0.id != id }
+        let reduced = example.node.editingKeys { $0.id == id ? nil : $1 }
         guard let changed = results(of: reduced, in: example.file) else { return false }
         baselines[index] = baselines[index] ?? results(of: example.node, in: example.file)
         #expect(baselines[index] != nil, "an example for \(path) is invalid")
         return changed != baselines[index]
       }
       #expect(hasEffect, "\(path) changes no result in \(all.count) examples")
+    }
+  }
+
+  @Test(arguments: 0..<scaled(8, quick: 1))
+  func `some value of a key changes each result that its declaration names`(part: Int) throws {
+    let examples = try examples()
+    let users = users(among: examples)
+    let probes = try Self.probes.map {
+      try #require(YAMLComposer.compose(SourceFile(name: "probe", text: $0)).0)
+    }
+    for (position, key) in SpecKey.all.enumerated() where position % 8 == part {
+      var unread = Set(key.field.affects)
+      for example in (users[key.field.id] ?? []).lazy.map({ examples[$0] }) where !unread.isEmpty {
+        for spec in probes.map(example.node.merging) {
+          guard let before = conclusions(of: spec, in: example.file) else { continue }
+          for variant in key.variants(of: spec) where !unread.isEmpty {
+            guard let after = conclusions(of: variant, in: example.file) else { continue }
+            // A key that states a requirement decides whether it has a result at all.
+            let isStatement =
+              key.path.hasPrefix("constraints.") || key.path.hasPrefix("requirements.")
+              || key.field.key == "resident"
+            unread.subtract(
+              before.filter { after[$0] != $1 && (isStatement || after[$0] != nil) }.keys.map(
+                \.kind))
+          }
+        }
+      }
+      #expect(unread.isEmpty, "no value of \(key.path) changes \(unread.map(\.rawValue).sorted())")
+    }
+  }
+
+  /// The examples that have each key.
+  private func users(among examples: [Example]) -> [String: [Int]] {
+    var users: [String: [Int]] = [:]
+    for (index, example) in examples.enumerated() {
+      _ = example.node.editingKeys { field, value in
+        if users[field.id]?.last != index { users[field.id, default: []].append(index) }
+        return value
+      }
+    }
+    return users
+  }
+
+  /// The status and figure of each result, or `nil` if the spec is invalid.
+  private func conclusions(of node: YAMLNode, in file: SourceFile) -> [Question: String]? {
+    analysis(of: node, in: file).map { analysis in
+      let pairs = analysis.requirements.all.filter(\.isStated).map { result in
+        let figure = result.checked.basis == .estimate ? result.checked.attained : ""
+        return (
+          Question(kind: result.kind, subject: result.subject.path),
+          "\(result.checked.status) \(result.conclusion.status) \(figure)"
+        )
+      }
+      return Dictionary(pairs, uniquingKeysWith: +)
     }
   }
 
@@ -81,9 +150,7 @@ struct SpecKeyLaw {
       + knowledge.checklist.flatMap(\.examples).map { Example(node: $0.system, file: $0.file) }
   }
 
-  /// Returns the conclusions about a spec, without the parts of a report that only quote the spec,
-  /// or `nil` if the spec is invalid.
-  private func results(of node: YAMLNode, in file: SourceFile) -> [String]? {
+  private func analysis(of node: YAMLNode, in file: SourceFile) -> Analysis? {
     let complete = ExampleRunner.addingRequiredKeys(node)
     guard
       let spec = SystemDescription.decode(
@@ -92,8 +159,14 @@ struct SpecKeyLaw {
     else { return nil }
     var options = AnalysisOptions(today: "2026-01-01")
     options.remediesPerRule = 0
-    let analysis = Analyzer(knowledge: knowledge).analyze(
-      spec, in: file, options: options)
+    options.budgetCheck = CostEstimate.budgetCheck
+    return Analyzer(knowledge: knowledge).analyze(spec, in: file, options: options)
+  }
+
+  /// Returns the conclusions about a spec, without the parts of a report that only quote the spec,
+  /// or `nil` if the spec is invalid.
+  private func results(of node: YAMLNode, in file: SourceFile) -> [String]? {
+    guard let analysis = analysis(of: node, in: file) else { return nil }
     let report = JSONReport(Report(analysis), withFixes: false).value
     let checklist = ChecklistStage(analysis: analysis)
     var results = analysis.findings.map {
@@ -112,51 +185,4 @@ struct SpecKeyLaw {
         JSONWriter.text(report[at: $0], pretty: false)
       }
   }
-
-  /// Finds the first path to each optional key.
-  private func collectKeys(of syntax: Syntax, at path: String, into paths: inout [String: String]) {
-    switch syntax {
-    case .list(let item, _): collectKeys(of: item, at: path + "[]", into: &paths)
-    case .map(let item): collectKeys(of: item, at: path + ".NAME", into: &paths)
-    case .either(let forms): for form in forms { collectKeys(of: form, at: path, into: &paths) }
-    case .record(let record):
-      for field in record.fields where !field.isDerived && paths[field.id] == nil {
-        let path = path.isEmpty ? field.key : "\(path).\(field.key)"
-        if !field.isRequired { paths[field.id] = path }
-        collectKeys(of: field.syntax, at: path, into: &paths)
-      }
-    default: break
-    }
-  }
-
-  /// Removes the fields that `keeps` rejects. The remaining nodes keep their locations.
-  private func filter(_ node: YAMLNode, _ syntax: Syntax, keeps: (FieldDescriptor) -> Bool)
-    -> YAMLNode
-  {
-    let content: YAMLNode.Content
-    switch (syntax, node.content) {
-    case (.either(let forms), _): return forms.reduce(node) { filter($0, $1, keeps: keeps) }
-    case (.list(let item, _), .sequence(let items)):
-      content = .sequence(items.map { filter($0, item, keeps: keeps) })
-    case (.map(let item), .mapping(let pairs)):
-      content = .mapping(
-        pairs.map { YAMLPair(key: $0.key, value: filter($0.value, item, keeps: keeps)) })
-    case (.record(let record), .mapping(let pairs)):
-      content = .mapping(
-        pairs.compactMap { pair in
-          guard let field = record.fields.first(where: { pair.isNamed($0.key) }) else {
-            return pair
-          }
-          guard keeps(field) else { return nil }
-          return YAMLPair(key: pair.key, value: filter(pair.value, field.syntax, keeps: keeps))
-        })
-    default: return node
-    }
-    return YAMLNode(content: content, span: node.span)
-  }
-}
-
-extension FieldDescriptor {
-  /// Identifies the declaration, which several records can share.
-  fileprivate var id: String { "\(key) \(doc)" }
 }

@@ -15,12 +15,13 @@ struct Field<Owner: Sendable>: Sendable {
   @_semantics("optimize.sil.specialize.generic.never")
   init<Storage: FieldStorage>(
     _ key: String, _ path: any WritableKeyPath<Owner, Storage> & Sendable,
-    bounds: Bounds = .any, required: Bool = false, whenAbsent: FieldValue? = nil, _ doc: String
+    bounds: Bounds = .any, required: Bool = false, whenAbsent: FieldValue? = nil, _ doc: String,
+    affects: [RequirementKind]
   ) {
     descriptor = FieldDescriptor(
       key: key, type: Storage.type, syntax: Storage.syntax, doc: doc,
       isRequired: required || Storage.isRequired, default: whenAbsent ?? Storage.whenAbsent,
-      bounds: bounds, isDerived: false)
+      bounds: bounds, isDerived: false, affects: affects)
     let decode: FieldAccess<Owner>.Decode = { pair, owner, reader in
       guard let storage = Storage.read(pair, by: &reader) else { return }
       if bounds != .any, let magnitude = storage.magnitude,
@@ -47,9 +48,9 @@ struct Field<Owner: Sendable>: Sendable {
   @_semantics("optimize.sil.specialize.generic.never")
   init<Value: Statable>(
     _ key: String, _ path: any WritableKeyPath<Owner, Stated<Value>?> & Sendable,
-    default value: Value, bounds: Bounds = .any, _ doc: String
+    default value: Value, bounds: Bounds = .any, _ doc: String, affects: [RequirementKind]
   ) {
-    self.init(key, path, bounds: bounds, whenAbsent: value.reflected, doc)
+    self.init(key, path, bounds: bounds, whenAbsent: value.reflected, doc, affects: affects)
   }
 
   /// Declares a field that has no key in the file. It is derived from the record, for use in
@@ -60,7 +61,7 @@ struct Field<Owner: Sendable>: Sendable {
   ) {
     descriptor = FieldDescriptor(
       key: key, type: type, syntax: .text, doc: doc, isRequired: false, default: nil, bounds: .any,
-      isDerived: true)
+      isDerived: true, affects: [])
     access = FieldAccess({ _, _, _ in }, value)
   }
 

@@ -11,13 +11,15 @@ public struct AcceptedRisk: Record {
   public init() {}
 
   public static let schema = RecordSchema<AcceptedRisk>("an accepted risk", main: "rule") {
-    Field("rule", \.rule, bounds: .atLeast(1), "ID of the rule whose finding is accepted.")
+    Field(
+      "rule", \.rule, bounds: .atLeast(1), "ID of the rule whose finding is accepted.", affects: [])
     Field(
       "subject", \.subject,
-      "Name of the finding's subject; if omitted, all findings of the rule are accepted.")
-    Field("because", \.because, "Reason for accepting the risk.")
+      "Name of the finding's subject; if omitted, all findings of the rule are accepted.",
+      affects: [])
+    Field("because", \.because, "Reason for accepting the risk.", affects: [])
     Field(
       "until", \.until,
-      "Last day on which the risk is accepted; after that, the finding counts again.")
+      "Last day on which the risk is accepted; after that, the finding counts again.", affects: [])
   }
 }

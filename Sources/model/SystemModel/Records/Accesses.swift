@@ -36,13 +36,17 @@ package struct ReadDetails: Record {
   package static let schema = RecordSchema<ReadDetails>("a read") {
     Field(
       "state", \.state, bounds: .atLeast(1),
-      "States that the code accepts when it reads the row, or `absent` or `present`.")
-    Field("otherwise", \.otherwise, "What the operation does if the row is in another state.")
-    Field("query", \.query, "How the read finds its rows.")
+      "States that the code accepts when it reads the row, or `absent` or `present`.",
+      affects: [.consistency, .ordering, .atomicity, .exactlyOnce])
+    Field(
+      "otherwise", \.otherwise, "What the operation does if the row is in another state.",
+      affects: [.atomicity, .exactlyOnce])
+    Field("query", \.query, "How the read finds its rows.", affects: [.budget])
     Field(
       "by", \.by, bounds: .atLeast(1),
-      "Fields that select the rows and then those that order them, as in an index.")
-    Field("rows", \.rows, bounds: .atLeast(1), "Number of rows that one run reads.")
+      "Fields that select the rows and then those that order them, as in an index.", affects: [])
+    Field(
+      "rows", \.rows, bounds: .atLeast(1), "Number of rows that one run reads.", affects: [.budget])
   }
 }
 
@@ -68,17 +72,27 @@ package struct WriteDetails: Record {
   package static let schema = RecordSchema<WriteDetails>("a write") {
     Field(
       "from", \.from, bounds: .atLeast(1),
-      "States in which the write applies; the store tests them atomically with the write.")
-    Field("to", \.to, "State that the write sets; without `fields`, it writes nothing else.")
-    Field("otherwise", \.otherwise, "What the operation does if the write matches no row.")
-    Field("update", \.update, "How the write changes the item; overrides the step's `update`.")
-    Field("guard", \.guardKind, "Concurrency control for the write; overrides the step's `guard`.")
+      "States in which the write applies; the store tests them atomically with the write.",
+      affects: [.consistency, .ordering, .atomicity, .exactlyOnce, .dataLoss])
+    Field(
+      "to", \.to, "State that the write sets; without `fields`, it writes nothing else.",
+      affects: [.consistency, .ordering, .atomicity, .exactlyOnce, .dataLoss])
+    Field(
+      "otherwise", \.otherwise, "What the operation does if the write matches no row.", affects: [])
+    Field(
+      "update", \.update, "How the write changes the item; overrides the step's `update`.",
+      affects: [.consistency, .ordering, .atomicity, .exactlyOnce, .invariants, .budget])
+    Field(
+      "guard", \.guardKind, "Concurrency control for the write; overrides the step's `guard`.",
+      affects: [.consistency, .ordering, .exactlyOnce, .invariants])
     Field(
       "fields", \.columns, bounds: .atLeast(1),
-      "Columns that are written, or `all` if everything that was read is written back.")
+      "Columns that are written, or `all` if everything that was read is written back.",
+      affects: [.consistency, .staleness, .ordering, .exactlyOnce])
     Field(
       "rows", \.rows, bounds: .atLeast(1),
-      "Number of distinct rows that one run writes; by default, one for each item of a batch.")
+      "Number of distinct rows that one run writes; by default, one for each item of a batch.",
+      affects: [.budget])
   }
 }
 

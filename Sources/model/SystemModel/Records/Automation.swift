@@ -16,23 +16,29 @@ public struct Automation: Record {
   public init() {}
 
   public static let schema = RecordSchema<Automation>("an automation") {
-    Field("acts_on", \.actsOn, "Stores and services that the automation acts on.")
-    Field("does", \.does, "Action that the automation performs on its targets.")
+    Field("acts_on", \.actsOn, "Stores and services that the automation acts on.", affects: [])
+    Field("does", \.does, "Action that the automation performs on its targets.", affects: [])
     Field(
       "concurrency", \.concurrency, bounds: .atLeast(1),
-      "Number of targets that the automation acts on concurrently, or `unbounded`.")
-    Field("backoff", \.backoff, "Backoff between attempts when an action does not fix the problem.")
+      "Number of targets that the automation acts on concurrently, or `unbounded`.", affects: [])
+    Field(
+      "backoff", \.backoff, "Backoff between attempts when an action does not fix the problem.",
+      affects: [])
     Field(
       "floor", \.floor,
-      "Whether a limit stops the automation from going below the required capacity.")
+      "Whether a limit stops the automation from going below the required capacity.", affects: [])
     Field(
       "checks_current_state", \.checksCurrentState,
-      "When the automation checks the current state of its targets.")
-    Field("kill_switch", \.killSwitch, "Whether an operator can stop the automation immediately.")
+      "When the automation checks the current state of its targets.", affects: [])
+    Field(
+      "kill_switch", \.killSwitch, "Whether an operator can stop the automation immediately.",
+      affects: [])
     Field(
       "instances", \.instances, bounds: .atLeast(1),
-      "Number of instances of the automation that may act concurrently.")
-    Field("fencing", \.fencing, "Whether a fencing token stops a stale instance of the automation.")
+      "Number of instances of the automation that may act concurrently.", affects: [])
+    Field(
+      "fencing", \.fencing, "Whether a fencing token stops a stale instance of the automation.",
+      affects: [])
   }
 }
 

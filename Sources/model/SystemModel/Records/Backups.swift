@@ -21,15 +21,23 @@ public struct Backups: Record {
     Field(derived: "taken", type: .bool, "Whether backups are taken; false for `none`.") {
       $0.areTaken.reflect()
     }
-    Field("every", \.every, bounds: .positive, "Interval between backups.")
-    Field("restore_tested", \.restoreTested, "Whether a restore has been tested successfully.")
-    Field("restore_takes", \.restoreTakes, bounds: .positive, "Time needed to restore a backup.")
-    Field("point_in_time", \.pointInTime, "Whether point-in-time recovery from a log is possible.")
+    Field("every", \.every, bounds: .positive, "Interval between backups.", affects: [.dataLoss])
+    Field(
+      "restore_tested", \.restoreTested, "Whether a restore has been tested successfully.",
+      affects: [])
+    Field(
+      "restore_takes", \.restoreTakes, bounds: .positive, "Time needed to restore a backup.",
+      affects: [.recoveryTime])
+    Field(
+      "point_in_time", \.pointInTime, "Whether point-in-time recovery from a log is possible.",
+      affects: [.dataLoss])
     Field(
       "isolated", \.isolated,
-      "Whether the backups are isolated from anything that can destroy the store.")
-    Field("at", \.at, "Regions or zones where the backups are stored.")
-    Field("monitored", \.monitored, "Whether a failed backup raises an alert.")
+      "Whether the backups are isolated from anything that can destroy the store.", affects: [])
+    Field(
+      "at", \.at, "Regions or zones where the backups are stored.",
+      affects: [.dataLoss, .recoveryTime, .residency])
+    Field("monitored", \.monitored, "Whether a failed backup raises an alert.", affects: [])
   }
 
   public static var syntax: Syntax {

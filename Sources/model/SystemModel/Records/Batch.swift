@@ -6,7 +6,10 @@ package struct Batch: Record {
   package init() {}
 
   package static let schema = RecordSchema<Batch>("a batch", main: "size") {
-    Field("size", \.size, bounds: .atLeast(1), "Number of items in a full batch.")
-    Field("wait", \.wait, bounds: .positive, "Longest time that an item waits for its batch.")
+    Field(
+      "size", \.size, bounds: .atLeast(1), "Number of items in a full batch.", affects: [.deadline])
+    Field(
+      "wait", \.wait, bounds: .positive, "Longest time that an item waits for its batch.",
+      affects: [.consistency, .staleness, .deadline, .dataLoss, .session, .budget])
   }
 }

@@ -16,11 +16,20 @@ package struct BlueprintUse: Record {
   package static let schema = RecordSchema<BlueprintUse>("a use of a blueprint", name: "use") {
     Field(
       "blueprint", \.blueprint,
-      "Name of the blueprint; `dsdesign explain blueprint:NAME` lists its other keys.")
-    Field("store", \.store, "Database that holds the blueprint's tables; a design chooses one.")
-    Field("service", \.service, "Service that runs the blueprint's operations.")
-    Field("from", \.from, "Regions of the clients of the blueprint's requests.")
-    Field("requirements", \.requirements, "Requirements for the blueprint's requests.")
+      "Name of the blueprint; `dsdesign explain blueprint:NAME` lists its other keys.", affects: [])
+    Field(
+      "store", \.store, "Database that holds the blueprint's tables; a design chooses one.",
+      affects: [
+        .consistency, .staleness, .survive, .latency, .availability, .onPartition, .dataLoss,
+        .session, .tolerateFaults, .budget,
+      ])
+    Field(
+      "service", \.service, "Service that runs the blueprint's operations.",
+      affects: [.latency, .availability, .budget])
+    Field(
+      "from", \.from, "Regions of the clients of the blueprint's requests.",
+      affects: [.latency, .availability, .onPartition])
+    Field("requirements", \.requirements, "Requirements for the blueprint's requests.", affects: [])
   }
 
   package static func read(_ node: YAMLNode, by reader: inout DescriptionReader) -> BlueprintUse? {

@@ -14,17 +14,20 @@ public struct Change: Record {
   public init() {}
 
   public static let schema = RecordSchema<Change>("a change") {
-    Field("of", \.of, "Kind of artifact that is changed.")
-    Field("affects", \.affects, "Stores and services that the change affects.")
-    Field("scope", \.scope, "Blast radius of one rollout step.")
+    Field("of", \.of, "Kind of artifact that is changed.", affects: [])
+    Field("affects", \.affects, "Stores and services that the change affects.", affects: [])
+    Field("scope", \.scope, "Blast radius of one rollout step.", affects: [])
     Field(
       "mixed_versions", \.mixedVersions,
-      "Whether the old and new versions are compatible; `never` means that they do not overlap.")
-    Field("validated", \.validated, "Whether the change is validated before it takes effect.")
-    Field("rollback", \.rollback, "Whether the change can be rolled back.")
+      "Whether the old and new versions are compatible; `never` means that they do not overlap.",
+      affects: [])
+    Field(
+      "validated", \.validated, "Whether the change is validated before it takes effect.",
+      affects: [])
+    Field("rollback", \.rollback, "Whether the change can be rolled back.", affects: [])
     Field(
       "blocks_writes", \.blocksWrites, bounds: .positive,
-      "Time for which a migration holds, or waits for, a lock that blocks writes.")
+      "Time for which a migration holds, or waits for, a lock that blocks writes.", affects: [])
   }
 }
 

@@ -15,12 +15,15 @@ public struct Clocks: Record {
   public static let schema = RecordSchema<Clocks>(
     "a clock configuration", name: "clock-description", main: "sync"
   ) {
-    Field("sync", \.sync, "Clock synchronization method.")
-    Field("max_offset", \.maxOffset, "Maximum offset between any two clocks.")
-    Field("enforced", \.enforced, "Whether a node stops when its clock exceeds `max_offset`.")
-    Field("drift", \.drift, "Rate at which a clock drifts when it is not corrected.")
-    Field("leap", \.leap, "How leap seconds are handled.")
-    Field("steps", \.steps, "Whether the clock can be stepped backward.")
+    Field("sync", \.sync, "Clock synchronization method.", affects: [])
+    Field(
+      "max_offset", \.maxOffset, "Maximum offset between any two clocks.", affects: [.consistency])
+    Field(
+      "enforced", \.enforced, "Whether a node stops when its clock exceeds `max_offset`.",
+      affects: [])
+    Field("drift", \.drift, "Rate at which a clock drifts when it is not corrected.", affects: [])
+    Field("leap", \.leap, "How leap seconds are handled.", affects: [])
+    Field("steps", \.steps, "Whether the clock can be stepped backward.", affects: [])
   }
 }
 

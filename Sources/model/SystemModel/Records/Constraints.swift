@@ -18,16 +18,20 @@ public struct Constraints: Record {
   public static let schema = RecordSchema<Constraints>("a set of constraints") {
     Field(
       "managed_only", \.managedOnly, default: false,
-      "Whether only managed services are allowed, and no self-hosted products.")
-    Field("residency", \.residency, "Regions that the data must not leave.")
+      "Whether only managed services are allowed, and no self-hosted products.",
+      affects: [.constraints])
+    Field("residency", \.residency, "Regions that the data must not leave.", affects: [.residency])
     Field(
       "forbidden", \.forbidden,
-      "Products that must not be used, including the services that run them.")
-    Field("required", \.required, "Products that must be used; a service that runs one counts.")
+      "Products that must not be used, including the services that run them.",
+      affects: [.constraints])
+    Field(
+      "required", \.required, "Products that must be used; a service that runs one counts.",
+      affects: [.constraints])
     Field(
       "budget", \.budget,
-      "The most that the infrastructure may cost, in US dollars a month. Another currency needs its rate, as in `1800 EUR at 1.1`."
-    )
+      "The most that the infrastructure may cost, in US dollars a month. Another currency needs its rate, as in `1800 EUR at 1.1`.",
+      affects: [.budget])
     Field(
       derived: "texts", type: .list(.text), "Free-text constraints, written as a plain list."
     ) { $0.texts.reflect() }

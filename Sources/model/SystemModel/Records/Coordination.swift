@@ -22,22 +22,35 @@ public struct Coordination: Record {
   ) {
     Field(
       "purpose", \.purpose,
-      "Purpose of the lock or election; `efficiency` means that two concurrent holders would only waste work."
-    )
-    Field("store", \.store, "Store that holds the lock or election state.")
+      "Purpose of the lock or election; `efficiency` means that two concurrent holders would only waste work.",
+      affects: [.consistency])
+    Field(
+      "store", \.store, "Store that holds the lock or election state.",
+      affects: [.survive, .availability, .onPartition, .tolerateFaults])
     Field(
       "mechanism", \.mechanism,
-      "Implementation: redlock, zookeeper-recipe, kubernetes-lease, database-row or home-made.")
-    Field("lease", \.lease, "Lease that limits how long the lock or leadership is held.")
-    Field("fencing", \.fencing, "Whether a fencing token stops a holder whose lease has expired.")
-    Field("protects", \.protects, "Stores and services that the holder is allowed to modify.")
+      "Implementation: redlock, zookeeper-recipe, kubernetes-lease, database-row or home-made.",
+      affects: [])
+    Field(
+      "lease", \.lease, "Lease that limits how long the lock or leadership is held.",
+      affects: [.recoveryTime])
+    Field(
+      "fencing", \.fencing, "Whether a fencing token stops a holder whose lease has expired.",
+      affects: [.consistency, .invariants])
+    Field(
+      "protects", \.protects, "Stores and services that the holder is allowed to modify.",
+      affects: [.consistency])
     Field(
       "holders", \.holders, bounds: .atLeast(1),
-      "Number of processes that compete for the lock or leadership.")
-    Field("scope", \.scope, "Lifetime of a database lock.")
-    Field("expires", \.expires, "Whether the lock is released if its holder dies.")
-    Field("release", \.release, "How a holder releases the lock.")
-    Field("on_loss", \.onLoss, "What a holder does when it learns that it has lost the lock.")
+      "Number of processes that compete for the lock or leadership.", affects: [])
+    Field("scope", \.scope, "Lifetime of a database lock.", affects: [.consistency])
+    Field(
+      "expires", \.expires, "Whether the lock is released if its holder dies.",
+      affects: [.survive, .recoveryTime])
+    Field("release", \.release, "How a holder releases the lock.", affects: [.consistency])
+    Field(
+      "on_loss", \.onLoss, "What a holder does when it learns that it has lost the lock.",
+      affects: [])
   }
 }
 
@@ -58,9 +71,12 @@ public struct Lease: Record {
   public static let schema = RecordSchema<Lease>("a lease", main: "ttl") {
     Field(
       "ttl", \.timeToLive, bounds: .positive,
-      "Time after which the lease expires unless it is renewed.")
-    Field("renew_every", \.renewEvery, bounds: .positive, "Interval between lease renewals.")
-    Field("clock", \.clock, "Clock that determines when the lease has expired.")
+      "Time after which the lease expires unless it is renewed.",
+      affects: [.deadline, .recoveryTime])
+    Field(
+      "renew_every", \.renewEvery, bounds: .positive, "Interval between lease renewals.",
+      affects: [])
+    Field("clock", \.clock, "Clock that determines when the lease has expired.", affects: [])
   }
 }
 

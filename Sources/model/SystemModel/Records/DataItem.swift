@@ -35,74 +35,111 @@ public struct DataItem: Record {
   public init() {}
 
   public static let schema = RecordSchema<DataItem>("a data item") {
-    Field("store", \.store, "Store that holds the data.")
+    Field(
+      "store", \.store, "Store that holds the data.",
+      affects: [
+        .consistency, .staleness, .ordering, .atomicity, .survive, .latency, .availability,
+        .deadline, .onPartition, .dataLoss, .recoveryTime, .session, .byzantine, .tolerateFaults,
+        .invariants, .residency, .budget, .keepFor,
+      ])
     Field(
       "stores", \.stores,
-      "Stores that hold the data, in place of `store` if a cache or index also holds it.")
+      "Stores that hold the data, in place of `store` if a cache or index also holds it.",
+      affects: [
+        .consistency, .staleness, .ordering, .atomicity, .survive, .availability, .onPartition,
+        .dataLoss, .recoveryTime, .session, .tolerateFaults, .budget,
+      ])
     Field(
       "class", \.dataClass,
-      "Kind of data, which determines the impact of losing it or getting it wrong.")
-    Field("type", \.type, "Data type, which determines how the data is updated.")
-    Field("invariants", \.invariants, "Invariants that the data must always satisfy.")
-    Field("conflict", \.conflict, "How conflicts between concurrent writes are resolved.")
-    Field("timestamps", \.timestamps, "Clock that determines which write is the latest.")
-    Field("written_in", \.writtenIn, "Regions that accept writes to the data.")
+      "Kind of data, which determines the impact of losing it or getting it wrong.",
+      affects: [.consistency, .ordering, .exactlyOnce, .onPartition, .dataLoss])
+    Field(
+      "type", \.type, "Data type, which determines how the data is updated.",
+      affects: [.exactlyOnce])
+    Field(
+      "invariants", \.invariants, "Invariants that the data must always satisfy.",
+      affects: [.consistency, .exactlyOnce, .onPartition, .invariants])
+    Field(
+      "conflict", \.conflict, "How conflicts between concurrent writes are resolved.",
+      affects: [.consistency, .ordering, .exactlyOnce])
+    Field(
+      "timestamps", \.timestamps, "Clock that determines which write is the latest.",
+      affects: [.ordering])
+    Field(
+      "written_in", \.writtenIn, "Regions that accept writes to the data.",
+      affects: [.consistency, .ordering, .exactlyOnce, .invariants, .residency])
     Field(
       "home", \.home,
-      "Whether each item has its own home region, which is the leader for that item.")
+      "Whether each item has its own home region, which is the leader for that item.",
+      affects: [
+        .consistency, .staleness, .ordering, .exactlyOnce, .onPartition, .session, .invariants,
+        .budget,
+      ])
     Field(
       "resident", \.resident,
-      "Whether every copy must stay in the regions of `written_in` and, with `home`, in the item's own region."
-    )
+      "Whether every copy must stay in the regions of `written_in` and, with `home`, in the item's own region.",
+      affects: [.residency])
     Field(
       "size", \.size,
-      "Total size of all items, before compression and replication; computed if omitted.")
-    Field("items", \.items, "Number of items.")
+      "Total size of all items, before compression and replication; computed if omitted.",
+      affects: [.budget])
+    Field("items", \.items, "Number of items.", affects: [.deadline])
     Field(
       "expires_after", \.expiresAfter, bounds: .positive,
-      "Time after which an item expires. With `transient`, only those states end, as a seat hold does, unless `pruned` is true."
-    )
+      "Time after which an item expires. With `transient`, only those states end, as a seat hold does, unless `pruned` is true.",
+      affects: [.consistency, .dataLoss, .budget, .keepFor])
     Field(
       "derived_from", \.derivedFrom,
-      "Data items, or external services, that are the source of truth for it.")
+      "Data items, or external services, that are the source of truth for it.",
+      affects: [.consistency, .staleness, .ordering, .atomicity, .session, .residency])
     Field(
       "hottest_key", \.hottestKey, bounds: .positive,
-      "Fraction of the item's peak traffic that goes to one key, row or document.")
-    Field("item_size", \.itemSize, bounds: .positive, "Size of one item or message.")
+      "Fraction of the item's peak traffic that goes to one key, row or document.",
+      affects: [.latency, .availability])
+    Field(
+      "item_size", \.itemSize, bounds: .positive, "Size of one item or message.",
+      affects: [.latency, .availability, .budget])
     Field(
       "tombstones", \.tombstones,
-      "Time for which a deleted row leaves a marker that rejects older writes, or `forever`.")
-    Field("pruned", \.pruned, "Whether old items are deleted, evicted or archived.")
+      "Time for which a deleted row leaves a marker that rejects older writes, or `forever`.",
+      affects: [.consistency])
+    Field("pruned", \.pruned, "Whether old items are deleted, evicted or archived.", affects: [])
     Field(
       "states", \.states,
-      "Status values, starting with the initial one: a list that allows every forward transition, or a map from each state to its successors."
-    )
+      "Status values, starting with the initial one: a list that allows every forward transition, or a map from each state to its successors.",
+      affects: [])
     Field(
       "transient", \.transient,
-      "States that the system must leave without a further request; any other may be final.")
+      "States that the system must leave without a further request; any other may be final.",
+      affects: [.atomicity])
     Field(
-      "belongs_to", \.owner, "Row of another item that must exist exactly as long as this one does."
-    )
+      "belongs_to", \.owner,
+      "Row of another item that must exist exactly as long as this one does.",
+      affects: [.ordering, .atomicity, .keepFor])
     Field(
-      "reserves", \.reserves, "Bounded item of which each row sets a part aside until it is taken.")
-    Field("key", \.key, "Field by which the items are partitioned and ordered.")
+      "reserves", \.reserves, "Bounded item of which each row sets a part aside until it is taken.",
+      affects: [.consistency])
+    Field(
+      "key", \.key, "Field by which the items are partitioned and ordered.",
+      affects: [.atomicity, .invariants])
     Field(
       "escrow", \.escrow,
-      "Whether each region that accepts writes holds its own share of a bounded quantity.")
+      "Whether each region that accepts writes holds its own share of a bounded quantity.",
+      affects: [.consistency, .onPartition, .invariants])
     Field(
       "data_loss", \.dataLoss,
-      "RPO of this item, in place of the system's: a duration, `none`, or `any` if all of it may be lost."
-    )
+      "RPO of this item, in place of the system's: a duration, `none`, or `any` if all of it may be lost.",
+      affects: [.dataLoss])
     Field(
       "keep_for", \.keepFor, bounds: .positive,
-      "Time for which each item must be kept, or `forever`.")
+      "Time for which each item must be kept, or `forever`.", affects: [.budget, .keepFor])
     Field(
       "compression", \.compression, bounds: .atLeast(1),
-      "Factor by which the data shrinks when it is stored.")
+      "Factor by which the data shrinks when it is stored.", affects: [.budget])
     Field(
       "largest_tenant", \.largestTenant, bounds: .positive,
-      "Fraction of the item's size and traffic that belongs to one tenant, which one shard must hold."
-    )
+      "Fraction of the item's size and traffic that belongs to one tenant, which one shard must hold.",
+      affects: [])
   }
 
   /// The stores listed under `store` and `stores`, without duplicates.

@@ -34,67 +34,87 @@ package struct Deployment: Record {
 
   package static let schema = RecordSchema<Deployment>("a deployment", main: "platform") {
     Field(
-      "platform", \.platform, "What runs the component.")
+      "platform", \.platform, "What runs the component.",
+      affects: [.survive, .dataLoss, .tolerateFaults, .budget, .constraints])
     Field(
-      "storage", \.storage, "Kind of volume that holds the data directory.")
+      "storage", \.storage, "Kind of volume that holds the data directory.", affects: [.dataLoss])
     Field(
-      "memory_limit", \.memoryLimit, "Memory above which the platform kills an instance.")
+      "memory_limit", \.memoryLimit, "Memory above which the platform kills an instance.",
+      affects: [])
     Field(
-      "memory", \.memory, "Memory that an instance is configured to use for its heap or data.")
+      "memory", \.memory, "Memory that an instance is configured to use for its heap or data.",
+      affects: [])
     Field(
-      "bounds_memory", \.boundsMemory, "Whether an in-memory store limits its own size.")
+      "bounds_memory", \.boundsMemory, "Whether an in-memory store limits its own size.",
+      affects: [])
     Field(
-      "spread", \.spread, "Whether instances are scheduled on different machines.")
+      "spread", \.spread, "Whether instances are scheduled on different machines.",
+      affects: [.survive, .tolerateFaults])
     Field(
-      "disruption_budget", \.disruptionBudget, "Whether voluntary evictions are limited.")
+      "disruption_budget", \.disruptionBudget, "Whether voluntary evictions are limited.",
+      affects: [])
     Field(
       "max_unavailable", \.maxUnavailable,
-      "Number of instances that the disruption budget allows to be evicted at once.")
+      "Number of instances that the disruption budget allows to be evicted at once.", affects: [])
     Field(
       "voters", \.voters,
-      "Number of nodes that elect the leader, such as controllers or sentinels.")
+      "Number of nodes that elect the leader, such as controllers or sentinels.",
+      affects: [.survive, .tolerateFaults])
     Field(
       "metadata_replicas", \.metadataReplicas,
-      "Number of replicas of internal state, such as consumer offsets.")
+      "Number of replicas of internal state, such as consumer offsets.",
+      affects: [.survive, .dataLoss, .tolerateFaults])
     Field(
-      "replicates", \.replicates, "Whether the instances replicate to each other.")
+      "replicates", \.replicates, "Whether the instances replicate to each other.",
+      affects: [.consistency, .survive, .dataLoss, .tolerateFaults])
     Field(
       "stops_in_minority", \.stopsInMinority,
-      "Whether nodes stop serving on the minority side of a network partition.")
+      "Whether nodes stop serving on the minority side of a network partition.",
+      affects: [.consistency, .ordering, .onPartition, .dataLoss, .invariants])
     Field(
       "overlaps", \.overlaps,
-      "Whether a rollout or a scheduled run can start an instance before the previous one stops.")
-    Field("singleton", \.singleton, "Whether at most one instance may run at a time.")
+      "Whether a rollout or a scheduled run can start an instance before the previous one stops.",
+      affects: [])
+    Field("singleton", \.singleton, "Whether at most one instance may run at a time.", affects: [])
     Field(
       "stable_identity", \.stableIdentity,
-      "Whether a replacement instance keeps the node name under which the data is stored.")
+      "Whether a replacement instance keeps the node name under which the data is stored.",
+      affects: [])
     Field(
-      "restarts", \.restarts, "Whether an instance restarts after a crash or a reboot.")
+      "restarts", \.restarts, "Whether an instance restarts after a crash or a reboot.",
+      affects: [.recoveryTime])
     Field(
-      "runs_every", \.runsEvery, bounds: .positive, "Shortest interval between scheduled runs.")
+      "runs_every", \.runsEvery, bounds: .positive, "Shortest interval between scheduled runs.",
+      affects: [])
     Field(
-      "has_deadline", \.hasDeadline, "Whether the platform stops a run that takes too long.")
+      "has_deadline", \.hasDeadline, "Whether the platform stops a run that takes too long.",
+      affects: [])
     Field(
       "base_backups", \.baseBackups,
-      "Whether full backups are scheduled, which restoring from an archived log requires.")
+      "Whether full backups are scheduled, which restoring from an archived log requires.",
+      affects: [])
     Field(
-      "deletion_protection", \.deletionProtection, "Whether deleting the resource is refused.")
+      "deletion_protection", \.deletionProtection, "Whether deleting the resource is refused.",
+      affects: [])
     Field(
-      "final_snapshot", \.finalSnapshot, "Whether a snapshot is taken before deletion."
+      "final_snapshot", \.finalSnapshot, "Whether a snapshot is taken before deletion.", affects: []
     )
-    Field("backup_retention", \.backupRetention, "Time for which backups are kept.")
+    Field("backup_retention", \.backupRetention, "Time for which backups are kept.", affects: [])
     Field(
-      "holds_dead_letters", \.holdsDeadLetters, "Whether it is a dead-letter queue.")
+      "holds_dead_letters", \.holdsDeadLetters, "Whether it is a dead-letter queue.", affects: [])
     Field(
       "source_retention", \.sourceRetention,
-      "For a dead-letter queue: the longest time that a message can have spent in its source queue."
-    )
+      "For a dead-letter queue: the longest time that a message can have spent in its source queue.",
+      affects: [])
     Field(
-      "dead_letter_cycle", \.deadLetterCycle, "Whether a queue is its own dead-letter target.")
+      "dead_letter_cycle", \.deadLetterCycle, "Whether a queue is its own dead-letter target.",
+      affects: [])
     Field(
-      "max_receives", \.maxReceives, "Number of deliveries before a message is dead-lettered.")
+      "max_receives", \.maxReceives, "Number of deliveries before a message is dead-lettered.",
+      affects: [])
     Field(
-      "fixed_capacity", \.fixedCapacity, "Whether throughput is provisioned without autoscaling.")
+      "fixed_capacity", \.fixedCapacity, "Whether throughput is provisioned without autoscaling.",
+      affects: [])
   }
 }
 

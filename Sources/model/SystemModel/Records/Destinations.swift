@@ -8,9 +8,10 @@ package struct Destinations: Record {
   package static let schema = RecordSchema<Destinations>("a set of destinations", main: "count") {
     Field(
       "count", \.count, bounds: .atLeast(1),
-      "Number of endpoints that fail and slow down independently.")
+      "Number of endpoints that fail and slow down independently.", affects: [.deadline])
     Field(
       "concurrency", \.concurrency, bounds: .atLeast(1),
-      "Most calls in progress to one endpoint, across all callers, or `unbounded`.")
+      "Most calls in progress to one endpoint, across all callers, or `unbounded`.",
+      affects: [.deadline])
   }
 }

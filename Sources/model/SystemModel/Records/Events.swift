@@ -14,12 +14,22 @@ public struct Publication: Record {
   public static let schema = RecordSchema<Publication>(
     "a published event", name: "publication", main: "to"
   ) {
-    Field("to", \.to, "Broker or store that the event is published to.")
-    Field("via", \.via, "How the event is kept consistent with the data change.")
-    Field("when", \.when, "Whether a directly published event is sent before or after the commit.")
-    Field("key", \.key, "Partition or ordering key of the event, or `none`.")
     Field(
-      "delay", \.delay, "Longest time for which the message is scheduled ahead (ETA or countdown).")
+      "to", \.to, "Broker or store that the event is published to.",
+      affects: [.ordering, .latency, .availability, .onPartition, .dataLoss, .budget])
+    Field(
+      "via", \.via, "How the event is kept consistent with the data change.",
+      affects: [
+        .consistency, .staleness, .ordering, .atomicity, .latency, .availability, .exactlyOnce,
+        .dataLoss,
+      ])
+    Field(
+      "when", \.when, "Whether a directly published event is sent before or after the commit.",
+      affects: [.ordering, .atomicity, .exactlyOnce])
+    Field("key", \.key, "Partition or ordering key of the event, or `none`.", affects: [.ordering])
+    Field(
+      "delay", \.delay, "Longest time for which the message is scheduled ahead (ETA or countdown).",
+      affects: [.consistency, .staleness, .ordering, .exactlyOnce])
   }
 }
 
@@ -48,27 +58,37 @@ public struct Consumption: Record {
   public static let schema = RecordSchema<Consumption>(
     "a consumed event", name: "consumption", main: "from"
   ) {
-    Field("from", \.from, "Broker or store that the event comes from.")
-    Field("delivery", \.delivery, "Delivery guarantee for the event.")
+    Field(
+      "from", \.from, "Broker or store that the event comes from.",
+      affects: [.ordering, .survive, .deadline, .onPartition])
+    Field(
+      "delivery", \.delivery, "Delivery guarantee for the event.",
+      affects: [.atomicity, .exactlyOnce, .dataLoss])
     Field(
       "dead_letter", \.deadLetter,
-      "Whether events that keep failing are moved to a dead-letter queue.")
+      "Whether events that keep failing are moved to a dead-letter queue.", affects: [])
     Field(
       "ordering", \.ordering,
-      "Order in which events arrive; for a log, it follows from the `key` and the partitions.")
-    Field("ack", \.ack, "When the consumer acknowledges a message or commits its offset.")
+      "Order in which events arrive; for a log, it follows from the `key` and the partitions.",
+      affects: [.ordering])
     Field(
-      "batch", \.batch, bounds: .atLeast(1), "Number of messages fetched and acknowledged together."
-    )
+      "ack", \.ack, "When the consumer acknowledges a message or commits its offset.",
+      affects: [.consistency, .staleness, .atomicity, .exactlyOnce, .dataLoss])
+    Field(
+      "batch", \.batch, bounds: .atLeast(1),
+      "Number of messages fetched and acknowledged together.",
+      affects: [.survive, .latency, .availability, .deadline])
     Field(
       "extends_deadline", \.extendsDeadline,
-      "Whether the consumer keeps extending the broker's deadline while it processes a message.")
+      "Whether the consumer keeps extending the broker's deadline while it processes a message.",
+      affects: [])
     Field(
       "visibility_timeout", \.visibilityTimeout, bounds: .positive,
-      "Time after which an unacknowledged message goes to another consumer; overrides the broker's settings."
-    )
+      "Time after which an unacknowledged message goes to another consumer; overrides the broker's settings.",
+      affects: [.deadline, .exactlyOnce, .dataLoss, .recoveryTime])
     Field(
-      "unique", \.unique, "How long a job for an entity makes the queue drop further jobs for it.")
+      "unique", \.unique, "How long a job for an entity makes the queue drop further jobs for it.",
+      affects: [])
   }
 }
 

@@ -14,16 +14,23 @@ public struct Failover: Record {
   public static let schema = RecordSchema<Failover>(
     "a failover policy", name: "failover", main: "mode"
   ) {
-    Field("mode", \.mode, "How a failover is triggered.")
     Field(
-      "timeout", \.timeout, bounds: .positive, "Time without a heartbeat before a failover starts.")
+      "mode", \.mode, "How a failover is triggered.",
+      affects: [.survive, .availability, .recoveryTime, .tolerateFaults])
+    Field(
+      "timeout", \.timeout, bounds: .positive, "Time without a heartbeat before a failover starts.",
+      affects: [.availability, .deadline, .onPartition, .recoveryTime])
     Field(
       "fencing", \.fencing,
-      "How the old primary or active instance is stopped from acting after a failover.")
-    Field("cross_region", \.crossRegion, "Whether a failover may move to another region.")
+      "How the old primary or active instance is stopped from acting after a failover.",
+      affects: [.consistency, .ordering, .onPartition, .dataLoss, .invariants])
+    Field(
+      "cross_region", \.crossRegion, "Whether a failover may move to another region.",
+      affects: [.survive, .latency, .availability, .onPartition, .recoveryTime, .tolerateFaults])
     Field(
       "region_mode", \.regionMode,
-      "How a failover to another region is triggered, if it differs from `mode`.")
+      "How a failover to another region is triggered, if it differs from `mode`.",
+      affects: [.survive, .onPartition, .tolerateFaults])
   }
 }
 

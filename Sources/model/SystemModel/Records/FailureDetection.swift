@@ -19,26 +19,35 @@ public struct FailureDetection: Record {
   public static let schema = RecordSchema<FailureDetection>(
     "a failure detector", name: "failure-detection"
   ) {
-    Field("watches", \.watches, "Store, service or region that the detector monitors.")
-    Field("runs_in", \.runsIn, "Regions or zones where the detector runs.")
-    Field("method", \.method, "Method used to detect a failure.")
-    Field("interval", \.interval, bounds: .positive, "Interval between heartbeats.")
+    Field("watches", \.watches, "Store, service or region that the detector monitors.", affects: [])
+    Field(
+      "runs_in", \.runsIn, "Regions or zones where the detector runs.",
+      affects: [.survive, .recoveryTime, .tolerateFaults])
+    Field("method", \.method, "Method used to detect a failure.", affects: [])
+    Field(
+      "interval", \.interval, bounds: .positive, "Interval between heartbeats.",
+      affects: [.availability, .recoveryTime])
     Field(
       "missed", \.missed, bounds: .count(upTo: 1_000_000),
-      "Number of consecutive missed heartbeats after which a failure is suspected."
-    )
+      "Number of consecutive missed heartbeats after which a failure is suspected.",
+      affects: [.availability, .recoveryTime])
     Field(
       "phi", \.phi, bounds: .positive,
-      "Threshold at which a phi accrual detector suspects a failure.")
+      "Threshold at which a phi accrual detector suspects a failure.", affects: [])
     Field(
       "timeout", \.timeout, bounds: .positive,
-      "Time without a heartbeat after which a failure is suspected.")
-    Field("on_suspect", \.onSuspect, "Action taken when a failure is suspected.")
+      "Time without a heartbeat after which a failure is suspected.",
+      affects: [.availability, .recoveryTime])
     Field(
-      "observers", \.observers, bounds: .atLeast(1), "Number of processes that monitor the target.")
+      "on_suspect", \.onSuspect, "Action taken when a failure is suspected.",
+      affects: [.recoveryTime])
+    Field(
+      "observers", \.observers, bounds: .atLeast(1), "Number of processes that monitor the target.",
+      affects: [.tolerateFaults])
     Field(
       "quorum_of_observers", \.quorumOfObservers,
-      "Whether a majority of the observers must agree before any action is taken.")
+      "Whether a majority of the observers must agree before any action is taken.",
+      affects: [.consistency, .survive, .dataLoss, .tolerateFaults])
   }
 }
 

@@ -16,18 +16,35 @@ public struct Guarantees: Record {
   public init() {}
 
   public static let schema = RecordSchema<Guarantees>("a set of guarantees") {
-    Field("reads", \.reads, "Consistency model of the store's reads.")
-    Field("writes", \.writes, "Consistency model of the store's writes.")
-    Field("isolation", \.isolation, "Isolation level of the store's transactions.")
-    Field("replication", \.replication, "How writes are replicated.")
-    Field("quorum", \.quorum, "Number of replicas that reads and writes wait for.")
-    Field("flush", \.flush, "When a write reaches stable storage, relative to its acknowledgment.")
-    Field("fails_over", \.failsOver, "What is required for another replica to become the leader.")
+    Field(
+      "reads", \.reads, "Consistency model of the store's reads.",
+      affects: [.consistency, .staleness, .session])
+    Field(
+      "writes", \.writes, "Consistency model of the store's writes.",
+      affects: [.consistency, .ordering, .exactlyOnce, .onPartition])
+    Field(
+      "isolation", \.isolation, "Isolation level of the store's transactions.",
+      affects: [.consistency, .exactlyOnce, .session, .invariants])
+    Field(
+      "replication", \.replication, "How writes are replicated.",
+      affects: [
+        .ordering, .survive, .availability, .exactlyOnce, .onPartition, .dataLoss, .recoveryTime,
+        .byzantine, .tolerateFaults,
+      ])
+    Field("quorum", \.quorum, "Number of replicas that reads and writes wait for.", affects: [])
+    Field(
+      "flush", \.flush, "When a write reaches stable storage, relative to its acknowledgment.",
+      affects: [.dataLoss])
+    Field(
+      "fails_over", \.failsOver, "What is required for another replica to become the leader.",
+      affects: [.consistency, .dataLoss])
     Field(
       "local_reads", \.localReads,
-      "Whether a replica serves reads without contacting other replicas.")
+      "Whether a replica serves reads without contacting other replicas.",
+      affects: [.consistency, .staleness, .availability, .onPartition, .session])
     Field(
-      "bounded_clock", \.boundedClock, "Maximum clock skew that the store assumes for safety.")
+      "bounded_clock", \.boundedClock, "Maximum clock skew that the store assumes for safety.",
+      affects: [.consistency, .staleness, .session])
   }
 }
 
@@ -48,9 +65,15 @@ public struct Quorum: Record {
   public init() {}
 
   public static let schema = RecordSchema<Quorum>("a quorum") {
-    Field("read", \.read, bounds: .atLeast(1), "Number of replicas that a read waits for.")
-    Field("write", \.write, bounds: .atLeast(1), "Number of replicas that a write waits for.")
-    Field("replicas", \.replicas, bounds: .atLeast(1), "Number of replicas of each item.")
+    Field(
+      "read", \.read, bounds: .atLeast(1), "Number of replicas that a read waits for.",
+      affects: [.survive, .availability, .recoveryTime, .tolerateFaults])
+    Field(
+      "write", \.write, bounds: .atLeast(1), "Number of replicas that a write waits for.",
+      affects: [.survive, .availability, .onPartition, .dataLoss, .recoveryTime, .tolerateFaults])
+    Field(
+      "replicas", \.replicas, bounds: .atLeast(1), "Number of replicas of each item.",
+      affects: [.survive, .availability, .onPartition, .dataLoss, .recoveryTime, .tolerateFaults])
   }
 }
 

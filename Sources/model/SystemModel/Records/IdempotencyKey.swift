@@ -9,11 +9,14 @@ package struct IdempotencyKey: Record {
   package init() {}
 
   package static let schema = RecordSchema<IdempotencyKey>("an idempotency key", main: "name") {
-    Field("name", \.name, "Field or header that holds the key.")
+    Field("name", \.name, "Field or header that holds the key.", affects: [])
     Field(
       "per", \.per,
-      "Scope in which the key stays the same: `attempt`, `message` or the name of a data item.")
-    Field("window", \.window, bounds: .positive, "Time for which the operation remembers a key.")
+      "Scope in which the key stays the same: `attempt`, `message` or the name of a data item.",
+      affects: [.exactlyOnce])
+    Field(
+      "window", \.window, bounds: .positive, "Time for which the operation remembers a key.",
+      affects: [.exactlyOnce])
   }
 
   package static var type: FieldType { .text }

@@ -50,8 +50,12 @@ struct InstanceRange: Record {
   var max: Stated<Bound>?
 
   static let schema = RecordSchema<InstanceRange>("an instance range") {
-    Field("min", \.min, "Lowest number of instances of an autoscaled or serverless service.")
-    Field("max", \.max, bounds: .atLeast(1), "Highest number of instances, or `unbounded`.")
+    Field(
+      "min", \.min, "Lowest number of instances of an autoscaled or serverless service.",
+      affects: [.tolerateFaults, .budget])
+    Field(
+      "max", \.max, bounds: .atLeast(1), "Highest number of instances, or `unbounded`.",
+      affects: [.latency, .availability, .budget])
   }
 }
 

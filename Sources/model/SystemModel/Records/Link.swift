@@ -16,16 +16,22 @@ public struct Link: Record {
   public init() {}
 
   public static let schema = RecordSchema<Link>("a link") {
-    Field("between", \.between, "The two regions or zones that the link connects.")
+    Field("between", \.between, "The two regions or zones that the link connects.", affects: [])
     Field(
-      "rtt", \.roundTrip, bounds: .positive, "Round-trip time: the median, or several percentiles.")
-    Field("jitter", \.jitter, "Standard deviation of the round-trip time.")
-    Field("loss", \.loss, "Packet loss rate.")
-    Field("bandwidth", \.bandwidth, bounds: .positive, "Bandwidth of the link in one direction.")
-    Field("outage", \.outage, "Longest network partition to expect on the link.")
+      "rtt", \.roundTrip, bounds: .positive, "Round-trip time: the median, or several percentiles.",
+      affects: [.staleness, .latency, .onPartition])
+    Field("jitter", \.jitter, "Standard deviation of the round-trip time.", affects: [.latency])
+    Field("loss", \.loss, "Packet loss rate.", affects: [.latency])
+    Field(
+      "bandwidth", \.bandwidth, bounds: .positive, "Bandwidth of the link in one direction.",
+      affects: [.latency, .availability])
+    Field(
+      "outage", \.outage, "Longest network partition to expect on the link.",
+      affects: [.consistency, .staleness, .availability, .onPartition, .dataLoss])
     Field(
       "partial", \.partial,
-      "Whether the link can fail in only one direction, or for only some traffic.")
+      "Whether the link can fail in only one direction, or for only some traffic.",
+      affects: [.onPartition])
   }
 }
 

@@ -71,141 +71,232 @@ public struct Operation: Record {
   public init() {}
 
   public static let schema = RecordSchema<Operation>("an operation") {
-    Field("service", \.service, "Service that runs the operation.")
-    Field("reads", \.readAccesses, "Data items that the operation reads.")
-    Field("writes", \.writeAccesses, "Data items that the operation writes.")
+    Field(
+      "service", \.service, "Service that runs the operation.",
+      affects: [
+        .survive, .latency, .availability, .deadline, .onPartition, .recoveryTime, .tolerateFaults,
+        .budget,
+      ])
+    Field(
+      "reads", \.readAccesses, "Data items that the operation reads.",
+      affects: [
+        .consistency, .staleness, .survive, .latency, .availability, .exactlyOnce, .onPartition,
+        .recoveryTime, .session, .tolerateFaults,
+      ])
+    Field(
+      "writes", \.writeAccesses, "Data items that the operation writes.",
+      affects: [
+        .consistency, .staleness, .atomicity, .survive, .latency, .availability, .exactlyOnce,
+        .onPartition, .dataLoss, .recoveryTime, .session, .tolerateFaults, .invariants,
+      ])
     Field(
       "calls", \.calls, default: Calls(services: []),
-      "Services that the operation calls in sequence, including external ones.")
-    Field("publishes", \.publishes, "Events that the operation publishes, by name.")
+      "Services that the operation calls in sequence, including external ones.",
+      affects: [
+        .atomicity, .survive, .latency, .availability, .exactlyOnce, .onPartition, .recoveryTime,
+      ])
+    Field(
+      "publishes", \.publishes, "Events that the operation publishes, by name.",
+      affects: [
+        .ordering, .atomicity, .survive, .latency, .availability, .deadline, .onPartition, .budget,
+      ])
     Field(
       "steps", \.steps,
-      "Steps of the operation, in order; their reads, writes and calls count as the operation's.")
+      "Steps of the operation, in order; their reads, writes and calls count as the operation's.",
+      affects: [
+        .atomicity, .latency, .availability, .exactlyOnce, .onPartition, .dataLoss, .recoveryTime,
+        .tolerateFaults,
+      ])
     Field(
       "coordinated_by", \.coordinatedBy,
-      "How the steps are coordinated so that they succeed or fail together.")
+      "How the steps are coordinated so that they succeed or fail together.",
+      affects: [.ordering, .atomicity, .latency])
     Field(
       "progress", \.progress,
-      "Where completed steps are recorded; with `durable`, a restart repeats the last step.")
-    Field("session_by", \.sessionKind, "Mechanism that ensures that a client reads its own writes.")
-    Field("isolation", \.isolation, "Isolation level that the operation's transaction requests.")
-    Field("guard", \.guardKind, "Concurrency control for a write that depends on an earlier read.")
-    Field("consumes", \.consumes, "Events that trigger the operation, by name.")
-    Field("from", \.from, "Regions from which clients call the operation.")
+      "Where completed steps are recorded; with `durable`, a restart repeats the last step.",
+      affects: [.atomicity, .exactlyOnce])
+    Field(
+      "session_by", \.sessionKind, "Mechanism that ensures that a client reads its own writes.",
+      affects: [.session])
+    Field(
+      "isolation", \.isolation, "Isolation level that the operation's transaction requests.",
+      affects: [.consistency, .session, .invariants])
+    Field(
+      "guard", \.guardKind, "Concurrency control for a write that depends on an earlier read.",
+      affects: [.consistency, .ordering, .exactlyOnce, .invariants])
+    Field(
+      "consumes", \.consumes, "Events that trigger the operation, by name.",
+      affects: [
+        .consistency, .staleness, .ordering, .survive, .exactlyOnce, .onPartition, .dataLoss,
+        .budget,
+      ])
+    Field(
+      "from", \.from, "Regions from which clients call the operation.",
+      affects: [.latency, .availability, .onPartition])
     Field(
       "called_by", \.calledBy,
-      "Services that call the operation, such as a webhook sender; they retry if they get no response."
-    )
+      "Services that call the operation, such as a webhook sender; they retry if they get no response.",
+      affects: [.consistency, .ordering, .atomicity])
     Field(
       "every", \.every, bounds: .positive,
-      "Interval between runs of a scheduled operation, such as a nightly job.")
-    Field("reads_from", \.readsFrom, "Replicas that serve the operation's reads.")
-    Field("rate", \.rate, bounds: .positive, "Request rate of the operation at peak.")
+      "Interval between runs of a scheduled operation, such as a nightly job.",
+      affects: [
+        .consistency, .staleness, .latency, .availability, .deadline, .exactlyOnce, .dataLoss,
+        .session, .budget,
+      ])
+    Field(
+      "reads_from", \.readsFrom, "Replicas that serve the operation's reads.",
+      affects: [
+        .consistency, .staleness, .survive, .latency, .availability, .onPartition, .recoveryTime,
+        .session, .tolerateFaults,
+      ])
+    Field(
+      "rate", \.rate, bounds: .positive, "Request rate of the operation at peak.",
+      affects: [.survive, .latency, .availability, .deadline, .exactlyOnce, .budget])
     Field(
       "idempotent", \.idempotent,
-      "Whether running the operation twice has the same effect as running it once.")
+      "Whether running the operation twice has the same effect as running it once.",
+      affects: [.exactlyOnce])
     Field(
       "idempotency_key", \.key,
-      "Field, header or other key that distinguishes a duplicate request from a new one.")
+      "Field, header or other key that distinguishes a duplicate request from a new one.",
+      affects: [.exactlyOnce])
     Field(
       "commutative", \.commutative,
-      "Whether runs of the operation have the same effect in any order.")
+      "Whether runs of the operation have the same effect in any order.", affects: [.ordering])
     Field(
       "repeated_by_users", \.repeatedByUsers,
-      "Whether users resubmit the request when they get no response.")
-    Field("timers", \.timers, "Clock used for the operation's timeouts and expiration times.")
+      "Whether users resubmit the request when they get no response.",
+      affects: [.ordering, .exactlyOnce])
+    Field(
+      "timers", \.timers, "Clock used for the operation's timeouts and expiration times.",
+      affects: [])
     Field(
       "timeout", \.timeout, bounds: .positive,
-      "Time after which a caller stops waiting for a response.")
+      "Time after which a caller stops waiting for a response.", affects: [.latency, .availability])
     Field(
       "retries", \.retries,
-      "Retry policy; a plain number is the number of retries after the first attempt.")
+      "Retry policy; a plain number is the number of retries after the first attempt.",
+      affects: [.exactlyOnce])
     Field(
       "circuit_breaker", \.circuitBreaker,
-      "Whether a circuit breaker stops calls to a dependency that keeps failing: true, false, or a description."
-    )
+      "Whether a circuit breaker stops calls to a dependency that keeps failing: true, false, or a description.",
+      affects: [])
     Field(
       "fallback", \.fallback,
-      "Whether a fallback responds when the operation cannot: true, false, or a description.")
+      "Whether a fallback responds when the operation cannot: true, false, or a description.",
+      affects: [.survive, .latency, .availability, .onPartition, .recoveryTime, .tolerateFaults])
     Field(
       "load_shedding", \.loadShedding,
-      "Whether load beyond capacity is rejected: true, false, or a description.")
-    Field("ordering_by", \.orderingBy, "Clock or counter that orders the operation's events.")
+      "Whether load beyond capacity is rejected: true, false, or a description.", affects: [])
+    Field(
+      "ordering_by", \.orderingBy, "Clock or counter that orders the operation's events.",
+      affects: [.ordering])
     Field(
       "requirements", \.requirements,
-      "Requirements for the operation; omitted fields are inherited from the top-level `requirements`."
-    )
+      "Requirements for the operation; omitted fields are inherited from the top-level `requirements`.",
+      affects: [])
     Field(
       "settings", \.settings,
-      "Per-request product settings, named as in the product's documentation.")
-    Field("update", \.update, "How the operation's writes change the stored value.")
+      "Per-request product settings, named as in the product's documentation.",
+      affects: [
+        .consistency, .staleness, .ordering, .availability, .onPartition, .dataLoss, .session,
+      ])
+    Field(
+      "update", \.update, "How the operation's writes change the stored value.",
+      affects: [
+        .consistency, .ordering, .latency, .availability, .exactlyOnce, .onPartition, .invariants,
+      ])
     Field(
       "duration", \.duration,
-      "Time to handle one request or message, including calls and the commit; one value or percentiles."
-    )
+      "Time to handle one request or message, including calls and the commit; one value or percentiles.",
+      affects: [.staleness, .survive, .latency, .availability, .deadline])
     Field(
       "follows", \.follows,
-      "Operations that the same user runs just before this one, such as the write before a redirect."
-    )
+      "Operations that the same user runs just before this one, such as the write before a redirect.",
+      affects: [.session])
     Field(
       "caused_by", \.causedBy,
-      "For a webhook, the calls that make its sender send it: `OPERATION.STEP`, or `OPERATION` if the whole operation must succeed first."
-    )
-    Field("repairs", \.repairs, "Operations whose partial work this one completes or rolls back.")
+      "For a webhook, the calls that make its sender send it: `OPERATION.STEP`, or `OPERATION` if the whole operation must succeed first.",
+      affects: [.ordering])
+    Field(
+      "repairs", \.repairs, "Operations whose partial work this one completes or rolls back.",
+      affects: [.exactlyOnce, .dataLoss])
     Field(
       "not_before", \.notBefore,
-      "Operations that come earlier for the same entity, each with the least time until this one starts."
-    )
+      "Operations that come earlier for the same entity, each with the least time until this one starts.",
+      affects: [])
     Field(
       "not_after", \.notAfter,
-      "Operations that this one follows for the same entity, each with the most time until it starts."
-    )
-    Field("holds", \.holds, "Lock or lease from `coordination` that the operation runs under.")
-    Field("polls", \.polls, "Data item that the operation polls for new or changed rows.")
-    Field("fires_on", \.firesOn, "What starts the runs of a job.")
+      "Operations that this one follows for the same entity, each with the most time until it starts.",
+      affects: [])
+    Field(
+      "holds", \.holds, "Lock or lease from `coordination` that the operation runs under.",
+      affects: [.consistency, .latency, .onPartition, .recoveryTime, .tolerateFaults, .invariants])
+    Field(
+      "polls", \.polls, "Data item that the operation polls for new or changed rows.",
+      affects: [
+        .staleness, .ordering, .atomicity, .survive, .deadline, .exactlyOnce, .onPartition,
+        .dataLoss, .tolerateFaults,
+      ])
+    Field(
+      "fires_on", \.firesOn, "What starts the runs of a job.", affects: [.exactlyOnce, .budget])
     Field(
       "fan_out", \.fanOut, bounds: .atLeast(1),
-      "Number of parallel calls per request, all awaited; without calls, of messages per run.")
+      "Number of parallel calls per request, all awaited; without calls, of messages per run.",
+      affects: [.atomicity, .latency, .availability, .deadline])
     Field(
       "batch", \.batch,
-      "Items that share one run and its store accesses; `rate` then counts items.")
+      "Items that share one run and its store accesses; `rate` then counts items.",
+      affects: [.consistency, .staleness, .deadline, .dataLoss, .session, .budget])
     Field(
       "burst", \.burst, bounds: .atLeast(1),
-      "Largest number of items that arrive or fall due at once; it also reaches the consumers.")
+      "Largest number of items that arrive or fall due at once; it also reaches the consumers.",
+      affects: [.deadline])
     Field(
       "per_day", \.perDay, bounds: .atLeast(1),
-      "Number of requests or items on an average day. It determines data growth and usage fees.")
+      "Number of requests or items on an average day. It determines data growth and usage fees.",
+      affects: [.budget])
     Field(
       "pushes", \.pushes, bounds: .atLeast(1),
-      "Number of connected clients to which each request or message is pushed.")
+      "Number of connected clients to which each request or message is pushed.",
+      affects: [.latency, .availability, .budget])
     Field(
       "duration_per", \.durationPer,
-      "Whether the `duration` covers one message, which is the default, or a whole batch.")
+      "Whether the `duration` covers one message, which is the default, or a whole batch.",
+      affects: [.survive, .latency, .availability, .deadline, .budget])
     Field(
       "invokes", \.invokes,
-      "Operations of the called services that one request runs, each with its number of calls.")
+      "Operations of the called services that one request runs, each with its number of calls.",
+      affects: [.atomicity, .latency, .availability])
     Field(
       "call_timeout", \.callTimeout,
-      "Time for which the operation waits for the services and stores that it uses, or `none`.")
+      "Time for which the operation waits for the services and stores that it uses, or `none`.",
+      affects: [.availability])
     Field(
       "connections", \.connections, bounds: .count(upTo: 1_000_000),
-      "Connections from one pool that a request holds at a time; nested transactions imply it.")
+      "Connections from one pool that a request holds at a time; nested transactions imply it.",
+      affects: [])
     Field(
       "ack", \.ack,
-      "When a request or webhook gets its response; `before-processing` leaves the work to a background task."
-    )
+      "When a request or webhook gets its response; `before-processing` leaves the work to a background task.",
+      affects: [.consistency, .staleness, .ordering, .exactlyOnce, .dataLoss, .session])
     Field(
       "on_error", \.onError,
-      "With `ignore`, the operation reports success or acknowledges even if a write or call fails.")
+      "With `ignore`, the operation reports success or acknowledges even if a write or call fails.",
+      affects: [.exactlyOnce, .dataLoss])
     Field(
       "tolerates", \.tolerates,
-      "Whether it is harmless to repeat or to lose the operation's effects.")
+      "Whether it is harmless to repeat or to lose the operation's effects.",
+      affects: [.exactlyOnce])
     Field(
       "once_per", \.oncePer,
-      "Data item for each row of which the operation must take effect at most once.")
+      "Data item for each row of which the operation must take effect at most once.",
+      affects: [.exactlyOnce])
     Field(
       "optional", \.optionalDependencies,
-      "All of the services and stores that the operation can do without.")
+      "All of the services and stores that the operation can do without.",
+      affects: [.survive, .availability, .recoveryTime])
   }
 
   /// Reads the fields. An `idempotency_key` of `false`, `no` or `none` is treated as omitted, and

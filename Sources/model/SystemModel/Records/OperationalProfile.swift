@@ -26,31 +26,40 @@ public struct OperationalProfile: Record {
   public static let schema = RecordSchema<OperationalProfile>("a component") {
     Field(
       "depends_on", \.dependsOn,
-      "Services and stores that the component needs in order to serve requests.")
+      "Services and stores that the component needs in order to serve requests.",
+      affects: [.survive, .availability, .recoveryTime, .tolerateFaults])
     Field(
       "recovers_with", \.recoversWith,
-      "Services and stores needed to start, repair, administer or monitor the component.")
-    Field("health_check", \.healthCheck, "How the component's health is checked.")
-    Field("capacity", \.capacity, "Spare capacity of the component.")
-    Field("on_bad_input", \.onBadInput, "How the component handles input that it cannot process.")
-    Field("queue", \.queue, "Queue in front of the component.")
-    Field("limits", \.limits, "Limits that the component will hit as the system grows.")
-    Field("cells", \.cells, bounds: .atLeast(1), "Number of independent cells that share the load.")
+      "Services and stores needed to start, repair, administer or monitor the component.",
+      affects: [.survive, .recoveryTime])
+    Field("health_check", \.healthCheck, "How the component's health is checked.", affects: [])
+    Field("capacity", \.capacity, "Spare capacity of the component.", affects: [])
+    Field(
+      "on_bad_input", \.onBadInput, "How the component handles input that it cannot process.",
+      affects: [.exactlyOnce, .dataLoss])
+    Field("queue", \.queue, "Queue in front of the component.", affects: [])
+    Field(
+      "limits", \.limits, "Limits that the component will hit as the system grows.", affects: [])
+    Field(
+      "cells", \.cells, bounds: .atLeast(1), "Number of independent cells that share the load.",
+      affects: [])
     Field(
       "tenants", \.tenants, bounds: .atLeast(1),
-      "Number of tenants that share one deployment of the component.")
-    Field("integrity", \.integrity, "How data corruption is detected.")
+      "Number of tenants that share one deployment of the component.", affects: [])
+    Field("integrity", \.integrity, "How data corruption is detected.", affects: [])
     Field(
       "diverse", \.diverse,
-      "Whether redundant instances differ in software and input, so that one fault cannot take them all down."
-    )
+      "Whether redundant instances differ in software and input, so that one fault cannot take them all down.",
+      affects: [])
     Field(
       "failover_tested", \.failoverTested,
-      "Time since failover was last tested; `never` counts as longer than any duration.")
+      "Time since failover was last tested; `never` counts as longer than any duration.",
+      affects: [.recoveryTime])
     Field(
       "full_restart_tested", \.fullRestartTested,
-      "Time since a cold start was last tested; `never` counts as longer than any duration.")
-    Field("deployment", \.deployment, "How the component is deployed.")
+      "Time since a cold start was last tested; `never` counts as longer than any duration.",
+      affects: [])
+    Field("deployment", \.deployment, "How the component is deployed.", affects: [])
   }
 }
 
@@ -69,20 +78,26 @@ public struct HealthCheck: Record {
   public static let schema = RecordSchema<HealthCheck>("a health check", main: "depth") {
     Field(
       "depth", \.depth,
-      "What the check tests: that the process is running, that it responds, that its dependencies also work, or a complete request."
-    )
-    Field("seen_from", \.seenFrom, "Who performs the check.")
-    Field("interval", \.interval, bounds: .positive, "Interval between checks.")
+      "What the check tests: that the process is running, that it responds, that its dependencies also work, or a complete request.",
+      affects: [])
+    Field("seen_from", \.seenFrom, "Who performs the check.", affects: [])
+    Field(
+      "interval", \.interval, bounds: .positive, "Interval between checks.",
+      affects: [.recoveryTime])
     Field(
       "missed", \.missed, bounds: .count(upTo: 1_000_000),
-      "Number of consecutive failed checks that count as a failure.")
+      "Number of consecutive failed checks that count as a failure.", affects: [.recoveryTime])
     Field(
       "on_failure", \.onFailure,
-      "What happens to an instance that fails the check; with both probes, describe liveness.")
-    Field("checks", \.checks, "Stores and services that the check queries, which makes it `deep`.")
+      "What happens to an instance that fails the check; with both probes, describe liveness.",
+      affects: [])
+    Field(
+      "checks", \.checks, "Stores and services that the check queries, which makes it `deep`.",
+      affects: [.tolerateFaults])
     Field(
       "startup_grace", \.startupGrace,
-      "Time after a start during which failed checks do not count, such as a startup probe's.")
+      "Time after a start during which failed checks do not count, such as a startup probe's.",
+      affects: [])
   }
 
   /// Reads the fields. A check that queries a dependency is classified as deep. A liveness probe
@@ -127,14 +142,19 @@ public struct Capacity: Record {
   public init() {}
 
   public static let schema = RecordSchema<Capacity>("a capacity plan", name: "capacity") {
-    Field("headroom", \.headroom, "Fraction of capacity that is unused at peak load.")
+    Field(
+      "headroom", \.headroom, "Fraction of capacity that is unused at peak load.",
+      affects: [.survive])
     Field(
       "without_cache", \.withoutCache,
-      "Fraction of peak load that the component can handle with cold caches.")
-    Field("cold_start", \.coldStart, "Time from starting with nothing in memory to full service.")
+      "Fraction of peak load that the component can handle with cold caches.", affects: [])
+    Field(
+      "cold_start", \.coldStart, "Time from starting with nothing in memory to full service.",
+      affects: [.availability, .recoveryTime])
     Field(
       "survives_loss_of", \.survivesLossOf,
-      "Largest failure after which the remaining capacity can still handle peak load.")
+      "Largest failure after which the remaining capacity can still handle peak load.",
+      affects: [.survive])
   }
 }
 
@@ -156,8 +176,11 @@ public struct Queue: Record {
   public init() {}
 
   public static let schema = RecordSchema<Queue>("a queue", main: "bound") {
-    Field("bound", \.bound, "Maximum length of the queue, or `none` if it is unbounded.")
-    Field("overflow", \.overflow, "What happens when the queue is full.")
+    Field(
+      "bound", \.bound, "Maximum length of the queue, or `none` if it is unbounded.", affects: [])
+    Field(
+      "overflow", \.overflow, "What happens when the queue is full.",
+      affects: [.exactlyOnce, .dataLoss])
   }
 }
 
@@ -177,11 +200,17 @@ public struct Limit: Record {
   public init() {}
 
   public static let schema = RecordSchema<Limit>("a limit") {
-    Field("of", \.of, "Resource that is limited, such as connections or threads.")
-    Field("at", \.at, bounds: .positive, "Value of the limit, as a number or a quantity.")
-    Field("now", \.now, "Current usage, as a number or a quantity.")
-    Field("grows", \.grows, "How usage grows with the size of the system.")
-    Field("monitored", \.monitored, "Whether an alert fires before the limit is reached.")
+    Field(
+      "of", \.of, "Resource that is limited, such as connections or threads.",
+      affects: [.latency, .availability])
+    Field(
+      "at", \.at, bounds: .positive, "Value of the limit, as a number or a quantity.",
+      affects: [.latency, .availability])
+    Field(
+      "now", \.now, "Current usage, as a number or a quantity.", affects: [.latency, .availability])
+    Field("grows", \.grows, "How usage grows with the size of the system.", affects: [])
+    Field(
+      "monitored", \.monitored, "Whether an alert fires before the limit is reached.", affects: [])
   }
 }
 
@@ -199,9 +228,13 @@ public struct Integrity: Record {
   public init() {}
 
   public static let schema = RecordSchema<Integrity>("a set of integrity checks") {
-    Field("checksums", \.checksums, "Where checksums protect the data.")
-    Field("compares_replicas", \.comparesReplicas, "Whether replicas are compared with each other.")
-    Field("validates_input", \.validatesInput, "Whether input is validated before it is accepted.")
+    Field("checksums", \.checksums, "Where checksums protect the data.", affects: [])
+    Field(
+      "compares_replicas", \.comparesReplicas, "Whether replicas are compared with each other.",
+      affects: [])
+    Field(
+      "validates_input", \.validatesInput, "Whether input is validated before it is accepted.",
+      affects: [])
   }
 }
 

@@ -6,9 +6,10 @@ package struct Ownership: Record {
   package init() {}
 
   package static let schema = RecordSchema<Ownership>("an owner", main: "data") {
-    Field("data", \.data, "Data item that holds the owning row.")
+    Field("data", \.data, "Data item that holds the owning row.", affects: [])
     Field(
       "state", \.state, bounds: .atLeast(1),
-      "States in which the owning row needs this item; by default, all of them.")
+      "States in which the owning row needs this item; by default, all of them.",
+      affects: [.atomicity])
   }
 }

@@ -10,21 +10,25 @@ package struct Polling: Record {
   package init() {}
 
   package static let schema = RecordSchema<Polling>("a poll", main: "data") {
-    Field("data", \.data, "Data item that is polled.")
+    Field("data", \.data, "Data item that is polled.", affects: [])
     Field(
       "cursor", \.cursor,
-      "How a poll resumes after the previous one; without a cursor, rows are selected by their state."
-    )
-    Field("state", \.state, bounds: .atLeast(1), "States of the rows that the poll selects.")
+      "How a poll resumes after the previous one; without a cursor, rows are selected by their state.",
+      affects: [.staleness, .ordering, .atomicity, .survive, .exactlyOnce, .tolerateFaults])
+    Field(
+      "state", \.state, bounds: .atLeast(1), "States of the rows that the poll selects.",
+      affects: [.atomicity, .exactlyOnce, .dataLoss])
     Field(
       "older_than", \.olderThan, bounds: .positive,
-      "Time that a row must have been in its state before the poll selects it.")
+      "Time that a row must have been in its state before the poll selects it.",
+      affects: [.consistency, .atomicity])
     Field(
       "due_within", \.dueWithin, bounds: .positive,
-      "Longest wait for a row's due time, before which the poll does not select it.")
+      "Longest wait for a row's due time, before which the poll does not select it.", affects: [])
     Field(
       "lease", \.lease, bounds: .positive,
-      "Time for which selecting a row claims it; an unfinished row is selected again afterward.")
+      "Time for which selecting a row claims it; an unfinished row is selected again afterward.",
+      affects: [.deadline, .recoveryTime])
   }
 }
 

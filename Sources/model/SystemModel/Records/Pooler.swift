@@ -11,13 +11,18 @@ package struct Pooler: Record {
   package init() {}
 
   package static let schema = RecordSchema<Pooler>("a pooler", main: "mode") {
-    Field("mode", \.mode, "How long a client keeps its server connection.")
     Field(
-      "size", \.size, bounds: .atLeast(1), "Number of server connections that the pooler opens.")
+      "mode", \.mode, "How long a client keeps its server connection.",
+      affects: [.latency, .availability])
+    Field(
+      "size", \.size, bounds: .atLeast(1), "Number of server connections that the pooler opens.",
+      affects: [.latency, .availability])
     Field(
       "max_clients", \.maxClients, bounds: .atLeast(1),
-      "Number of client connections that the pooler accepts.")
-    Field("product", \.product, "Pooler product from the catalog, which supplies the defaults.")
+      "Number of client connections that the pooler accepts.", affects: [])
+    Field(
+      "product", \.product, "Pooler product from the catalog, which supplies the defaults.",
+      affects: [])
   }
 
   package static var syntax: Syntax { .either([.record(Self.self), .text]) }

@@ -20,29 +20,44 @@ public struct Practices: Record {
   public init() {}
 
   public static let schema = RecordSchema<Practices>("a set of practices") {
-    Field("idempotency", \.idempotency, "Duplicate requests and messages are detected.")
+    Field(
+      "idempotency", \.idempotency, "Duplicate requests and messages are detected.",
+      affects: [.exactlyOnce])
     Field(
       "guarded_writes", \.guardedWrites,
-      "Read-modify-write sequences are protected against concurrent updates.")
-    Field("outbox", \.outbox, "Events are published atomically with the change that they announce.")
-    Field("finishing", \.finishing, "Partially completed work is finished or compensated.")
+      "Read-modify-write sequences are protected against concurrent updates.",
+      affects: [.consistency, .ordering])
     Field(
-      "fencing", \.fencing, "Resources protected by a lock or leader election reject stale holders."
-    )
+      "outbox", \.outbox, "Events are published atomically with the change that they announce.",
+      affects: [.atomicity, .exactlyOnce])
     Field(
-      "dead_letters", \.deadLetters, "Messages that always fail are moved to a dead-letter queue.")
+      "finishing", \.finishing, "Partially completed work is finished or compensated.",
+      affects: [.atomicity])
     Field(
-      "run_limits", \.runLimits, "Automation stops before a single run changes too much.")
+      "fencing", \.fencing,
+      "Resources protected by a lock or leader election reject stale holders.",
+      affects: [.consistency])
     Field(
-      "state_checks", \.stateChecks, "Automation checks the current state before each action.")
+      "dead_letters", \.deadLetters, "Messages that always fail are moved to a dead-letter queue.",
+      affects: [])
+    Field(
+      "run_limits", \.runLimits, "Automation stops before a single run changes too much.",
+      affects: [])
+    Field(
+      "state_checks", \.stateChecks, "Automation checks the current state before each action.",
+      affects: [])
     Field(
       "cache_clearing", \.cacheClearing,
-      "Cache entries are invalidated as soon as the data changes.")
+      "Cache entries are invalidated as soon as the data changes.", affects: [.session])
     Field(
-      "own_writes", \.ownWrites, "Users see their own writes, even when reading from a replica.")
-    Field("backups", \.backups, "Data that cannot be regenerated is backed up.")
-    Field("restore_tests", \.restoreTests, "Restoring from backup is tested periodically.")
-    Field("retry_deadlines", \.retryDeadlines, "Retries stop before their idempotency key expires.")
+      "own_writes", \.ownWrites, "Users see their own writes, even when reading from a replica.",
+      affects: [.session])
+    Field("backups", \.backups, "Data that cannot be regenerated is backed up.", affects: [])
+    Field(
+      "restore_tests", \.restoreTests, "Restoring from backup is tested periodically.", affects: [])
+    Field(
+      "retry_deadlines", \.retryDeadlines, "Retries stop before their idempotency key expires.",
+      affects: [.exactlyOnce])
   }
 
   /// The practices that the spec declares, by key.

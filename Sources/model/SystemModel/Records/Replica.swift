@@ -12,11 +12,18 @@ public struct Replica: Record {
   public init() {}
 
   public static let schema = RecordSchema<Replica>("a replica") {
-    Field("place", \.place, "Region or zone where the replica runs.")
-    Field("role", \.role, "Role of the replica in replication.")
+    Field("place", \.place, "Region or zone where the replica runs.", affects: [])
+    Field(
+      "role", \.role, "Role of the replica in replication.",
+      affects: [
+        .survive, .availability, .onPartition, .dataLoss, .recoveryTime, .tolerateFaults, .budget,
+      ])
     Field(
       "count", \.count, default: 1, bounds: .atLeast(1),
-      "Number of replicas with this role in this location.")
+      "Number of replicas with this role in this location.",
+      affects: [
+        .survive, .availability, .dataLoss, .recoveryTime, .byzantine, .tolerateFaults, .budget,
+      ])
   }
 
   public static var syntax: Syntax { .either([Place.syntax, .record(Self.self)]) }

@@ -22,42 +22,55 @@ public struct Requirements: Record {
   public init() {}
 
   public static let schema = RecordSchema<Requirements>("a set of requirements") {
-    Field("consistency", \.consistency, "Consistency model that clients must be able to rely on.")
+    Field(
+      "consistency", \.consistency, "Consistency model that clients must be able to rely on.",
+      affects: [.consistency, .onPartition])
     Field(
       "staleness", \.staleness,
-      "Maximum age of a value that is read, or `any` if staleness does not matter.")
-    Field("session", \.session, "Guarantees within one client's session.")
-    Field("ordering", \.ordering, "Order in which effects must become visible.")
+      "Maximum age of a value that is read, or `any` if staleness does not matter.",
+      affects: [.consistency, .staleness, .onPartition])
+    Field("session", \.session, "Guarantees within one client's session.", affects: [.session])
+    Field(
+      "ordering", \.ordering, "Order in which effects must become visible.",
+      affects: [.ordering, .onPartition])
     Field(
       "atomicity", \.atomicity,
-      "Whether the effects must be atomic, must all apply eventually, or may apply partially.")
+      "Whether the effects must be atomic, must all apply eventually, or may apply partially.",
+      affects: [.atomicity])
     Field(
       "on_partition", \.onPartition,
-      "Behavior during a network partition: reject requests so that replicas do not diverge (`refuse`), or stay available (`continue`)."
-    )
+      "Behavior during a network partition: reject requests so that replicas do not diverge (`refuse`), or stay available (`continue`).",
+      affects: [.consistency, .onPartition])
     Field(
       "availability", \.availability, bounds: .positive,
-      "Availability SLO, as a fraction of requests or of time.")
-    Field("latency", \.latency, "Latency SLO, by percentile.")
+      "Availability SLO, as a fraction of requests or of time.", affects: [.availability])
+    Field("latency", \.latency, "Latency SLO, by percentile.", affects: [.latency])
     Field(
       "data_loss", \.dataLoss,
-      "Recovery point objective (RPO): how much recently acknowledged data a disaster may lose, as a duration; `none` means zero."
-    )
+      "Recovery point objective (RPO): how much recently acknowledged data a disaster may lose, as a duration; `none` means zero.",
+      affects: [.dataLoss])
     Field(
       "recovery_time", \.recoveryTime,
-      "Recovery time objective (RTO): the time allowed to restore service after a disaster.")
+      "Recovery time objective (RTO): the time allowed to restore service after a disaster.",
+      affects: [.dataLoss, .recoveryTime])
     Field(
       "survive", \.survive,
-      "Largest failure that the system must survive; `power-loss` means that all nodes lose power simultaneously."
-    )
-    Field("tolerate_faults", \.tolerateFaults, "Number of simultaneous node failures to tolerate.")
+      "Largest failure that the system must survive; `power-loss` means that all nodes lose power simultaneously.",
+      affects: [.survive, .onPartition, .dataLoss, .recoveryTime, .byzantine, .tolerateFaults])
+    Field(
+      "tolerate_faults", \.tolerateFaults, "Number of simultaneous node failures to tolerate.",
+      affects: [.dataLoss, .byzantine, .tolerateFaults])
     Field(
       "byzantine", \.byzantine, default: false,
-      "Whether the failed nodes may be Byzantine (behave arbitrarily) rather than just crash.")
-    Field("exactly_once", \.exactlyOnce, "Whether each request must take effect exactly once.")
+      "Whether the failed nodes may be Byzantine (behave arbitrarily) rather than just crash.",
+      affects: [.tolerateFaults])
+    Field(
+      "exactly_once", \.exactlyOnce, "Whether each request must take effect exactly once.",
+      affects: [.dataLoss])
     Field(
       "deadline", \.deadline, bounds: .positive,
-      "Time within which background work must finish after it is due or triggered.")
+      "Time within which background work must finish after it is due or triggered.",
+      affects: [.deadline, .onPartition])
   }
 }
 

@@ -16,14 +16,18 @@ public struct Retries: Record {
   public static let schema = RecordSchema<Retries>("a retry policy") {
     Field(
       "attempts", \.attempts, bounds: .atLeast(1),
-      "Total number of attempts, including the first, or `unbounded`.")
-    Field("backoff", \.backoff, "How the delay between attempts grows.")
-    Field("jitter", \.jitter, "Whether the delay between attempts is randomized.")
-    Field("budget", \.budget, "Retry budget: the maximum fraction of requests that may be retries.")
+      "Total number of attempts, including the first, or `unbounded`.", affects: [.exactlyOnce])
+    Field("backoff", \.backoff, "How the delay between attempts grows.", affects: [.exactlyOnce])
+    Field("jitter", \.jitter, "Whether the delay between attempts is randomized.", affects: [])
+    Field(
+      "budget", \.budget, "Retry budget: the maximum fraction of requests that may be retries.",
+      affects: [])
     Field(
       "max_elapsed", \.maxElapsed, bounds: .positive,
-      "Longest time from the first attempt to the last.")
-    Field("by", \.owner, "Who retries: the caller of the operation, or the operation itself.")
+      "Longest time from the first attempt to the last.", affects: [.deadline, .exactlyOnce])
+    Field(
+      "by", \.owner, "Who retries: the caller of the operation, or the operation itself.",
+      affects: [.exactlyOnce])
   }
 
   public static var syntax: Syntax {

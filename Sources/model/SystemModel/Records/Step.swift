@@ -40,64 +40,94 @@ public struct Step: Record {
   public init() {}
 
   public static let schema = RecordSchema<Step>("a step", main: "do") {
-    Field("do", \.name, bounds: .atLeast(1), "Name of the step.")
-    Field("reads", \.readAccesses, "Data items that the step reads.")
-    Field("writes", \.writeAccesses, "Data items that the step writes.")
+    Field("do", \.name, bounds: .atLeast(1), "Name of the step.", affects: [])
+    Field(
+      "reads", \.readAccesses, "Data items that the step reads.",
+      affects: [.consistency, .atomicity, .latency, .availability, .exactlyOnce, .onPartition])
+    Field(
+      "writes", \.writeAccesses, "Data items that the step writes.",
+      affects: [
+        .consistency, .atomicity, .availability, .exactlyOnce, .onPartition, .dataLoss,
+        .recoveryTime, .tolerateFaults,
+      ])
     Field(
       "calls", \.calls, default: Calls(services: []),
-      "Services that the step calls, including external ones.")
-    Field("undo", \.undo, "Name of the compensating action that reverts the step.")
-    Field("undo_reliable", \.undoReliable, "Whether the compensating action always succeeds.")
+      "Services that the step calls, including external ones.",
+      affects: [.atomicity, .latency, .availability, .exactlyOnce, .dataLoss])
+    Field(
+      "undo", \.undo, "Name of the compensating action that reverts the step.",
+      affects: [.atomicity])
+    Field(
+      "undo_reliable", \.undoReliable, "Whether the compensating action always succeeds.",
+      affects: [.atomicity])
     Field(
       "idempotent", \.idempotent,
-      "Whether running the step twice has the same effect as running it once.")
+      "Whether running the step twice has the same effect as running it once.",
+      affects: [.exactlyOnce])
     Field(
       "retriable", \.retriable,
-      "Whether the step eventually succeeds if it is retried enough times.")
-    Field("duration", \.runTime, "Time that the step takes; one value or percentiles.")
+      "Whether the step eventually succeeds if it is retried enough times.", affects: [.atomicity])
+    Field(
+      "duration", \.runTime, "Time that the step takes; one value or percentiles.",
+      affects: [.latency, .deadline, .recoveryTime])
     Field(
       "transaction", \.transaction,
-      "Name of a transaction; steps that give the same name share one transaction.")
+      "Name of a transaction; steps that give the same name share one transaction.",
+      affects: [.consistency, .atomicity])
     Field(
       "update", \.update,
-      "How the step's writes change the stored value; overrides the operation's `update`.")
+      "How the step's writes change the stored value; overrides the operation's `update`.",
+      affects: [.exactlyOnce])
     Field(
       "guard", \.guardKind,
-      "Concurrency control for the step's writes; overrides the operation's `guard`.")
-    Field("idempotency_key", \.key, "Key that deduplicates retries of this step.")
+      "Concurrency control for the step's writes; overrides the operation's `guard`.",
+      affects: [.consistency, .exactlyOnce, .invariants])
+    Field(
+      "idempotency_key", \.key, "Key that deduplicates retries of this step.",
+      affects: [.exactlyOnce])
     Field(
       "on_timeout", \.onTimeout,
-      "What the operation does when this step's call times out; `reconcile` queries the callee, and `escalate` waits for a person."
-    )
+      "What the operation does when this step's call times out; `reconcile` queries the callee, and `escalate` waits for a person.",
+      affects: [.exactlyOnce])
     Field(
       "fan_out", \.fanOut, bounds: .atLeast(1),
-      "Number of parallel calls that the step makes, all of which are awaited.")
+      "Number of parallel calls that the step makes, all of which are awaited.",
+      affects: [.atomicity])
     Field(
-      "tolerates", \.tolerates, "Whether it is harmless to repeat or to lose the step's effects.")
+      "tolerates", \.tolerates, "Whether it is harmless to repeat or to lose the step's effects.",
+      affects: [.exactlyOnce])
     Field(
       "once_per", \.oncePer,
-      "Data item for each row of which the step must take effect at most once.")
-    Field("when", \.when, "The kind of failure after which the step runs; it never runs otherwise.")
+      "Data item for each row of which the step must take effect at most once.", affects: [])
+    Field(
+      "when", \.when, "The kind of failure after which the step runs; it never runs otherwise.",
+      affects: [.ordering, .atomicity])
     Field(
       "of", \.handledSteps, bounds: .atLeast(1),
-      "Steps whose failure this step handles; by default, all but a first step that claims a row.")
-    Field("on_error", \.onError, "With `ignore`, the operation continues if this step fails.")
+      "Steps whose failure this step handles; by default, all but a first step that claims a row.",
+      affects: [])
+    Field(
+      "on_error", \.onError, "With `ignore`, the operation continues if this step fails.",
+      affects: [.survive, .availability, .dataLoss, .recoveryTime])
     Field(
       "lookup", \.lookup,
-      "Whether the call only asks if an earlier call to the service took effect; it is rejected if none did."
-    )
+      "Whether the call only asks if an earlier call to the service took effect; it is rejected if none did.",
+      affects: [.atomicity, .exactlyOnce])
     Field(
       "confirms", \.confirms,
-      "For a lookup, the calls that it asks about, written as in `caused_by`; by default, any call to the service."
-    )
+      "For a lookup, the calls that it asks about, written as in `caused_by`; by default, any call to the service.",
+      affects: [])
     Field(
       "hit_ratio", \.hitRatio,
-      "Fraction of requests that skip the step's calls, because a cache has the answer.")
+      "Fraction of requests that skip the step's calls, because a cache has the answer.",
+      affects: [.consistency, .staleness, .latency, .availability, .session])
     Field(
       "reverses", \.reverses,
-      "Whether the call undoes earlier calls to the service; this is the default with `when`."
-    )
-    Field("publishes", \.publishes, "Events that the operation publishes at this step, by name.")
+      "Whether the call undoes earlier calls to the service; this is the default with `when`.",
+      affects: [])
+    Field(
+      "publishes", \.publishes, "Events that the operation publishes at this step, by name.",
+      affects: [.atomicity, .exactlyOnce])
   }
 }
 

@@ -27,47 +27,85 @@ public struct Store: Record {
   public init() {}
 
   public static let schema = RecordSchema<Store>("a store", main: "product") {
-    Field("product", \.product, "Product name from the catalog, or `custom`.")
-    Field("version", \.version, "Version of the product.")
+    Field(
+      "product", \.product, "Product name from the catalog, or `custom`.",
+      affects: [
+        .consistency, .staleness, .ordering, .atomicity, .survive, .latency, .availability,
+        .deadline, .exactlyOnce, .onPartition, .dataLoss, .recoveryTime, .session, .byzantine,
+        .tolerateFaults, .invariants, .budget, .keepFor, .constraints,
+      ])
+    Field("version", \.version, "Version of the product.", affects: [.dataLoss])
     Field(
       "settings", \.settings,
-      "Settings that differ from the product's defaults, named as in its documentation.")
+      "Settings that differ from the product's defaults, named as in its documentation.",
+      affects: [
+        .consistency, .staleness, .ordering, .survive, .latency, .availability, .deadline,
+        .exactlyOnce, .onPartition, .dataLoss, .recoveryTime, .session, .tolerateFaults,
+      ])
     Field(
       "replicas", \.replicas,
-      "Replicas of the store, each given by its region or zone. If the product has a leader, it is the first replica unless a `role` says otherwise."
-    )
-    Field("shards", \.shards, bounds: .atLeast(1), "Number of shards that the data is split into.")
-    Field("failover", \.failover, "What happens when the leader fails.")
+      "Replicas of the store, each given by its region or zone. If the product has a leader, it is the first replica unless a `role` says otherwise.",
+      affects: [
+        .survive, .latency, .availability, .onPartition, .dataLoss, .recoveryTime, .byzantine,
+        .tolerateFaults, .residency, .budget,
+      ])
+    Field(
+      "shards", \.shards, bounds: .atLeast(1), "Number of shards that the data is split into.",
+      affects: [
+        .consistency, .ordering, .atomicity, .latency, .availability, .deadline, .session, .budget,
+      ])
+    Field(
+      "failover", \.failover, "What happens when the leader fails.",
+      affects: [
+        .consistency, .ordering, .survive, .availability, .onPartition, .dataLoss, .recoveryTime,
+        .tolerateFaults,
+      ])
     Field(
       "guarantees", \.guarantees,
-      "Guarantees of the store; specify them for a custom product, or if you have measured them.")
+      "Guarantees of the store; specify them for a custom product, or if you have measured them.",
+      affects: [])
     Field(
       "per", \.unit,
-      "What has its own independent copy of the store: each region or zone in `replicas`, or each instance or process that uses it."
-    )
+      "What has its own independent copy of the store: each region or zone in `replicas`, or each instance or process that uses it.",
+      affects: [
+        .consistency, .staleness, .ordering, .survive, .latency, .availability, .exactlyOnce,
+        .onPartition, .dataLoss, .recoveryTime, .session, .tolerateFaults, .invariants, .budget,
+        .constraints,
+      ])
     Field(
-      "backups", \.backups, "Backups that protect against the loss of the store itself, or `none`.")
-    Field("latency", \.latency, "Time spent inside the store.")
+      "backups", \.backups, "Backups that protect against the loss of the store itself, or `none`.",
+      affects: [.dataLoss, .recoveryTime, .budget])
+    Field("latency", \.latency, "Time spent inside the store.", affects: [])
     Field(
       "role", \.roles, default: StoreRoles(all: [.sourceOfTruth]),
-      "What the store is used for: one role or several.")
-    Field("cache", \.cache, "For a cache: how entries are kept fresh.")
+      "What the store is used for: one role or several.",
+      affects: [
+        .consistency, .staleness, .ordering, .atomicity, .survive, .availability, .onPartition,
+        .dataLoss, .recoveryTime, .tolerateFaults, .budget,
+      ])
+    Field(
+      "cache", \.cache, "For a cache: how entries are kept fresh.",
+      affects: [.consistency, .staleness, .session])
     Field(
       "verifies_before_leading", \.verifiesBeforeLeading,
-      "Whether a replica verifies its data after corruption or a restart before it can become the leader."
-    )
-    Field("legacy", \.legacy, default: false, "Whether the store is due to be replaced.")
+      "Whether a replica verifies its data after corruption or a restart before it can become the leader.",
+      affects: [])
+    Field(
+      "legacy", \.legacy, default: false, "Whether the store is due to be replaced.", affects: [])
     Field(
       "max_clock_offset", \.maxClockOffset,
-      "Maximum clock skew that the product is configured to tolerate.")
-    Field("pooler", \.pooler, "Connection pooler in front of the store, such as PgBouncer.")
-    Field("disk", \.disk, bounds: .positive, "Disk space of one node.")
+      "Maximum clock skew that the product is configured to tolerate.", affects: [])
+    Field(
+      "pooler", \.pooler, "Connection pooler in front of the store, such as PgBouncer.",
+      affects: [.latency, .availability])
+    Field("disk", \.disk, bounds: .positive, "Disk space of one node.", affects: [])
     Field(
       "replication_slots", \.replicationSlots,
-      "Replication slots by name, each with whether a consumer still reads it.")
+      "Replication slots by name, each with whether a consumer still reads it.", affects: [])
     Field(
       "tested_load", \.testedLoad,
-      "Load that the store is known to sustain; it replaces the built-in planning figures.")
+      "Load that the store is known to sustain; it replaces the built-in planning figures.",
+      affects: [])
     Field<Store>.embedding(\.run)
   }
 
@@ -129,9 +167,12 @@ public struct StoreLatency: Record {
   public static let schema = RecordSchema<StoreLatency>(
     "a set of store latencies", name: "store-latency"
   ) {
-    Field("read", \.read, "Read latency, by percentile.")
-    Field("write", \.write, "Write latency excluding the flush, by percentile.")
-    Field("flush", \.flush, "Time to flush a write to stable storage, by percentile.")
+    Field("read", \.read, "Read latency, by percentile.", affects: [.latency])
+    Field(
+      "write", \.write, "Write latency excluding the flush, by percentile.", affects: [.latency])
+    Field(
+      "flush", \.flush, "Time to flush a write to stable storage, by percentile.",
+      affects: [.latency])
   }
 }
 
@@ -147,16 +188,19 @@ public struct CachePolicy: Record {
   public static let schema = RecordSchema<CachePolicy>("a cache policy") {
     Field(
       "invalidation", \.invalidation,
-      "When a changed value is invalidated: before the write is acknowledged, by a change stream, or on expiry."
-    )
-    Field("ttl", \.timeToLive, bounds: .positive, "Age at which a cache entry expires.")
+      "When a changed value is invalidated: before the write is acknowledged, by a change stream, or on expiry.",
+      affects: [.consistency, .staleness, .session])
+    Field(
+      "ttl", \.timeToLive, bounds: .positive, "Age at which a cache entry expires.",
+      affects: [.consistency, .staleness])
     Field(
       "coalesces_misses", \.coalescesMisses,
-      "Whether concurrent misses for the same key are coalesced into a single read from the source."
-    )
+      "Whether concurrent misses for the same key are coalesced into a single read from the source.",
+      affects: [])
     Field(
       "hit_ratio", \.hitRatio,
-      "Fraction of reads that the cache serves when it is warm, by default 90%.")
+      "Fraction of reads that the cache serves when it is warm, by default 90%.", affects: [.budget]
+    )
   }
 }
 

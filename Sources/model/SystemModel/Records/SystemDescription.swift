@@ -30,48 +30,53 @@ public struct SystemDescription: Record {
   public init() {}
 
   public static let schema = RecordSchema<SystemDescription>("a spec", name: "description") {
-    Field("dsdesign", \.formatVersion, "Version of the spec format; must be 1.")
-    Field("system", \.system, "General information about the system.")
-    Field("team", \.team, "Team that builds and operates the system.")
+    Field("dsdesign", \.formatVersion, "Version of the spec format; must be 1.", affects: [])
+    Field("system", \.system, "General information about the system.", affects: [])
+    Field("team", \.team, "Team that builds and operates the system.", affects: [])
     Field(
       "priorities", \.priorities,
-      "Priorities, most important first; used to choose between conflicting requirements.")
-    Field("constraints", \.constraints, "Constraints that any design must satisfy.")
+      "Priorities, most important first; used to choose between conflicting requirements.",
+      affects: [])
+    Field("constraints", \.constraints, "Constraints that any design must satisfy.", affects: [])
     Field(
       "requirements", \.requirements,
-      "Default requirements for every operation; an operation can override them.")
+      "Default requirements for every operation; an operation can override them.", affects: [])
     Field(
       "topology", \.topology,
-      "Regions and zones where the system runs, and the network between them.")
-    Field("services", \.services, "Services that run the operations, by name.")
-    Field("stores", \.stores, "Databases, caches, brokers and other data stores, by name.")
-    Field("uses", \.uses, "Blueprints that the system uses, each under a name of your choice.")
-    Field("data", \.data, "Kinds of data that the system stores, by name.")
+      "Regions and zones where the system runs, and the network between them.", affects: [])
+    Field("services", \.services, "Services that run the operations, by name.", affects: [])
+    Field(
+      "stores", \.stores, "Databases, caches, brokers and other data stores, by name.", affects: [])
+    Field(
+      "uses", \.uses, "Blueprints that the system uses, each under a name of your choice.",
+      affects: [])
+    Field("data", \.data, "Kinds of data that the system stores, by name.", affects: [])
     Field(
       "operations", \.operations, bounds: .atLeast(1), required: true,
-      "Operations that the system performs, by name; optional in a spec with `uses`.")
+      "Operations that the system performs, by name; optional in a spec with `uses`.", affects: [])
     Field(
       "coordination", \.coordination,
-      "Locks, leader elections and other coordination between processes, by name.")
+      "Locks, leader elections and other coordination between processes, by name.", affects: [])
     Field(
       "failure_detection", \.failureDetection,
-      "Failure detectors and the actions that they trigger, by name.")
+      "Failure detectors and the actions that they trigger, by name.", affects: [])
     Field(
       "changes", \.changes,
-      "How software, configuration or data reaches production, by name.")
+      "How software, configuration or data reaches production, by name.", affects: [])
     Field(
       "automation", \.automation,
-      "Programs and scripts that act on the system automatically or on a single command, by name.")
+      "Programs and scripts that act on the system automatically or on a single command, by name.",
+      affects: [])
     Field(
       "practices", \.practices,
-      "Practices that the team follows everywhere unless an operation says otherwise, so that the report need not ask about them."
-    )
+      "Practices that the team follows everywhere unless an operation says otherwise, so that the report need not ask about them.",
+      affects: [])
     Field(
       "accepted_risks", \.acceptedRisks,
-      "Accepted findings; they are still reported, but no longer fail the run.")
+      "Accepted findings; they are still reported, but no longer fail the run.", affects: [])
     Field(
       "unconfirmed", \.unconfirmed,
-      "Example values from `dsdesign init`, by path; a proposal lists those that the spec still has."
-    )
+      "Example values from `dsdesign init`, by path; a proposal lists those that the spec still has.",
+      affects: [])
   }
 }

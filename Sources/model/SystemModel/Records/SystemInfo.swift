@@ -11,13 +11,15 @@ public struct SystemInfo: Record {
   public init() {}
 
   public static let schema = RecordSchema<SystemInfo>("a system", main: "name") {
-    Field("name", \.name, bounds: .atLeast(1), "Name of the system, as shown in the report.")
-    Field("summary", \.summary, "What the system does, in a sentence or two.")
+    Field(
+      "name", \.name, bounds: .atLeast(1), "Name of the system, as shown in the report.",
+      affects: [])
+    Field("summary", \.summary, "What the system does, in a sentence or two.", affects: [])
     Field(
       "stage", \.stage,
-      "Whether the system is yet to be built, in production, or due to be replaced; `legacy` requests a gradual migration path."
-    )
-    Field("scale", \.scale, "Load, data size and growth of the system.")
+      "Whether the system is yet to be built, in production, or due to be replaced; `legacy` requests a gradual migration path.",
+      affects: [])
+    Field("scale", \.scale, "Load, data size and growth of the system.", affects: [])
   }
 }
 
@@ -39,16 +41,21 @@ public struct Scale: Record {
 
   public static let schema = RecordSchema<Scale>("a scale estimate", name: "scale") {
     Field(
-      "peak_rate", \.peakRate, bounds: .positive, "Peak request rate across all operations.")
-    Field("data_size", \.dataSize, "Total size of the system's data, excluding replication.")
+      "peak_rate", \.peakRate, bounds: .positive, "Peak request rate across all operations.",
+      affects: [.latency, .availability, .budget])
+    Field(
+      "data_size", \.dataSize, "Total size of the system's data, excluding replication.",
+      affects: [.budget])
     Field(
       "growth", \.growth, bounds: .positive,
-      "Factor by which the load grows per period, such as 2x/year.")
-    Field("users", \.users, "Number of users or clients.")
-    Field("peak_duration", \.peakDuration, bounds: .positive, "Time for which the peak load lasts.")
+      "Factor by which the load grows per period, such as 2x/year.", affects: [.budget])
+    Field("users", \.users, "Number of users or clients.", affects: [])
+    Field(
+      "peak_duration", \.peakDuration, bounds: .positive, "Time for which the peak load lasts.",
+      affects: [.deadline])
     Field(
       "average_load", \.averageLoad, bounds: .positive,
-      "Average load, as a fraction of the peak load.")
+      "Average load, as a fraction of the peak load.", affects: [.budget])
   }
 }
 

@@ -10,9 +10,10 @@ public struct Team: Record {
   public init() {}
 
   public static let schema = RecordSchema<Team>("a team", main: "engineers") {
-    Field("engineers", \.engineers, "Number of engineers who build the system.")
-    Field("operators", \.operators, "Number of operators who run the system.")
-    Field("skills", \.skills, "The team's experience with each topic or product, by name.")
+    Field("engineers", \.engineers, "Number of engineers who build the system.", affects: [])
+    Field("operators", \.operators, "Number of operators who run the system.", affects: [])
+    Field(
+      "skills", \.skills, "The team's experience with each topic or product, by name.", affects: [])
   }
 }
 

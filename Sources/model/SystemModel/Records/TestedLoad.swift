@@ -7,8 +7,14 @@ package struct TestedLoad: Record {
   package init() {}
 
   package static let schema = RecordSchema<TestedLoad>("a tested load", name: "tested-load") {
-    Field("writes", \.writes, bounds: .positive, "Write rate of the whole store.")
-    Field("reads", \.reads, bounds: .positive, "Read rate of the whole store.")
-    Field("size", \.size, bounds: .positive, "Size of the data, excluding replication.")
+    Field(
+      "writes", \.writes, bounds: .positive, "Write rate of the whole store.",
+      affects: [.latency, .availability])
+    Field(
+      "reads", \.reads, bounds: .positive, "Read rate of the whole store.",
+      affects: [.latency, .availability])
+    Field(
+      "size", \.size, bounds: .positive, "Size of the data, excluding replication.",
+      affects: [.latency, .availability])
   }
 }

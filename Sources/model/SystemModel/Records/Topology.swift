@@ -14,18 +14,23 @@ public struct Topology: Record {
   public init() {}
 
   public static let schema = RecordSchema<Topology>("a topology") {
-    Field("regions", \.regions, "Regions, by name.")
+    Field("regions", \.regions, "Regions, by name.", affects: [])
     Field(
       "links", \.links,
-      "Symmetric network links between regions or zones; unspecified round-trip times come from known provider regions, or otherwise from distance."
-    )
-    Field("clocks", \.clocks, "How well the nodes' clocks are synchronized.")
+      "Symmetric network links between regions or zones; unspecified round-trip times come from known provider regions, or otherwise from distance.",
+      affects: [])
+    Field("clocks", \.clocks, "How well the nodes' clocks are synchronized.", affects: [])
     Field(
       "shared_fate", \.sharedFate,
-      "Groups of regions or zones that can fail together, and the common cause.")
-    Field("pauses", \.pauses, "How long a process can pause.")
-    Field("fault_model", \.faultModel, default: .crash, "How a faulty node behaves.")
-    Field("trust", \.trust, default: .singleOrganization, "Who operates the nodes.")
+      "Groups of regions or zones that can fail together, and the common cause.",
+      affects: [.survive, .availability, .dataLoss])
+    Field("pauses", \.pauses, "How long a process can pause.", affects: [])
+    Field(
+      "fault_model", \.faultModel, default: .crash, "How a faulty node behaves.",
+      affects: [.dataLoss, .tolerateFaults])
+    Field(
+      "trust", \.trust, default: .singleOrganization, "Who operates the nodes.",
+      affects: [.byzantine, .tolerateFaults])
   }
 }
 
@@ -43,21 +48,25 @@ public struct Region: Record {
   public static let schema = RecordSchema<Region>("a region", main: "zones") {
     Field(
       "zones", \.zones, default: Zones(names: []),
-      "Zones of the region, which fail independently of each other.")
+      "Zones of the region, which fail independently of each other.", affects: [])
     Field(
       "provider", \.provider,
-      "Cloud provider and region, such as aws:us-east-1; measured round-trip times are built in for known regions."
-    )
+      "Cloud provider and region, such as aws:us-east-1; measured round-trip times are built in for known regions.",
+      affects: [.residency])
     Field(
-      "availability", \.availability, bounds: .positive, "Fraction of time that the region is up.")
+      "availability", \.availability, bounds: .positive, "Fraction of time that the region is up.",
+      affects: [.availability])
     Field(
       "location", \.location,
-      "Geographic coordinates of the region, from which round-trip times are estimated.")
-    Field("kind", \.kind, "What the location is, if it is not a data center or cloud region.")
+      "Geographic coordinates of the region, from which round-trip times are estimated.",
+      affects: [.latency])
+    Field(
+      "kind", \.kind, "What the location is, if it is not a data center or cloud region.",
+      affects: [.survive, .dataLoss, .recoveryTime, .budget])
     Field(
       "count", \.count, bounds: .atLeast(1),
-      "Number of sites or devices that the entry stands for; they share its load evenly."
-    )
+      "Number of sites or devices that the entry stands for; they share its load evenly.",
+      affects: [])
   }
 
   /// The names of the region's zones, or an empty array if the spec lists none.
@@ -78,9 +87,11 @@ public struct GeoLocation: Record {
 
   public static let schema = RecordSchema<GeoLocation>("a location") {
     Field(
-      "lat", \.latitude, bounds: .between(-90, 90), "Latitude, in degrees north of the equator.")
+      "lat", \.latitude, bounds: .between(-90, 90), "Latitude, in degrees north of the equator.",
+      affects: [.latency])
     Field(
-      "lon", \.longitude, bounds: .between(-180, 180), "Longitude, in degrees east of Greenwich.")
+      "lon", \.longitude, bounds: .between(-180, 180), "Longitude, in degrees east of Greenwich.",
+      affects: [.latency])
   }
 }
 
@@ -92,10 +103,12 @@ public struct SharedFate: Record {
   public init() {}
 
   public static let schema = RecordSchema<SharedFate>("a shared-fate group", name: "shared-fate") {
-    Field("of", \.of, "Shared dependency, such as power, a building or a switch.")
+    Field(
+      "of", \.of, "Shared dependency, such as power, a building or a switch.",
+      affects: [.survive, .dataLoss])
     Field(
       "places", \.places, required: true,
-      "Regions or zones that can fail together because of the shared dependency.")
+      "Regions or zones that can fail together because of the shared dependency.", affects: [])
   }
 }
 
@@ -108,7 +121,8 @@ public struct Pauses: Record {
   public static let schema = RecordSchema<Pauses>("a pause limit", name: "pauses", main: "max") {
     Field(
       "max", \.max,
-      "Longest process pause, for example during garbage collection or virtual machine migration.")
+      "Longest process pause, for example during garbage collection or virtual machine migration.",
+      affects: [.staleness, .dataLoss])
   }
 }
 

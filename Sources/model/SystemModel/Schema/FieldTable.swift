@@ -9,6 +9,8 @@ public struct FieldRow: Hashable, Sendable {
   /// The value if the field is omitted; `nil` if it is then unknown.
   public let `default`: String?
   public let isRequired: Bool
+  /// The results that its value can change.
+  package let affects: [RequirementKind]
 }
 
 extension Schema {
@@ -36,7 +38,8 @@ private struct FieldTable {
       rows.append(
         FieldRow(
           path: path, type: repeated.map { "\(type), same as \($0)" } ?? type, meaning: field.doc,
-          default: field.default.flatMap(\.tableText), isRequired: field.isRequired))
+          default: field.default.flatMap(\.tableText), isRequired: field.isRequired,
+          affects: field.affects))
       for inner in field.syntax.records where expandedPaths[inner.recordName] == nil {
         let innerPath = path + field.syntax.pathSuffix
         expandedPaths[inner.recordName] = innerPath
