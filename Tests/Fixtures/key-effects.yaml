@@ -109,13 +109,14 @@
     put: {from: eu, rate: 9/s, writes: x}
     add: {writes: [y, z], guard: unique-index}
 - system: {name: Sized, scale: {average_load: 30%, data_size: 9GB, peak_rate: 900/s}}
+  constraints: {budget: 90000}
   stores: {db: {product: dynamodb}}
   data: {x: {store: db}}
   operations: {put: {writes: x, rate: 900/s}}
 - topology: {regions: {eu: {zones: [a, b, c]}, us: {}}, pauses: {max: 1s}, clocks: {sync: ntp, max_offset: 9ms}}
   services:
     web: *fleet
-    solo: {runs_in: *zones, instances: 1, deployment: {restarts: true}, capacity: {cold_start: 9s}}
+    solo: {runs_in: [eu/a], instances: 1, deployment: {restarts: true}, capacity: {cold_start: 9s}}
     maps: {external: true, read_only: true, latency: {p99: 9m}}
   stores:
     db: *durable
@@ -156,6 +157,13 @@
   data: {x: {store: db}}
   failure_detection: {watch: {watches: db, on_suspect: failover, timeout: 9s, observers: 5}}
   operations: {put: {writes: x}}
+- system: {name: Busy, scale: {average_load: 30%}}
+  services: {api: {}}
+  stores: {db: {product: dynamodb}, sure: {product: etcd}}
+  data: {x: {store: db}, y: {store: sure}}
+  operations:
+    show: {reads: x, calls: api, rate: 900/s}
+    get: {service: api, steps: [{do: load, reads: y}]}
 
 # Practices
 - practices:

@@ -142,10 +142,16 @@ extension CostEstimate {
   var selfHosted: [String] { lines.filter(\.needsOperator).map(\.name) }
 
   package static let budgetCheck: BudgetCheck = { facts, knowledge in
-    facts.graph.isUnbuilt
-      ? .notShown("the spec has no deployment to price")
-      : CostEstimate(facts, knowledge, outlines: Outline.all(in: facts, knowledge: knowledge))
-        .conclusion(in: facts.graph.description)
+    let (graph, spec) = (facts.graph, facts.graph.description)
+    guard !graph.isUnbuilt else { return .notShown("the spec has no deployment to price") }
+    let estimate = CostEstimate(
+      facts, knowledge, outlines: Outline.all(in: facts, knowledge: knowledge))
+    let isUnsized =
+      spec.system.value.scale?.value.dataSize != nil && !graph.data.contains(where: \.hasSize)
+    return worst([
+      estimate.conclusion(in: spec),
+      isUnsized ? .notShown("`data_size` is not priced; give each item its `size`") : nil,
+    ])
   }
 
   /// Whether the estimate is within the budget; `nil` if the spec has none.
