@@ -1,5 +1,5 @@
 # A stated requirement that is not met gets one of these findings, unless a more specific rule reports the cause. The
-# result supplies the message and the fix. The severity is high, or medium if the result rests on an estimate.
+# result supplies the message and the fix. The severity is high, or medium if the result depends on an estimate.
 
 - id: ordering-not-met
   title: Required order is not kept
@@ -73,7 +73,7 @@
   reports: [exactly_once]
   message: "{operation.name} does not meet its `exactly_once`."
   why: An effect happens once only if no hop loses the work and every repeat is recognized.
-  instead: Keep the work durable on every hop, and keep each key for longer than the latest repeat.
+  instead: Keep the work durable on every hop, and keep each key for longer than the latest duplicate.
   sources: [{cite: helland07}]
   milestone: idempotency
   examples:

@@ -7,7 +7,7 @@ import TextFormatting
 
 extension FindingStage {
   /// Gives each stated requirement that is not met a finding. Its severity is at least high, or medium
-  /// if the result rests on an estimate.
+  /// if the result depends on an estimate.
   ///
   /// - Parameter isProposal: A proposal lists what it misses, and gets no further finding.
   func reporting(

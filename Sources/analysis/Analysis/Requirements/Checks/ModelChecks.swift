@@ -44,7 +44,7 @@ struct ModelChecks: Sendable {
       conclusion = .notShown("it needs a safeguard that the spec omits, such as \(code(line))")
     } else {
       conclusion = .notShown(
-        "`dsdesign verify` has a counterexample for \(node.label) that rests on an assumption")
+        "`dsdesign verify` has a counterexample for \(node.label) that depends on an assumption")
     }
     conclusion.causes = [violation.key.subject, node.name]
     return conclusion.with(basis: .boundedSearch)

@@ -200,7 +200,7 @@ extension RequirementCheck {
     guard event != nil else { return .omitted("guarantees.replication", of: store) }
     let kept = "an acknowledged write to \(store.label) outlasts \(failure)"
     return event == "power-loss"
-      ? .met("\(kept), but not a power loss on all of its nodes at once").with(ratio: 0.01)
+      ? .met("\(kept), but not a power loss on all of its nodes").with(ratio: 0.01)
       : .met(kept)
   }
 
@@ -223,7 +223,7 @@ extension RequirementCheck {
     of store: StoreNode, after failure: String, within bound: Double, _ level: SystemModel.Loss,
     isCertain: Bool
   ) -> Conclusion {
-    let lost = "\(failure) takes every copy in \(store.label)"
+    let lost = "\(failure) destroys every replica of \(store.label)"
     let place =
       level == .region || level == .zone ? "in another \(level.rawValue)" : "on another node"
     let fix =

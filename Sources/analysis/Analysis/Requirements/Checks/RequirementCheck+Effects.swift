@@ -157,13 +157,13 @@ extension RequirementCheck {
         where: \.sendsAgain)
     {
       return .notMet(
-        "a repeat of \(sender.label) is a new message, which the key of \(node.label) does not recognize",
+        "a duplicate of \(sender.label) is a new message, which the key of \(node.label) does not recognize",
         at: node,
         fix: "Derive the `idempotency_key` of \(node.label) from the original request.")
     }
     if let checked = checks.conclusion(.atMostOnce, of: node) { return checked }
     if let key = node.plan.idempotencyKey.value {
-      return .met("\(node.label) detects a repeat by \(code(key))")
+      return .met("\(node.label) detects a duplicate by \(code(key))")
     }
     if node.plan.isSafeToRepeat == true || node.service?.value.idempotencyKeys?.value == true {
       return .met("\(node.label) is safe to repeat")
@@ -189,10 +189,10 @@ extension RequirementCheck {
         }
     }
     return isHarmless || practices["idempotency"] == true
-      ? .met("a repeat of \(node.label) changes nothing") : .omitted("idempotency_key", of: node)
+      ? .met("a duplicate of \(node.label) changes nothing") : .omitted("idempotency_key", of: node)
   }
 
-  /// Whether the keys that detect a repeat outlast the latest one.
+  /// Whether the keys that detect a duplicate outlast the latest one.
   private func keyLifetime(of node: OperationNode) -> Conclusion? {
     let windows = node.plan.steps.filter { $0.listed?.onTimeout?.value != .escalate }.flatMap {
       step in
@@ -213,14 +213,15 @@ extension RequirementCheck {
         latest.time.value == .endless
         ? "at any time (\(code("\(latest.owner).retries")))" : "after \([latest].text)"
       return .notMet(
-        "a repeat can come \(time), but its key is kept for \([window].text)", at: node,
+        "a duplicate can come \(time), but its key is kept for \([window].text)", at: node,
         fix:
-          "Keep the key for longer than the latest repeat, or reduce \(code("\(latest.owner).\(latest.key)"))."
+          "Keep the key for longer than the latest duplicate, or reduce \(code("\(latest.owner).\(latest.key)"))."
       )
     }
     guard node.retrySpan == nil || !node.inputs.isEmpty else { return nil }
     return .assuming(
-      "every repeat of \(node.label) comes within \([window].text)", usual: graph.defaults.outage,
+      "every duplicate of \(node.label) comes within \([window].text)",
+      usual: graph.defaults.outage,
       breakEven: window.time.value.inSeconds,
       remedy: "keep the key longer, or set `retries.max_elapsed`")
   }

@@ -249,7 +249,7 @@ extension RequirementCheck {
       limit < Self.slowestManagedFailover && ($0 as? StoreNode)?.hasUndocumentedFailover == true
     }
     return worst(
-      [.met("other nodes of \(parts.labels) serve at once")],
+      [.met("other nodes of \(parts.labels) serve immediately")],
       path(of: node).flatMap(\.claims).map {
         downtime([$0], "the successor of a failed worker waits for up to", within: limit)
       },
