@@ -14,13 +14,29 @@ package struct RequirementResult: Sendable {
     case inferred
   }
 
+  /// Several lists hold each result, so they share its large parts.
+  private final class Check: Sendable {
+    let subject: Subject
+    let origin: Origin
+    let conclusion: Conclusion
+
+    init(_ subject: Subject, _ origin: Origin, _ conclusion: Conclusion) {
+      (self.subject, self.origin, self.conclusion) = (subject, origin, conclusion)
+    }
+  }
+
   package let kind: RequirementKind
-  package let subject: Subject
-  package let origin: Origin
+  private let check: Check
+  private var revision: Check?
+  package var subject: Subject { check.subject }
+  package var origin: Origin { check.origin }
   /// What the mechanisms of the design show, without any finding.
-  package let checked: Conclusion
+  package var checked: Conclusion { check.conclusion }
   /// The result. A finding can make it worse than `checked`, but never better.
-  package internal(set) var conclusion: Conclusion
+  package internal(set) var conclusion: Conclusion {
+    get { (revision ?? check).conclusion }
+    set { revision = Check(subject, origin, newValue) }
+  }
   /// The finding that reports, refutes or questions it.
   package internal(set) var finding: Finding?
   /// Whether the team accepts or ignores its shortfall. That changes only the approval.
@@ -29,8 +45,7 @@ package struct RequirementResult: Sendable {
   package internal(set) var acceptance: AcceptedRisk?
 
   init(_ kind: RequirementKind, of subject: Subject, _ origin: Origin, _ checked: Conclusion) {
-    (self.kind, self.subject, self.origin) = (kind, subject, origin)
-    (self.checked, conclusion) = (checked, checked)
+    (self.kind, check) = (kind, Check(subject, origin, checked))
   }
 
   package var isStated: Bool { origin != .inferred }

@@ -1,3 +1,4 @@
+import Diagnostics
 import Budgets
 import Parallel
 import Verification
@@ -20,6 +21,7 @@ final class RequirementCheck: Sendable {
   let holders: [String?: [OperationNode]]
   let checks: ModelChecks
   private let budgets: [ObjectIdentifier: [Budget]]
+  private let systemWide: [RequirementKind: (span: SourceSpan, path: [String])]
 
   var graph: Graph { facts.graph }
   var flow: DataFlow { graph.flow }
@@ -37,6 +39,11 @@ final class RequirementCheck: Sendable {
     coordinators = facts.graph.coordinators
     holders = Dictionary(grouping: facts.graph.operations) { $0.plan.lock.stated?.value.name }
     checks = ModelChecks(verification)
+    systemWide = RequirementKind.allCases.reduce(into: [:]) { all, kind in
+      all[kind] = facts.graph.description.requirements?.value.statement(of: kind).map {
+        ($0.span, ["requirements", kind.rawValue])
+      }
+    }
     budgets = Dictionary(grouping: facts.budgets.budgets) { ObjectIdentifier($0.subject) }
   }
 
@@ -157,12 +164,12 @@ final class RequirementCheck: Sendable {
     if node.states(kind) {
       return .stated(["operations", node.name, "requirements", kind.rawValue])
     }
-    guard graph.description.requirements?.value.statement(of: kind)?.span == statement.span else {
+    guard let shared = systemWide[kind], shared.span == statement.span else {
       return .passedOn
     }
     // The system's uptime targets are about requests, because background work catches up.
     return !node.isRequest && [.availability, .recoveryTime].contains(kind)
-      ? .inferred : .stated(["requirements", kind.rawValue])
+      ? .inferred : .stated(shared.path)
   }
 
   // MARK: Shared evidence
