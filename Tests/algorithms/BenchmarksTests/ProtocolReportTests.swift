@@ -40,7 +40,9 @@ import Testing
     #expect(
       ProtocolBenchmarks(plan).sizes(of: kind) == (kind.isByzantine ? [] : [3]) + [4, 5, 7, 9])
     plan.runsEverySize = false
-    #expect(ProtocolBenchmarks(plan).sizes(of: kind) == [kind.isByzantine ? 4 : 3])
+    #expect(
+      ProtocolBenchmarks(plan).sizes(of: kind) == [kind.isByzantine || kind.family == .lock ? 4 : 3]
+    )
   }
 
   @Test func `results are reported one by one, in the order of the protocols`() {

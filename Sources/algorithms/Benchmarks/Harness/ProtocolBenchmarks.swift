@@ -89,11 +89,14 @@ package struct ProtocolBenchmarks: Sendable {
   func sizes(of kind: ProtocolKind) -> [Int] {
     let wanted = plan.described[kind].map { [$0.deployment.nodes.count] } ?? plan.sizes
     let supported = wanted.filter { plain(kind, $0).validationError == nil }
-    return plan.runsEverySize ? supported : Array(supported.prefix(1))
+    // Fencing matters only with a second holder.
+    let contended = supported.filter { kind.family != .lock || $0 > kind.minNodes }
+    return plan.runsEverySize ? supported : Array(contended.prefix(1))
   }
 
   private func plain(_ kind: ProtocolKind, _ nodes: Int) -> ProtocolRun {
     var run = ProtocolRun(kind, on: plan.site(nodes), settings: plan.settings, seed: plan.seed)
+    run.load.keys = 100
     if let described = plan.described[kind] {
       run.settings = described.settings
       run.deployment = described.deployment
@@ -155,6 +158,11 @@ package struct ProtocolBenchmarks: Sendable {
     // cycles.
     let phase = Nanoseconds(number) * 370_000_000
     run.faults = [.init(at: 2 * Self.second + phase, lasting: Self.outageDuration, .leaderCrash)]
+    if run.kind.family == .lock {
+      run.faults[0].what = .leaderPause
+      run.load.perSecondBeforeFault =
+        0.6e9 / Double(run.settings.work) / Double(run.deployment.clients.count)
+    }
     return run
   }
 

@@ -50,7 +50,8 @@ extension ProtocolBenchmarks.Plan {
         + "are for writes or whole operations, without faults.",
       "Leader crash: in each of \(losses) runs, the leader crashes for "
         + "\(time(ProtocolBenchmarks.outageDuration)) after half a second of 100 writes per second "
-        + "from each site. The gap is the longest time in which no client gets a response. "
+        + "from each site. A lock holder pauses instead, while it is busy 60% of the time. "
+        + "The gap is the longest time in which no client gets a response. "
         + "Network partition: one zone or region is isolated for "
         + "\(time(ProtocolBenchmarks.partitionLength)) while clients at every site keep "
         + "sending requests, half of them reads.",
@@ -59,7 +60,7 @@ extension ProtocolBenchmarks.Plan {
         + "\(BenchmarkNumber.grouped(Int(ProtocolBenchmarks.throughputCap))) per second or at the "
         + "largest number of clients tried. A node spends "
         + "\(time(cpu.perInput)) on each message received and \(time(cpu.perSend)) on "
-        + "each message sent.",
+        + "each message sent. No protocol batches commands.",
     ]
   }
 

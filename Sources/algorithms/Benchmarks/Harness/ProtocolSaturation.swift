@@ -26,6 +26,8 @@ extension ProtocolBenchmarks {
   private func throughput(_ run: ProtocolRun, clients: Int) -> Double {
     var run = run
     run.deployment.processing = plan.processing
+    // Raft, Paxos and PBFT propose each command separately, so the others must not batch either.
+    run.settings.blockSize = 1
     run.deployment.clients = Array(repeating: run.deployment.clients, count: max(1, clients))
       .flatMap { $0 }
     // Use enough keys that two clients rarely contend for the same key.

@@ -62,9 +62,10 @@ package struct ProtocolReport: Sendable {
       ]
       return cells
     }
+    let fault = result.kind.family == .lock ? "holder pause" : "leader crash"
     let name = partition.map { ", partition isolating \($0.cutOff)" } ?? ""
     return BenchmarkTable(
-      "\(result.kind.rawValue): leader crash\(name), saturation", columns: columns, rows: rows)
+      "\(result.kind.rawValue): \(fault)\(name), saturation", columns: columns, rows: rows)
   }
 
   private static func detection(_ result: ProtocolResult) -> BenchmarkTable {

@@ -73,10 +73,7 @@ struct RaftBench: ClientBench {
 
   func violations(of result: RunResult<RegisterWorkload<Raft>>) -> [ProtocolMetrics.ViolationCount]
   {
-    let processes = result.simulator.processes
-    // Any surviving member of a majority has the committed entries, even if it has not applied them
-    // yet.
-    let last = survivors(of: result).isEmpty ? nil : processes.max { $0.applied < $1.applied }
+    let last = replicasToCheck(in: result).max { $0.applied < $1.applied }
     return result.violations(
       surviving: { key in last?.store.values[key].map { [$0] } ?? [] },
       since: run.load.warmUp,
@@ -116,8 +113,7 @@ struct PaxosBench: ClientBench {
   func violations(of result: RunResult<RegisterWorkload<MultiPaxos>>) -> [ProtocolMetrics
     .ViolationCount]
   {
-    let processes = result.simulator.processes
-    let last = survivors(of: result).isEmpty ? nil : processes.max { $0.applied < $1.applied }
+    let last = replicasToCheck(in: result).max { $0.applied < $1.applied }
     return result.violations(
       surviving: { key in last?.store.values[key].map { [$0] } ?? [] },
       since: run.load.warmUp,
@@ -135,11 +131,12 @@ struct PBFTBench: ClientBench {
   var extraNodes: [Topology.SiteID] { Set(run.deployment.clients).sorted() }
   var clientMessageKinds: [String] { ["request", "reply"] }
 
-  private var configuration: PBFTConfiguration {
+  var configuration: PBFTConfiguration {
     let replicas = run.deployment.nodes.count
     var configuration = PBFTConfiguration(replicas: replicas, faults: (replicas - 1) / 3)
     let trip = run.deployment.longestRoundTrip
     configuration.viewTimeout = run.viewTimeout
+    if configuration.faults == 0 { configuration.quorum = replicas }
     configuration.resendInterval = max(run.settings.heartbeat, 3 * trip)
     configuration.clientTimeout = clients(of: 0..<replicas, retries: true).timeout
     configuration.clientDeadline = run.load.deadline

@@ -40,7 +40,7 @@ extension PhiAccrualMonitor: ConfiguredMonitor {
     PhiAccrualMonitor(
       settings: .init(
         distribution: .akka, threshold: settings.phi, minimumDeviation: settings.interval / 10,
-        acceptablePause: ProtocolSettings.acceptablePause, firstEstimate: settings.interval))
+        acceptablePause: settings.acceptablePause, firstEstimate: settings.interval))
   }
 }
 
@@ -101,16 +101,11 @@ struct DetectorBench<P: DetectorProcess>: ProtocolBench {
     FaultSchedule(
       run.faults.flatMap { fault in
         fault.what.faults(of: 0, among: run.deployment.nodes.count).map {
-          .init(at: begin + max(0, fault.at) + phase, lasting: fault.lasting, $0)
+          .init(
+            at: begin + max(0, fault.at) + run.phase(within: run.settings.interval),
+            lasting: fault.lasting, $0)
         }
       })
-  }
-
-  /// The time offset of faults within a heartbeat interval. The offset varies evenly across seeds,
-  /// because detection time depends on the time since the last heartbeat.
-  private var phase: Nanoseconds {
-    let share = Double(run.seed % 1_000_000) * 0.6180339887498949
-    return Nanoseconds((share - share.rounded(.down)) * Double(run.settings.interval))
   }
 
   func measure() -> ProtocolMetrics {

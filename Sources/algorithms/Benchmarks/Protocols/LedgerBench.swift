@@ -39,6 +39,7 @@ extension HotStuffNode: LedgerProcess {
   static func make(_ run: ProtocolRun, id: NodeID, disk: Disk) -> Self {
     var configuration = configuration(run.deployment.nodes.count)
     configuration.viewTimeout = run.viewTimeout
+    configuration.blockSize = run.settings.blockSize
     return Self(id: id, configuration: configuration, disk: disk)
   }
 
@@ -54,6 +55,8 @@ extension TendermintNode: LedgerProcess {
     let count = run.deployment.nodes.count
     var configuration = Configuration(validators: count, faults: (count - 1) / 3)
     configuration.proposeTimeout = run.viewTimeout
+    configuration.blockSize = run.settings.blockSize
+    if configuration.faults == 0 { configuration.quorum = count }
     configuration.blockInterval = run.settings.blockInterval
     return Self(id: id, configuration: configuration, disk: disk)
   }

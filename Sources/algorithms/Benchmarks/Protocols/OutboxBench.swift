@@ -4,7 +4,7 @@ import Simulation
 
 /// A benchmark that commits a row and publishes its event, through either an outbox or a dual
 /// write.
-struct OutboxBench: ClientBench {
+struct OutboxBench: InterruptibleBench {
   struct Rows: Workload {
     typealias P = OutboxNode
     /// The duration of the row's transaction.
@@ -30,6 +30,7 @@ struct OutboxBench: ClientBench {
     policy.publishing =
       run.kind == .dualWrite ? .dualWrite : run.kind == .changeCapture ? .logTailing : .polling
     policy.interval = max(1_000_000, run.settings.pollingInterval)
+    policy.batch = 10_000
     let fixed = policy
     return scenario(
       Rows(work: run.settings.work), clients(of: 0..<1, retries: false), disk: OutboxNode.Disk()
@@ -38,12 +39,22 @@ struct OutboxBench: ClientBench {
 
   func leader(in simulator: borrowing Simulator<OutboxNode>) -> NodeID? { 0 }
 
+  /// The committed rows whose event the broker lacks.
+  func unfinished(in simulator: borrowing Simulator<OutboxNode>) -> Int {
+    Set(simulator.disk(of: 0).rows.map(\.event)).subtracting(simulator.disk(of: 1).events).count
+  }
+
+  func duplicates(in simulator: borrowing Simulator<OutboxNode>) -> Int {
+    let stored = simulator.disk(of: 1).events
+    return stored.count - Set(stored).count
+  }
+
   func violations(of result: RunResult<Rows>) -> [ProtocolMetrics.ViolationCount] {
     let rows = Set(result.simulator.disk(of: 0).rows.map(\.event))
     let effects = result.simulator.disk(of: 2).effects
     let lost = rows.filter { effects[$0] == nil }.sorted()
     let ghosts = effects.keys.filter { !rows.contains($0) }.sorted()
-    let stored = result.simulator.disk(of: 1).events
+
     return [
       .init(
         .lostEvents, lost.count, of: rows.count,
@@ -51,7 +62,7 @@ struct OutboxBench: ClientBench {
       .init(
         .ghostEvents, ghosts.count, of: effects.count,
         first: ghosts.first.map { "event \($0)" } ?? ""),
-      .init(.repeatedEvents, stored.count - Set(stored).count, of: rows.count),
+      .init(.repeatedEvents, duplicates(in: result.simulator), of: rows.count),
     ]
   }
 }

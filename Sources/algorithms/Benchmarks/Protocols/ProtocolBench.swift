@@ -69,8 +69,9 @@ extension ClientBench {
       // Extend the burst briefly past a leader failure, because unavailability is measured from the
       // first operation invoked after the failure.
       let isLeader = run.faults.contains { $0.what == .leaderCrash || $0.what == .leaderLoss }
+      let untilLast = min(run.load.lead, (run.faults.map(\.at).max() ?? first) - first)
       clients.burst = .init(
-        from: max(0, at - 500_000_000), to: at + (isLeader ? 100_000_000 : 0),
+        from: max(0, at - run.load.lead), to: at + untilLast + (isLeader ? 100_000_000 : 0),
         perSecond: run.load.perSecondBeforeFault)
     }
     return clients
@@ -78,8 +79,17 @@ extension ClientBench {
 
   /// The replicas whose data still exists at the end of a run.
   func survivors<W>(of result: RunResult<W>) -> [NodeID] {
-    let isPermanent = run.faults.contains { $0.what == .leaderLoss && $0.lasting == nil }
+    let isPermanent = run.faults.contains { $0.what.destroysDisks && $0.lasting == nil }
     return run.deployment.nodes.indices.filter { !isPermanent || result.simulator.isUp($0) }
+  }
+
+  /// The replicas that must have applied every committed entry: the survivors, once one of them
+  /// leads. Until then, they may hold entries that only a lost node has applied.
+  func replicasToCheck(in result: RunResult<W>) -> [W.P] {
+    let left = survivors(of: result)
+    let hasLeader = leader(in: result.simulator).map(left.contains) ?? false
+    return left.isEmpty || hasLeader
+      ? left.map { result.simulator.processes[$0] } : result.simulator.processes
   }
 
   func scenario(
@@ -118,12 +128,18 @@ extension ClientBench {
   ///
   /// The leader at a given time is found by simulating the same run up to that time. This works
   /// because faults consume no random numbers before they begin.
-  private func schedule(_ events: inout Int) -> FaultSchedule {
+  func schedule(_ events: inout Int) -> FaultSchedule {
     var schedule = FaultSchedule()
     for fault in run.faults.sorted(by: { $0.at < $1.at }) {
       let at = run.load.warmUp + max(0, fault.at)
       if case .fault(let known) = fault.what {
         schedule.entries.append(.init(at: at, lasting: fault.lasting, known))
+      } else if case .nodeLoss(let targets) = fault.what {
+        schedule.entries.append(.init(at: at, lasting: fault.lasting, .crash(targets)))
+      } else if fault.what == .leaderCrash, run.kind.family == .publication {
+        // Only the service crashes. Its store completes the commits that it has received.
+        schedule.entries.append(
+          .init(at: at, lasting: fault.lasting, .crash([.node(0)], unsynced: .kept)))
       } else if schedule.entries.isEmpty, run.kind.beginsWithFirstNode {
         let all = fault.what.faults(of: 0, among: run.deployment.nodes.count + extraNodes.count)
         schedule.entries += all.map { .init(at: at, lasting: fault.lasting, $0) }
@@ -173,12 +189,15 @@ extension ClientBench {
 }
 
 extension ProtocolFault.FaultAction {
+  var destroysDisks: Bool { if case .nodeLoss = self { true } else { self == .leaderLoss } }
+
   /// Returns the simulator faults that implement this action, given the leader and the number of
   /// nodes.
   func faults(of leader: NodeID, among nodes: Int) -> [Fault] {
     let others = (0..<nodes).filter { $0 != leader }.map { Fault.Target.node($0) }
     return switch self {
     case .fault(let fault): [fault]
+    case .nodeLoss(let targets): [.crash(targets)]
     case .leaderCrash, .leaderLoss: [.crash([.node(leader)])]
     case .leaderPause: [.pause([.node(leader)])]
     case .leaderCut: [.partition([[.node(leader)], others])]

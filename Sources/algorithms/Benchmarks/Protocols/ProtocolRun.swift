@@ -1,4 +1,5 @@
 import ReferenceAlgorithms
+import Quantities
 import Simulation
 
 /// The definition of one protocol run: deployment, load, faults and seed.
@@ -14,6 +15,8 @@ package struct ProtocolRun: Sendable, Hashable {
   package var seed: UInt64
   /// Whether to also check the registers for linearizability, which is the slowest check.
   package var checksLinearizability = false
+  /// Whether a Byzantine protocol may run on too few nodes to tolerate a fault.
+  package var allowsTooFewValidators = false
 
   package init(
     _ kind: ProtocolKind, on deployment: ProtocolDeployment, settings: ProtocolSettings = .init(),
@@ -30,7 +33,7 @@ package struct ProtocolRun: Sendable, Hashable {
   /// The reason that the run is invalid; `nil` if it is valid.
   package var validationError: String? {
     let count = deployment.nodes.count
-    if count < kind.minNodes {
+    if count < (kind.isByzantine && allowsTooFewValidators ? 2 : kind.minNodes) {
       return "\(kind.rawValue) needs at least \(kind.minNodes) nodes, but the run has \(count)"
     }
     if count > ProtocolKind.maxNodes {
@@ -102,13 +105,20 @@ package struct ProtocolRun: Sendable, Hashable {
       ?? Nanoseconds(settings.missed + 3 * logarithm) * settings.interval
   }
 
+  /// An offset for faults that consecutive seeds spread evenly over a period, because the harm of a
+  /// fault depends on the time since the last timer.
+  func phase(within period: Nanoseconds) -> Nanoseconds {
+    let share = Double(seed % 1_000_000) * 0.6180339887498949
+    return Nanoseconds((share - share.rounded(.down)) * Double(period))
+  }
+
   /// The longest round trip between two communicating endpoints.
   package var longestRoundTrip: Nanoseconds { deployment.longestRoundTrip }
 
   /// The display name of each node: its role and site.
   package var nodeNames: [String] { validationError == nil ? bench.nodeNames : [] }
 
-  private var bench: any ProtocolBench {
+  var bench: any ProtocolBench {
     switch kind {
     case .raft: RaftBench(run: self)
     case .multiPaxos, .flexiblePaxos: PaxosBench(run: self)
@@ -144,6 +154,8 @@ package struct ProtocolLoad: Sendable, Hashable {
   package var judged = MeasuredOperations.all
   /// The number of distinct keys.
   package var keys: Int
+  /// The share of the operations that go to one hot key. The rest are spread evenly over `keys`.
+  package var hottestShare = 0.0
   /// How long clients send requests after the warm-up.
   package var duration: Nanoseconds
   /// The initial period that is not measured, which allows elections to finish and averages to
@@ -153,9 +165,11 @@ package struct ProtocolLoad: Sendable, Hashable {
   package var settling: Nanoseconds
   /// How long a client waits before it gives up.
   package var deadline: Nanoseconds
-  /// Operations per second from each site in the half second before the first fault, if higher than
-  /// `perSecond`. The rate is raised because data loss depends on the operations in flight.
+  /// Operations per second from each site during `lead`, if higher than `perSecond`. The harm of a
+  /// fault depends on the operations in flight, so only this period needs the real rate.
   package var perSecondBeforeFault: Double = 0
+  /// The period before the first fault. It must be several times as long as an operation is at risk.
+  package var lead: Nanoseconds = 500_000_000
   /// If set, each site has one closed-loop client with this think time instead of random arrivals.
   package var thinking: Nanoseconds?
 
@@ -179,6 +193,12 @@ package struct ProtocolLoad: Sendable, Hashable {
     self.settling = settling
     self.deadline = deadline
   }
+
+  func key(_ random: inout SeededGenerator) -> Int {
+    let count = max(1, keys)
+    if hottestShare > 0, random.nextUnit() < hottestShare { return count }
+    return Int(random.next() % UInt64(count))
+  }
 }
 
 package struct ProtocolFault: Sendable, Hashable {
@@ -187,6 +207,8 @@ package struct ProtocolFault: Sendable, Hashable {
     case leaderCrash
     /// The leader is lost, along with its disk and its unsent writes.
     case leaderLoss
+    /// The nodes are lost with their disks. Their clients continue.
+    case nodeLoss([Fault.Target])
     case leaderPause
     /// Isolates the leader from the other nodes, but not from the clients at its site.
     case leaderCut

@@ -33,6 +33,8 @@ package struct ProtocolSettings: Sendable, Hashable {
   package var remoteSuccessorRunsAlone = false
   /// How long Tendermint waits after each block.
   package var blockInterval: Nanoseconds = 0
+  /// The most commands in a block of HotStuff or Tendermint.
+  package var blockSize = Int.max
   /// Whether clients read from the nearest replica.
   package var readsAtReplicas = false
   /// Whether clients read only from standbys, to offload the primary.
@@ -117,15 +119,15 @@ package struct ProtocolSettings: Sendable, Hashable {
     case gossip
   }
 
-  /// The heartbeat pause that Akka Cluster tolerates.
-  static let acceptablePause: Nanoseconds = 3_000_000_000
+  /// The heartbeat pause that φ ignores. The default is that of Akka Cluster.
+  package var acceptablePause: Nanoseconds = 3_000_000_000
 
   /// How long a member must be silent for φ to reach the threshold, on a healthy network.
   package var phiSilence: Nanoseconds {
     switch phiFit {
     // φ rises steeply after the acceptable pause, because the standard deviation is barely above
     // its minimum.
-    case .akka: interval + Self.acceptablePause + interval
+    case .akka: interval + acceptablePause + interval
     case .gossip: Nanoseconds(phi * 2.302585 * Double(interval))
     }
   }

@@ -21,18 +21,14 @@ protocol RegisterProcess: Process {
 
 /// Reads and writes of random keys. Each write has a unique value.
 struct RegisterWorkload<P: RegisterProcess>: Workload {
-  var reads: Double
-  var keys: Int
+  private let load: ProtocolLoad
   private var written = 0
 
-  init(_ load: ProtocolLoad) {
-    reads = load.reads
-    keys = max(1, load.keys)
-  }
+  init(_ load: ProtocolLoad) { self.load = load }
 
   mutating func next(client: Int, _ random: inout SeededGenerator) -> RegisterRequest? {
-    let key = Int(random.next() % UInt64(keys))
-    if random.nextUnit() < reads { return .read(key: key) }
+    let key = load.key(&random)
+    if random.nextUnit() < load.reads { return .read(key: key) }
     written += 1
     return .write(key: key, value: written)
   }

@@ -11,27 +11,24 @@ extension ProtocolRun {
 }
 
 /// Two-phase commit with one branch per participating node.
-struct TwoPhaseCommitBench: ClientBench {
+struct TwoPhaseCommitBench: InterruptibleBench {
   struct Transactions: Workload {
     typealias P = TwoPhaseCommitNode
     let participants: [NodeID]
-    let worksFirst: Bool
-    private var count = 0
-
-    init(participants: [NodeID], worksFirst: Bool) {
-      self.participants = participants
-      self.worksFirst = worksFirst
-    }
+    let run: ProtocolRun
+    /// The key that each transaction locks at every participant.
+    var keys: [Int] = []
 
     mutating func next(client: Int, _ random: inout SeededGenerator) -> Int? {
-      count += 1
-      return count
+      keys.append(run.load.key(&random))
+      return keys.count
     }
 
     func request(_ call: Int, client: Int, number: Int) -> Transaction {
-      // Use a unique key, to measure the commit protocol and not lock contention.
+      // Explicitly configured steps execute in order before the prepare phase.
       Transaction(
-        participants.map { .init(participant: $0, key: call, value: call) }, worksFirst: worksFirst)
+        participants.map { .init(participant: $0, key: keys[call - 1], value: call) },
+        worksFirst: run.settings.steps != nil)
     }
 
     func reply(_ response: TransactionOutcome, to call: Int) -> Reply<TransactionOutcome> {
@@ -61,19 +58,28 @@ struct TwoPhaseCommitBench: ClientBench {
     policy.inDoubt = .askCoordinator
     let fixed = policy
     return scenario(
-      // Explicitly configured steps execute in order before the prepare phase.
-      Transactions(participants: participants, worksFirst: run.settings.steps != nil),
+      Transactions(participants: participants, run: run),
       clients(of: 0..<1, retries: false), disk: TwoPhaseCommitNode.Disk()
     ) { id, disk, _ in TwoPhaseCommitNode(id: id, policy: fixed, disk: disk) }
   }
 
   func leader(in simulator: borrowing Simulator<TwoPhaseCommitNode>) -> NodeID? { 0 }
 
+  /// The transactions that hold a lock, or that only some participants have committed.
+  func unfinished(in simulator: borrowing Simulator<TwoPhaseCommitNode>) -> Int {
+    let nodes = simulator.processes
+    let logs = participants.map { nodes[$0].log }
+    let partial = logs.flatMap(\.committedValues).filter { value in
+      !logs.allSatisfy { $0.committedValues.contains(value) }
+    }
+    return Set(partial + logs.flatMap(\.prepared.values).compactMap(\.branch.value)).count
+  }
+
   func violations(of result: RunResult<Transactions>) -> [ProtocolMetrics.ViolationCount] {
     let nodes = result.simulator.processes
     var half: [Int] = []
     for operation in result.history.operations {
-      let done = participants.count { nodes[$0].log.data[operation.call] != nil }
+      let done = participants.count { nodes[$0].log.committedValues.contains(operation.call) }
       let isWhole = done == participants.count || done == 0
       let isTrue = operation.answer != .committed || done == participants.count
       if !isWhole || !isTrue { half.append(operation.call) }
@@ -101,7 +107,7 @@ struct Sagas<P: Process>: Workload where P.Request == SagaPlan, P.Response == Sa
   func reply(_ response: SagaOutcome, to call: Int) -> Reply<SagaOutcome> { .done(response) }
 }
 
-struct SagaBench: ClientBench {
+struct SagaBench: InterruptibleBench {
   let run: ProtocolRun
 
   var roles: [String] {
@@ -120,13 +126,19 @@ struct SagaBench: ClientBench {
 
   func leader(in simulator: borrowing Simulator<SagaNode>) -> NodeID? { 0 }
 
+  func unfinished(in simulator: borrowing Simulator<SagaNode>) -> Int {
+    run.incompleteSagas(
+      run.deployment.nodes.indices.flatMap { simulator.disk(of: $0).effects }, of: 0
+    ).count
+  }
+
   func violations(of result: RunResult<Sagas<SagaNode>>) -> [ProtocolMetrics.ViolationCount] {
     let effects = run.deployment.nodes.indices.flatMap { result.simulator.disk(of: $0).effects }
     return [run.incompleteSagas(effects, of: result.history.operations.count)]
   }
 }
 
-struct ChoreographyBench: ClientBench {
+struct ChoreographyBench: InterruptibleBench {
   let run: ProtocolRun
 
   var roles: [String] {
@@ -143,6 +155,12 @@ struct ChoreographyBench: ClientBench {
   }
 
   func leader(in simulator: borrowing Simulator<ChoreographyNode>) -> NodeID? { 0 }
+
+  func unfinished(in simulator: borrowing Simulator<ChoreographyNode>) -> Int {
+    run.incompleteSagas(
+      run.deployment.nodes.indices.flatMap { simulator.disk(of: $0).effects }, of: 0
+    ).count
+  }
 
   func violations(of result: RunResult<Sagas<ChoreographyNode>>) -> [ProtocolMetrics.ViolationCount]
   {

@@ -21,6 +21,8 @@ package struct HotStuffNode: Process {
     package var quorum: Int
     /// The length of the chain that commits its first block. Fewer than three is unsafe.
     package var commitChain = 3
+    /// The most commands in one block.
+    package var blockSize = Int.max
     /// A rule that a test disables.
     package var omission: HotStuffRule?
     package var viewTimeout: Nanoseconds = 200_000_000
@@ -257,7 +259,9 @@ package struct HotStuffNode: Process {
       chain(to: high.block, above: committedBlock.view).flatMap(\.commands))
     broadcast(
       .proposal(
-        HotStuffBlock(view: view, justify: high, commands: pool.filter { !underway.contains($0) })),
+        HotStuffBlock(
+          view: view, justify: high,
+          commands: Array(pool.filter { !underway.contains($0) }.prefix(configuration.blockSize)))),
       &effects)
   }
 

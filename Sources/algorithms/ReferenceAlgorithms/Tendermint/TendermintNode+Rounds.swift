@@ -24,7 +24,8 @@ extension TendermintNode {
     guard configuration.proposer(height: height, round: next) == id else { return }
     let valid = agreed(.prevote).filter { $0.block != nil && $0.round < next }
       .max { $0.round < $1.round }
-    sign(.propose, valid?.block ?? pool, validRound: valid?.round ?? -1, &effects)
+    let block = valid?.block ?? Array(pool.prefix(configuration.blockSize))
+    sign(.propose, block, validRound: valid?.round ?? -1, &effects)
   }
 
   /// Applies the first rule whose condition holds, and returns whether there was one.

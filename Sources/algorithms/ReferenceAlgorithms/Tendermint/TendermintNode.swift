@@ -20,6 +20,8 @@ package struct TendermintNode: Process {
     /// that disagree. Both timeouts grow with each round.
     package var proposeTimeout: Nanoseconds = 200_000_000
     package var blockInterval: Nanoseconds = 0
+    /// The most commands in one block.
+    package var blockSize = Int.max
     /// Whether a locked validator rejects other blocks. Without locks, two rounds can decide
     /// different blocks.
     package var keepsLock = true

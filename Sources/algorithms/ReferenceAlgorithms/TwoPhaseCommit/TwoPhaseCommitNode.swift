@@ -108,6 +108,8 @@ package struct TwoPhaseCommitNode: Process {
     /// The outcomes applied on this node.
     package internal(set) var outcomes: [TransactionID: TransactionOutcome] = [:]
     package internal(set) var data: [Int: Int] = [:]
+    /// Every value that was committed, including those that have been overwritten.
+    package internal(set) var committedValues: Set<Int> = []
     /// The commits that are not fully acknowledged, with their participants.
     package internal(set) var committing: [TransactionID: [NodeID]] = [:]
 
@@ -205,6 +207,7 @@ package struct TwoPhaseCommitNode: Process {
     case .resolved(let id, let outcome):
       if outcome == .committed, let branch = disk.prepared[id]?.branch {
         disk.data[branch.key] = branch.value
+        if let value = branch.value { disk.committedValues.insert(value) }
       }
       disk.prepared[id] = nil
       disk.outcomes[id] = outcome

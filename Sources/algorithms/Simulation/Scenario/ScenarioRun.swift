@@ -337,5 +337,5 @@ extension DelaySampler {
   private static let unit = DelaySampler(.exponential(meanMilliseconds: 1))
 
   /// Samples an exponential distribution with mean 1.
-  static func exponential(_ random: inout SeededGenerator) -> Double { unit.next(&random) }
+  package static func exponential(_ random: inout SeededGenerator) -> Double { unit.next(&random) }
 }

@@ -13,9 +13,17 @@ import Testing
     return try #require(run.figures())
   }
 
+  @Test func `two-phase commit aborts transactions that contend for a row`() throws {
+    let figures = try run(.twoPhaseCommit) { $0.load.hottestShare = 1 }
+    #expect(figures.overall.before.answeredShare ?? 1 < 0.95 && figures.count(of: .halfDone) == 0)
+  }
+
   @Test(arguments: ProtocolKind.allCases)
   func `a run without faults has no violations`(kind: ProtocolKind) throws {
-    let figures = try run(kind, nodes: max(4, kind.minNodes)) { $0.load.reads = 0.3 }
+    let figures = try run(kind, nodes: max(4, kind.minNodes)) {
+      $0.load.reads = 0.3
+      if kind == .twoPhaseCommit { $0.load.keys = .max }
+    }
     for harm in figures.violations { #expect(harm.count == 0, "\(kind) \(harm)") }
     if kind.family != .detection {
       #expect(figures.overall.before.answered > 50, "\(kind) \(figures.overall.before)")

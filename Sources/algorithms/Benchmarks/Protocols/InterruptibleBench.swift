@@ -1,0 +1,44 @@
+import ReferenceAlgorithms
+import Simulation
+
+/// A protocol whose operations have several effects, so that a crash can fall between them.
+protocol InterruptibleBench: ClientBench {
+  /// The operations that have had some of their effects, but not all.
+  func unfinished(in simulator: borrowing Simulator<W.P>) -> Int
+  func duplicates(in simulator: borrowing Simulator<W.P>) -> Int
+}
+
+/// What one crash does to the operations in flight.
+struct Interruption: Sendable {
+  /// The operations that are unfinished when the node restarts.
+  var stuck = 0
+  /// The operations that never finish.
+  var abandoned = 0
+  var duplicates = 0
+  /// The time from the restart until the last operation that finishes has done so.
+  var recovery: Nanoseconds = 0
+}
+
+extension InterruptibleBench {
+  func duplicates(in simulator: borrowing Simulator<W.P>) -> Int { 0 }
+
+  /// Runs until the crashed node restarts, and then checks at doubling intervals for over a minute.
+  func interruption() -> Interruption {
+    var (scenario, events) = (scenario, 0)
+    scenario.environment.faults = schedule(&events)
+    let restart = scenario.environment.faults.end ?? scenario.duration
+    scenario.settling = restart - 1 - scenario.duration
+    var simulator = scenario.run(seed: run.seed).simulator
+    let stuck = unfinished(in: simulator)
+    var result = Interruption(stuck: stuck, abandoned: stuck)
+    for elapsed in (0..<12).map({ Nanoseconds(40_000_000) << $0 }) {
+      let before = simulator.counts.events
+      while simulator.next(until: restart + elapsed) != nil {}
+      guard result.abandoned > 0, simulator.counts.events > before else { continue }
+      let left = unfinished(in: simulator)
+      if left < result.abandoned { (result.abandoned, result.recovery) = (left, elapsed) }
+    }
+    result.duplicates = duplicates(in: simulator)
+    return result
+  }
+}
