@@ -147,6 +147,7 @@ lab: build
 	@lab/install.sh
 	/usr/bin/python3 -m lab $(RELEASE) $(LAB)
 	/usr/bin/python3 -m lab.snippets
+	$(if $(filter-out --write,$(LAB)),,/usr/bin/python3 -m lab.failover_loss $(RELEASE))
 	$(if $(filter-out --write,$(LAB)),,/usr/bin/python3 -m lab.races $(RELEASE) $(LAB))
 	$(if $(filter-out --write,$(LAB)),,@$(MAKE) --no-print-directory lab-sql)
 

@@ -22,7 +22,7 @@ extension BuiltRun {
   }
 
   /// The settings for a fault in which only another region can replace the primary.
-  private var settingsAcrossRegions: ProtocolSettings {
+  var settingsAcrossRegions: ProtocolSettings {
     var settings = run.settings
     switch regionFailover {
     case .ordinary: break
@@ -45,7 +45,7 @@ extension BuiltRun {
     let lasting =
       run.faults.map { ($0.lasting ?? recoverableFaultDuration) + $0.at - Self.faultsBegin }.max()
       ?? 0
-    if kinds.contains(.lagAndLoss) { run.load.keys = 1_000_000 }
+    if kinds.contains(.lagAndLoss) { (run.load.keys, run.load.hottestShare) = (1_000_000, 0) }
     return stretched(run, lasting: lasting)
   }
 
@@ -86,7 +86,9 @@ extension BuiltRun {
     let isAboutLeader = run.faults.contains { $0.what == .leaderCrash || $0.what == .leaderLoss }
     if isAboutLeader, run.load.judged != .reads { (run.load.reads, run.load.judged) = (0, .all) }
     // Use distinct keys, so that a later write to the same item cannot mask a lost write.
-    if run.faults.contains(where: { $0.what == .leaderLoss }) { run.load.keys = 1_000_000 }
+    if run.faults.contains(where: { $0.what == .leaderLoss }) {
+      (run.load.keys, run.load.hottestShare) = (1_000_000, 0)
+    }
     return run
   }
 

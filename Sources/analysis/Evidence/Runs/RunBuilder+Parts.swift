@@ -59,6 +59,9 @@ extension RunBuilder {
       run: ProtocolRun(kind, on: plan.site, settings: settings),
       pauseMilliseconds: inputs.pause.milliseconds)
     built.note("coordinator disk flush", inputs.flush)
+    built.statedRate = operation.ratePerSecond
+    built.run.load.keys = .max
+    setKeys(of: name, &built)
     built.run.load.deadline = nanoseconds(operation.deadlineMilliseconds ?? 5_000)
     return built
   }
@@ -102,13 +105,19 @@ extension RunBuilder {
     plan.addNode(brokerPlace)
     plan.addNode(home)
     plan.disk = DiskModel(sync: inputs.typicalFlush)
-    if let rows { plan.disks[0] = commit(of: rows) }
+
+    // The service learns of its commit one round trip after it asks for it.
+    let trip = inputs.way(operation.entry(from: home.region) ?? home, home).medianMilliseconds
+    plan.disks[0] = DiskModel(
+      sync: .shifted(byMilliseconds: trip, rows.map(commit)?.sync ?? plan.disk.sync), overlaps: true
+    )
     plan.disks[1] = commit(of: broker)
     plan.addClients(of: operation, near: home, isOwn: broker.isOneOfMany)
     var built = BuiltRun(
       run: ProtocolRun(kind, on: plan.site), pauseMilliseconds: inputs.pause.milliseconds)
     built.note("disk flush", rows?.flushMedian ?? inputs.flush)
     built.run.settings.work = 5_000_000
+    built.statedRate = operation.ratePerSecond
     return built
   }
 
@@ -140,6 +149,15 @@ extension RunBuilder {
       run: ProtocolRun(
         wanted ?? (lock.isFenced ? .fencedLease : .lease), on: plan.site, settings: settings),
       pauseMilliseconds: inputs.pause.milliseconds)
+    // Only a pause during a job does harm, so short jobs that take the same share of the time stand
+    // for the real ones.
+    let busy = busyShare(of: name)
+    built.run.load.perSecondBeforeFault =
+      (busy ?? 0.4) * 1e9 / Double(settings.work) / Double(lock.holders)
+    built.parameters.append(
+      ParameterInUse(
+        name: "share of time that the holder works", value: MetricValue.percent(busy ?? 0.4),
+        field: "operations[].duration", assumption: busy == nil ? "default workload" : nil))
     built.note("lease duration", lock.term)
     built.note("renewal interval", lock.renewal)
     built.note("longest pause", inputs.pause)

@@ -60,34 +60,17 @@ extension RunBuilder {
     // Protocols differ so much in how they read that mixing reads and writes would blur the
     // results.
     built.run.load.judged = isWrite ? .writes : .reads
+    setKeys(of: operationName, in: name, &built)
     if [.leaderlessQuorum, .multiLeader].contains(kind), store.isOnlyAppended, isWrite {
-      built.run.load.keys = 1_000_000
+      (built.run.load.keys, built.run.load.hottestShare) = (1_000_000, 0)
     }
     // The workload never resolves siblings, so they would pile up on a few keys.
     if settings.keepsSiblings { built.run.load.keys = max(built.run.load.keys, 200) }
-    setPreFaultLoad(of: store, operation, &built)
+    built.statedRate = store.writesPerSecond ?? operation?.ratePerSecond
     if let deadline = operation?.deadlineMilliseconds {
       built.run.load.deadline = nanoseconds(deadline)
     }
     return built
-  }
-
-  /// Sets the load for the half second before a fault. This load determines how many writes are
-  /// lost when the leader fails.
-  private func setPreFaultLoad(
-    of store: StoreInputs, _ operation: OperationInputs?, _ built: inout BuiltRun
-  ) {
-    let most = 500.0
-    let stated = store.writesPerSecond ?? operation?.ratePerSecond
-    let rate = min(most, stated ?? 50)
-    built.run.load.perSecondBeforeFault = rate / Double(max(1, built.run.deployment.clients.count))
-    let value = ValueText.decimal(rate.rounded())
-    let of = (stated ?? 0) > most ? " of \(ValueText.grouped(Int64(min(stated ?? 0, 1e15))))" : ""
-    built.parameters.append(
-      ParameterInUse(
-        name: Self.load, value: value + of,
-        field: "operations[].rate",
-        assumption: stated == nil ? "default rate" : nil))
   }
 
   /// Whether an operation writes to a store rather than only reading it. Publishing counts as a
@@ -115,8 +98,6 @@ extension RunBuilder {
 
   /// The display name of the store's processing time.
   private static let work = "store processing time"
-  /// The display name of the load before a fault.
-  static let load = "writes per second before the leader fails"
 
   /// The store's nodes, plus any extra nodes that the protocol needs, placed in unused zones.
   ///

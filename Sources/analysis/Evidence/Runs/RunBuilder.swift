@@ -4,6 +4,7 @@ import Benchmarks
 import Quantities
 import ReferenceAlgorithms
 import Simulation
+import SystemGraph
 import SystemModel
 
 /// Builds protocol simulations for the components of a spec.
@@ -14,12 +15,17 @@ import SystemModel
 /// their clients retry only after the timeout.
 package struct RunBuilder: Sendable {
   let inputs: SimulationInputs
+  let graph: Graph
   /// The replicas on which a store runs, in place of those in the spec.
   var placement: [Place]?
   /// Whether external services respond at once. Their variance would hide the cost of coordination.
   var omitsExternalTime = false
+  /// Whether a ledger runs as specified even if it tolerates no fault.
+  var allowsTooFewValidators = false
 
-  package init(_ analysis: Analysis) { inputs = analysis.simulationInputs }
+  package init(_ analysis: Analysis) {
+    (inputs, graph) = (analysis.simulationInputs, analysis.facts.graph)
+  }
 
   /// Builds the fault-free run for a target.
   ///
@@ -46,6 +52,7 @@ package struct RunBuilder: Sendable {
     }
     if let problem = built.problem(with: target.changes) { throw RunError(problem) }
     built.load()
+    built.run.allowsTooFewValidators = allowsTooFewValidators
     if let refusal = built.run.validationError { throw RunError(refusal) }
     return built
   }
@@ -86,6 +93,10 @@ package struct BuiltRun: Sendable {
   package var added: [String] = []
   /// The number of operations per client region, if the run is shortened.
   var calls: Double?
+  /// The operations per second that the spec gives.
+  var statedRate: Double?
+  /// Whether the keys of the load are those of the spec.
+  var hasStatedKeys = false
   /// How a standby in another region replaces the primary.
   var regionFailover = RegionFailover.ordinary
 
@@ -246,12 +257,10 @@ package struct BuiltRun: Sendable {
     run.load.settling = run.load.deadline + 1_000_000_000
     // Let the relay work off its backlog, so that a late event does not count as lost.
     if run.kind.family == .publication { run.load.settling += 60_000_000_000 }
+    if ![.lock, .detection].contains(run.kind.family) { setLoadBeforeFault() }
     if let calls { shorten(to: calls) }
     if run.kind.family == .lock {
-      // A single lock holder does all the work, so keep it busy enough to be working when it
-      // pauses.
-      run.load.perSecond = 20 / Double(max(1, run.deployment.clients.count))
-      run.load.perSecondBeforeFault = 3 * run.load.perSecond
+      run.load.perSecond = run.load.perSecondBeforeFault
     }
     if run.kind.family == .detection {
       run.load.duration = max(20_000_000_000, 20 * run.settings.interval)
