@@ -25,10 +25,14 @@ package struct ClockTrial: Sendable {
     package var concurrent = 0
     /// The median time by which the clock delays an acknowledgment.
     package var wait: Nanoseconds = 0
+
+    package var reversedShare: SampleMean {
+      SampleMean(of: (0..<ClockTrial.pairs).map { $0 < reversedDependent ? 1.0 : 0 })
+    }
   }
 
   /// The number of pairs of each kind.
-  package static let pairs = 100
+  package static let pairs = 1_000
 
   private let nodes: Int
   private let uncertainty: Nanoseconds
@@ -97,18 +101,16 @@ package struct ClockTrial: Sendable {
     var clocks = (0..<nodes).map(clock)
     var result = Result(metadataBytes: bytes)
     var waits: [Nanoseconds] = []
-    // The errors are spread evenly from −ε to ε.
-    func error(_ node: NodeID) -> Nanoseconds {
-      2 * uncertainty / Nanoseconds(nodes - 1) * Nanoseconds(node) - uncertainty
-    }
+    // For each write, the clock's error is uniform from −ε to ε.
+    func error() -> Nanoseconds { Nanoseconds((2 * random.nextUnit() - 1) * Double(uncertainty)) }
     var now = uncertainty
     for pair in 0..<2 * Self.pairs {
       let one = Int(random.next() % UInt64(nodes))
       let other = (one + 1 + Int(random.next() % UInt64(nodes - 1))) % nodes
       let isDependent = pair.isMultiple(of: 2)
-      let (first, wait) = stamp(&clocks[one], one, now + error(one), nil)
+      let (first, wait) = stamp(&clocks[one], one, now + error(), nil)
       now += wait + gap
-      let (second, _) = stamp(&clocks[other], other, now + error(other), isDependent ? first : nil)
+      let (second, _) = stamp(&clocks[other], other, now + error(), isDependent ? first : nil)
       now += 4 * uncertainty + gap
       waits.append(wait)
       switch order(first, second) {

@@ -1,4 +1,6 @@
+import Quantities
 import ReferenceAlgorithms
+import Simulation
 
 /// A way to merge concurrent updates. The raw value is the name of its operation benchmark.
 package enum MergeKind: String, Sendable, CaseIterable {
@@ -12,7 +14,7 @@ package enum MergeKind: String, Sendable, CaseIterable {
   case sequence = "fugue-sequence"
 }
 
-/// Updates one item at several disconnected replicas, merges their states, and counts the updates
+/// Updates one item at several replicas, merges their states, and counts the updates
 /// that have no effect on the result. Each update adds a unit, an element, a field or a character.
 package struct MergeTrial: Sendable {
   package struct Result: Sendable, Hashable {
@@ -26,11 +28,45 @@ package struct MergeTrial: Sendable {
 
   package let replicas: Int
 
-  package init(replicas: Int) { self.replicas = max(2, replicas) }
+  /// The updates, in order of time.
+  private var schedule: [(time: Double, replica: NodeID)]
+  /// The time after which the other replicas have an update.
+  private var delay = Double.infinity
 
-  package var updates: Int { replicas * Self.updatesPerReplica }
+  /// A trial in which the replicas are disconnected until the end.
+  package init(replicas: Int) {
+    self.replicas = max(2, replicas)
+    schedule = (0..<self.replicas * Self.updatesPerReplica).map {
+      (Double($0), $0 / Self.updatesPerReplica)
+    }
+  }
+
+  package var updates: Int { schedule.count }
+
+  /// The share of updates that is lost while the replicas are connected.
+  ///
+  /// - Parameter overlap: The item's update rate times the replication delay. If it makes conflicts
+  ///   too rare to count, a higher one is simulated, and the result is scaled.
+  package func lostShare(_ kind: MergeKind, overlap: Double, runs: Int, seed: UInt64) -> SampleMean
+  {
+    var random = SeededGenerator(seed: seed)
+    var trial = self
+    trial.delay = max(0.1, overlap)
+    // A register's merge takes constant time, so its runs can be longer.
+    let count = kind == .register ? 300 : 20
+    let shares = (0..<runs).map { _ in
+      var now = 0.0
+      trial.schedule = (0..<count).map { _ in
+        now += DelaySampler.exponential(&random)
+        return (now, Int(random.next() % UInt64(replicas)))
+      }
+      return Double(trial.run(kind).lost) / Double(count)
+    }
+    return SampleMean(of: shares).scaled(by: overlap / trial.delay)
+  }
+
   /// A bounded counter starts with enough for half of the updates, which each take a unit.
-  private var stock: Int { updates / 2 }
+  private var stock: Int { updates / 2 / replicas * replicas }
 
   private func stamp(_ update: Int, _ replica: NodeID) -> WriteTimestamp {
     WriteTimestamp(time: HybridTimestamp(physical: UInt64(update)), writer: replica)
@@ -40,13 +76,17 @@ package struct MergeTrial: Sendable {
   private func merged<State: ConvergentState>(
     _ initial: State, _ apply: (inout State, _ update: Int, NodeID) -> Void
   ) -> State {
-    (0..<replicas).reduce(initial) { all, replica in
-      var own = initial
-      for step in 0..<Self.updatesPerReplica {
-        apply(&own, replica * Self.updatesPerReplica + step, replica)
+    var copies = Array(repeating: initial, count: replicas)
+    var (sent, delivered) = ([State](), 0)
+    for (update, (time, replica)) in schedule.enumerated() {
+      while delivered < update, schedule[delivered].time + delay <= time {
+        copies = copies.map { $0.merged(with: sent[delivered]) }
+        delivered += 1
       }
-      return all.merged(with: own)
+      apply(&copies[replica], update, replica)
+      sent.append(copies[replica])
     }
+    return copies.reduce(initial) { $0.merged(with: $1) }
   }
 
   private func lost(_ contains: (Int) -> Bool) -> Int { (0..<updates).count { !contains($0) } }
@@ -54,16 +94,17 @@ package struct MergeTrial: Sendable {
   package func run(_ kind: MergeKind) -> Result {
     switch kind {
     case .register:
-      // The value is the list of updates that it reflects.
-      let state = merged(LastWriterWinsRegister<[Int]>()) {
-        $0.write(($0.value ?? []) + [$1], stamp: stamp($1, $2))
+      // The value is the number of updates that it reflects.
+      let state = merged(LastWriterWinsRegister<Int>()) {
+        $0.write(($0.value ?? 0) + 1, stamp: stamp($1, $2))
       }
-      return Result(lost: updates - (state.value?.count ?? 0), metadataBytes: state.metadataBytes)
+      return Result(lost: updates - (state.value ?? 0), metadataBytes: state.metadataBytes)
     case .siblings:
       let state = merged(SiblingSet<[Int]>()) {
-        $0.write(($0.values.first ?? []) + [$1], seen: $0.context, at: $2)
+        $0.write(Set($0.values.joined()).sorted() + [$1], seen: $0.context, at: $2)
       }
-      return Result(lost: updates - state.values.joined().count, metadataBytes: state.metadataBytes)
+      return Result(
+        lost: updates - Set(state.values.joined()).count, metadataBytes: state.metadataBytes)
     case .growOnlyCounter:
       let state = merged(GrowOnlyCounter()) { $0.increment(at: $2) }
       return Result(lost: updates - Int(state.value), metadataBytes: state.metadataBytes)
@@ -94,5 +135,4 @@ package struct MergeTrial: Sendable {
     }
   }
 
-  package func metadataBytes(_ kind: MergeKind) -> Int { run(kind).metadataBytes }
 }

@@ -1,0 +1,116 @@
+import ReferenceAlgorithms
+import Simulation
+
+/// What happens to requests around a fault, by the time at which they are sent.
+package struct RequestTimeline: Sendable, Hashable {
+  /// The share that is answered in each interval; `nil` if it has no requests.
+  package var answered: [Double?]
+  package var interval: Nanoseconds
+  package var fault: ClosedRange<Nanoseconds>
+  /// The period in which requests are accepted and later lost, and their share in it.
+  package var lostSpan: ClosedRange<Nanoseconds>?
+  package var lostShare = 1.0
+
+  init(_ runs: [ProtocolMetrics]) {
+    answered = (0..<Int(ProtocolMetrics.bucketCount)).map { index in
+      let buckets = runs.compactMap { $0.timeline.dropFirst(index).first }
+      let called = buckets.map(\.called).reduce(0, +)
+      return called == 0 ? nil : Double(buckets.map(\.answered).reduce(0, +)) / Double(called)
+    }
+    (interval, fault) = (runs.first?.bucket ?? 1, runs.first?.faultSpan ?? 0...0)
+  }
+}
+
+/// The trials that follow a fault until the protocol has recovered.
+extension FaultTrial {
+  package struct Outage: Sendable {
+    /// The time without a response; `nil` if responses do not resume.
+    package var gap: Nanoseconds?
+    /// The clients' metrics, by site.
+    package var sites: [ProtocolMetrics.SiteMetrics]
+    package var timeline: RequestTimeline
+  }
+
+  package struct Partition: Sendable {
+    package var refused: SampleMean
+    /// The acknowledged writes that the other side's writes replace.
+    package var overwritten: SampleMean
+    package var timeline: RequestTimeline
+  }
+
+  /// - Parameters:
+  ///   - recovery: The time within which responses resume, if they do.
+  ///   - lost: The requests that the fault loses, which the timeline marks.
+  package func outage(
+    _ fault: ProtocolFault.FaultAction, lasting: Nanoseconds? = nil, recovery: Nanoseconds,
+    lost: SampleMean
+  ) -> Outage {
+    var run = Self.spreading(480, over: max(3_000_000_000, 2 * recovery), in: run)
+    (run.load.keys, run.load.hottestShare) = (.max, 0)
+    run.faults = [.init(at: run.load.duration / 5, lasting: lasting, fault)]
+    let metrics = run.figures()
+    var timeline = RequestTimeline(metrics.map { [$0] } ?? [])
+    if lost.value > 0 {
+      let start = timeline.fault.lowerBound
+      timeline.lostSpan = max(0, start - Nanoseconds(lost.value / rate * 1e9))...start
+    }
+    let resumes = timeline.answered.suffix(6).contains { $0 ?? 0 > 0 }
+    return Outage(
+      gap: resumes ? metrics?.unavailable : nil, sites: metrics?.regions ?? [], timeline: timeline)
+  }
+
+  /// The time without a response after the leader crashes, in milliseconds.
+  package func failovers(recovery: Nanoseconds) -> (gap: SampleMean, timeline: RequestTimeline) {
+    let run = Self.spreading(60, over: recovery, in: run)
+    let runs = seeds(max(8, faults / 4), of: run) { run in
+      var run = run
+      run.faults = [
+        .init(at: recovery / 6 + run.phase(within: run.settings.heartbeat), .leaderCrash)
+      ]
+      // The gap starts with the first request after the crash, so one must follow at once.
+      (run.load.lead, run.load.perSecondBeforeFault) = (
+        0, 50 / Double(run.deployment.clients.count)
+      )
+      return run.figures()
+    }.compactMap(\.self)
+    return (SampleMean(of: runs.map { Double($0.unavailable ?? 0) / 1e6 }), RequestTimeline(runs))
+  }
+
+  /// Partitions the network, with the same rate from each client region.
+  package func partition(_ sides: [[Fault.Target]], lasting: Nanoseconds) -> Partition {
+    var run = run
+    let places = run.deployment.places
+    run.deployment.clients = run.deployment.clients.uniqued {
+      places[$0].origin ?? places[$0].region
+    }
+    let (simulated, real) = (80.0, rate * Double(lasting) / 1e9)
+    run = Self.spreading(1.5 * simulated, over: lasting / 2 * 3, in: run)
+    // Nothing crosses the partition, so frequent replication would only add events.
+    run.settings.replicationInterval = max(run.settings.replicationInterval, lasting / 30)
+    run.faults = [.init(at: lasting / 4, lasting: lasting, .fault(.partition(sides)))]
+    // Fewer keys give each its real number of writes. If that makes conflicts too rare to count,
+    // the keys are fewer still, and the result is scaled.
+    let keys = max(1, min(1e15, Double(run.load.keys) * simulated / max(real, 1e-9)))
+    let used = run.load.hottestShare > 0 ? keys : min(keys, 4 * simulated)
+    run.load.keys = Int(used.rounded())
+    let runs = seeds(max(8, faults / 4), of: run) { $0.figures() }.compactMap(\.self)
+    let refused = SampleMean(of: runs.map { 1 - ($0.overall.during.answeredShare ?? 1) })
+    let lost = SampleMean(of: runs.map { $0.count(of: .lostWrites) }).scaled(
+      by: used / keys / simulated)
+    var timeline = RequestTimeline(runs)
+    if lost.value > 0 { (timeline.lostSpan, timeline.lostShare) = (timeline.fault, lost.value) }
+    return Partition(
+      refused: refused.scaled(by: real), overwritten: lost.scaled(by: real), timeline: timeline)
+  }
+
+  private static func spreading(_ requests: Double, over duration: Nanoseconds, in run: ProtocolRun)
+    -> ProtocolRun
+  {
+    var run = run
+    run.load.duration = duration
+    run.load.perSecond =
+      requests / (Double(duration) / 1e9) / Double(max(1, run.deployment.clients.count))
+    run.load.settling = run.load.deadline + duration / 10
+    return run
+  }
+}

@@ -1,0 +1,103 @@
+import Checkers
+import ReferenceAlgorithms
+import Simulation
+
+/// Finds the shortest process pause that does harm.
+///
+/// Until a pause ends, the other nodes cannot tell it from a crash. The shortest harmful pause is
+/// therefore their fastest reaction to a crash, over all phases of the timers.
+package struct PauseTrial: Sendable {
+  package struct Result: Sendable {
+    /// In milliseconds; `nil` if no pause did harm.
+    package var harmfulPause: SampleMean?
+    /// The time to detect a crash or to take over a lease, in milliseconds.
+    package var reaction: SampleMean
+  }
+
+  private let run: ProtocolRun
+
+  package init(_ run: ProtocolRun) { self.run = run }
+
+  /// The pause after which a failure detector suspects a healthy member.
+  ///
+  /// - Parameter limit: The time within which it detects a crash.
+  package func detection(within limit: Nanoseconds) -> Result {
+    var run = run
+    run.load.duration = limit + 2 * run.settings.interval
+    let (interval, phases) = (run.settings.interval, Nanoseconds(12))
+    let times = (0..<phases).map { phase -> [Double] in
+      run.seed &+= 1
+      // The first crash is just after a heartbeat, and the last just before the next one.
+      let offset = 1 + (interval - 2) / (phases - 1) * phase
+      run.faults = [.init(at: interval + offset - run.phase(within: interval), .leaderCrash)]
+      return (run.figures()?.detectionTimes ?? []).map { Double($0) / 1e6 }.sorted()
+    }.filter { !$0.isEmpty }
+    // A member checks its monitors ten times in an interval, so a suspicion can be that much sooner.
+    let check = Double(interval / 10) / 1e6
+    return Result(
+      harmfulPause: times.map { $0[0] }.min().map { SampleMean(max(0, $0 - check), margin: check) },
+      reaction: SampleMean(of: times.map { $0[$0.count / 2] }))
+  }
+
+  /// The pause after which the resource accepts a write from the former holder of a lease.
+  package func lease() -> Result {
+    let renewal = min(run.settings.renewal, run.settings.term)
+    let count = max(2, 96 * renewal / run.settings.term)
+    let phases = (0..<count).flatMap { step in
+      [renewal / 1_000, renewal - 1].map { (holder: $0, rival: renewal / count * step) }
+    }
+    let takeovers = phases.compactMap { phase in
+      pausing(for: 3 * run.settings.term, phase).takeover.map { (time: $0, phase: phase) }
+    }
+    var result = Result(reaction: SampleMean(of: takeovers.map { Double($0.time) / 1e6 }))
+    guard let first = takeovers.min(by: { $0.time < $1.time }),
+      [first.time, 3 * run.settings.term].contains(where: {
+        pausing(for: $0, first.phase).staleWrites > 0
+      })
+    else { return result }
+    let step = Double(renewal / count) / 1e6
+    result.harmfulPause = SampleMean(max(0, Double(first.time) / 1e6 - step), margin: step)
+    return result
+  }
+
+  /// Pauses the holder during a job, and gives its rival a job as soon as that has the lease.
+  ///
+  /// - Parameter phase: The time of the pause, and of the rival's attempts, after a renewal.
+  /// - Returns: The time from the pause to the rival's write, and the writes that then violate mutual exclusion.
+  func pausing(for pause: Nanoseconds, _ phase: (holder: Nanoseconds, rival: Nanoseconds)) -> (
+    takeover: Nanoseconds?, staleWrites: Int
+  ) {
+    let (resource, holder, rival) = (1, 2, 3)
+    var run = run
+    run.deployment.nodes = Array(run.deployment.nodes.prefix(4))
+    let (term, renewal) = (run.settings.term, min(run.settings.renewal, run.settings.term))
+    // The rival is down until the holder has the lease.
+    let restart = (term / renewal + 3) * renewal
+    let start = restart + 2 * renewal + phase.holder
+    var scenario = LeaseBench(run: run).scenario
+    scenario.environment.faults = FaultSchedule([
+      .init(at: 0, lasting: restart + phase.rival, .crash([.node(rival)])),
+      .init(at: start, lasting: pause, .pause([.node(holder)])),
+    ])
+    var simulator = Simulator(
+      topology: scenario.topology, environment: scenario.environment, seed: run.seed,
+      disk: scenario.disk, make: scenario.make)
+    while simulator.next(until: start - run.settings.work) != nil {}
+    _ = simulator.submit(.write(holder), to: holder, from: run.deployment.nodes[holder])
+    simulator.reportsSteps = true
+    var (hasJob, takeover) = (false, Nanoseconds?.none)
+    while simulator.next(until: start + pause + term) != nil {
+      if !hasJob, simulator.processes[rival].holds(at: simulator.localTime(of: rival)) {
+        _ = simulator.submit(.write(rival), to: rival, from: run.deployment.nodes[rival])
+        hasJob = true
+      }
+      if takeover == nil, simulator.processes[resource].writes.last?.value == rival {
+        takeover = simulator.now - start
+      }
+    }
+    let effects = simulator.disk(of: resource).writes.map {
+      MutualExclusion.Effect(holder: $0.value, token: UInt64($0.token))
+    }
+    return (takeover, MutualExclusion.staleEffects(effects).count)
+  }
+}
