@@ -175,6 +175,9 @@ slow-answer:
 redelivery:
   shows: What happens when a message is redelivered.
   counterexample: {of: repeats, fault: redelivery, harm: repeated-effects}
+lying-leader:
+  shows: Whether the replicas agree when the leader proposes different writes to them.
+  counterexample: {of: store, fault: equivocation, harm: divergence, remedy: byzantine-quorum}
 clock-bound:
   shows: What breaks when a pause exceeds a store's clock bound.
   cannot_show: The outcome depends on how the store uses its clock bound, which a spec cannot describe.

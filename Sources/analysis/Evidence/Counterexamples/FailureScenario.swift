@@ -72,6 +72,7 @@ struct ScenarioContext {
   func scenario(_ part: CounterexampleRun.Part) -> (any FailureScenario)? {
     switch part {
     case .store where kind == .unavailableWrites: return OutageScenario(self)
+    case .store where kind == .divergence: return EquivocationScenario(self)
     case .store where kind == .lostUpdates: return ConflictScenario(self)
     case .store where fault == .onlyStaleReplicaUp: return ElectionScenario(self)
     case .store:

@@ -13,6 +13,8 @@ enum InjectedFault: String, Sendable {
   case partition
   case replicaLag = "copy-behind"
   case concurrentWrites = "same-moment"
+  /// The leader sends conflicting proposals.
+  case equivocation
 }
 
 /// A kind of violation that a counterexample counts. The raw value is its name in `scenarios.yaml`.
@@ -26,6 +28,8 @@ package enum SimulatedViolation: String, Sendable {
   case lostUpdates = "lost-updates"
   case staleReads = "stale-reads"
   case ownWriteMissed = "own-write-missed"
+  /// Honest replicas apply different writes.
+  case divergence
   // This case and the following cases are found by the model checker instead of the simulator.
   case doubleAllocation = "given-twice"
   /// A former lock holder performs writes after losing the lock.
@@ -43,6 +47,7 @@ package enum SimulatedViolation: String, Sendable {
     case .wrongFailover: .thirdVote
     case .unavailableWrites: .spread
     case .lostUpdates: .merge
+    case .divergence: .byzantineQuorum
     case .staleReads, .ownWriteMissed: .readsAtLeader
     default: nil
     }

@@ -12,6 +12,7 @@ enum Protection: String, Sendable {
   case staysInRegion = "stays-in-region"
   case spread
   case quorum
+  case byzantineQuorum = "byzantine-quorum"
   // Protections against conflicts between concurrent writes.
   case merge
   case replayedMoves = "replayed-moves"
@@ -40,6 +41,7 @@ enum Protection: String, Sendable {
     case .staysInRegion: "automatic failover only within the region"
     case .spread: "the nodes spread over enough locations"
     case .quorum: "writes that need a majority"
+    case .byzantineQuorum: "Byzantine fault-tolerant consensus"
     case .merge: "each change stored separately and merged"
     case .replayedMoves: "each move logged and replayed by every replica"
     case .bothKept: "both versions kept"
