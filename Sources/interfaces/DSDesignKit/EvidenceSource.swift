@@ -1,6 +1,7 @@
 import Analysis
 import Benchmarks
 import Design
+import Diagnostics
 import Evidence
 import JSONDocument
 import Reporting
@@ -12,6 +13,14 @@ package struct EvidenceSource {
 
   package init(_ report: Report) { self.report = report }
 
+  /// The built-in system that faces each decision.
+  package static func sample(seed: UInt64) throws -> EvidenceSource {
+    let file = SourceFile(name: "sample.yaml", text: BuiltIn.template("bench/sample.yaml"))
+    return EvidenceSource(
+      Report(
+        try Session().analyze([file], options: .init(seed: seed), withChecklist: false).analysis))
+  }
+
   /// The analysis of the user's spec.
   package var analysis: Analysis { report.analysis }
 
@@ -20,8 +29,11 @@ package struct EvidenceSource {
     report.target.flatMap { $0.isChanged ? $0.analysis : nil } ?? analysis
   }
 
-  package func comparisons(depth: EvidenceDepth, withDetails: Bool = false) -> EvidenceReport {
-    EvidencePlanner(report.recommendations, depth: depth).comparisons(withDetails: withDetails)
+  package func comparisons(depth: EvidenceDepth, withDetails: Bool = false, all: Bool = false)
+    -> EvidenceReport
+  {
+    EvidencePlanner(report.recommendations, depth: depth).comparisons(
+      withDetails: withDetails, all: all)
   }
 
   /// The comparisons for a review.

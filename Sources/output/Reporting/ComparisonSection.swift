@@ -31,7 +31,8 @@ package struct ComparisonSection {
     }
     let machine = evidence.machine.map { " CPU times are from \(MarkdownText.inline($0))." }
     let footer =
-      "The figures are from reference algorithms, not products: "
+      "The figures are from reference algorithms, not products"
+      + (blocks.contains { $0.contains(" ± ") } ? ", and ± is a 95% interval: " : ": ")
       + "\(MarkdownText.code(evidence.command(file))).\(machine ?? "")"
     return (blocks + [footer]).joined(separator: "\n\n")
   }
@@ -59,7 +60,9 @@ package struct ComparisonSection {
     let table = [line(titles), "|" + String(repeating: "---|", count: titles.count)] + rows
     return [
       "**\(Self.markdown(comparison.title)).** \(Self.markdown(comparison.setup))",
-      table.joined(separator: "\n"), Self.markdown(comparison.conclusion),
+      table.joined(separator: "\n"),
+      Self.markdown(comparison.conclusion)
+        + (comparison.replayCommand(file).map { " Replay: \(MarkdownText.code($0))." } ?? ""),
     ].joined(separator: "\n\n")
   }
 

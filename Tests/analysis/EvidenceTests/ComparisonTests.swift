@@ -67,28 +67,28 @@ import Testing
 
   @Test func `no benchmark of a generated spec contradicts its failure table`() throws {
     var checked = 0
-    for seed in 0..<scaled(200, quick: 40) {
+    for seed in 0..<scaled(200, quick: 24) {
       let yaml = Self.generated(seed: seed)
       let recommended = try recommendations(yaml)
       let losses = recommended.analysis.numbers.operations[0].losses
-      let outage = try #require(losses.first { $0.loss.kind == .region && $0.loss.name == "east" })
-      for comparison in ComparisonPlanner(recommended, depth: .quick).run().comparisons {
-        // Only the failure table says what a failure does.
-        let figures = comparison.rows.flatMap(\.figures).compactMap(\.self)
-        #expect(figures.allSatisfy { $0.trial?.faults == [] }, "\(yaml)")
+      for comparison in ComparisonPlanner(recommended, depth: .quick).run().comparisons
+      where comparison.topic == .replication {
         let today = try #require(comparison.rows.first { $0.isInUse })
-        if today.title.hasSuffix("across regions") {
-          #expect(outage.outcome.loses == nil, "\(yaml)")
-          #expect(today.figures[0]?.value ?? 0 >= 20, "\(yaml)")
-        } else if today.title.hasSuffix("within one region") {
-          #expect(outage.outcome.loses != nil || !outage.outcome.recovers, "\(yaml)")
-        } else if ["The leader alone", "One replica"].contains(today.title) {
-          #expect(losses.contains { $0.loss.kind == .node && $0.outcome.loses != nil }, "\(yaml)")
+        let kind: FailureCase.Kind =
+          comparison.title.contains("the region")
+          ? .region : comparison.title.contains("the zone") ? .zone : .node
+        let outcomes = losses.filter {
+          $0.loss.kind == kind && (kind == .node || ["east", "east/a"].contains($0.loss.name))
+        }.map(\.outcome)
+        let told = Comment(rawValue: yaml + "\n" + comparison.table.text(width: 200))
+        if let lost = today.allFigures.first(where: { $0.id == "lost_per_fault" })?.finiteValue {
+          #expect((lost > 0) == outcomes.contains { $0.loses != nil }, told)
         }
-        for kind in [FailureCase.Kind.zone, .region]
-        where comparison.verdict.hasPrefix("survive: \(kind.rawValue)") {
-          #expect(losses.allSatisfy { $0.loss.kind != kind || $0.outcome.recovers }, "\(yaml)")
+        if let outage = today.allFigures.first(where: { $0.id == "outage" }) {
+          #expect(outage.value.isFinite == outcomes.allSatisfy(\.recovers), told)
         }
+        #expect(!comparison.verdict.contains("no benefit"), told)
+        #expect(!comparison.verdict.contains("above the target") || !today.isChosen, told)
         checked += 1
       }
     }
@@ -101,13 +101,23 @@ import Testing
     let rows = try #require(planner.run().comparisons.first).rows
     #expect(rows.map(\.title) == ["The leader alone", "2 of 3 replicas"])
     #expect(rows.map(\.isInUse) == [true, false] && rows.map(\.isChosen) == [false, true])
-    let medians = rows.compactMap { $0.figures[0]?.value }
+    #expect(rows.map { $0.figures[0]?.value == 0 } == [false, true])
+    let medians = rows.compactMap { $0.figures[1]?.value }
     #expect(medians[0] < medians[1])
   }
 
   @Test func `an option that a finding opposes is not recommended without a step`() throws {
     let analysis = try Sample.analysis(Self.spec(Self.asynchronous))
     #expect(ComparisonPlanner(.init(existing: analysis), depth: .quick).run().comparisons.isEmpty)
+  }
+
+  @Test func `a run without harm does not overrule a finding`() {
+    var tradeOff = TradeOff(option: "an outbox")
+    tradeOff.weigh(
+      harm: [.init(id: "", SampleMean(0)), .init(id: "", SampleMean(0))], "lost events")
+    #expect(
+      tradeOff.conclusion(.fix).hasPrefix(
+        "These runs show no benefit of an outbox, which does not refute the finding."))
   }
 
   @Test func `a small budget skips and lists comparisons but keeps counterexamples`() throws {

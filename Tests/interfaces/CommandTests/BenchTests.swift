@@ -120,7 +120,8 @@ import Testing
     try #require(report.count == 4 && bench.count == 4)
     #expect(report == bench.map { Array($0.dropLast()) })
     #expect(bench[0].last == " CPU " && bench[3].last?.contains(" ns") == true)
-    let latency = try #require(Double(report[3][1].filter { $0.isNumber || $0 == "." }))
+    let latency = try #require(
+      Double(report[3][report[3].count - 1].filter { $0.isNumber || $0 == "." }))
     #expect((20.0...27).contains(latency), "a commit must wait for another region")
   }
 
@@ -133,7 +134,8 @@ import Testing
     }
     #expect(outputs[0] == outputs[1] && !outputs[0].contains(#""cpu""#))
     let root = try JSONSerialization.jsonObject(with: Data(outputs[0].utf8)) as? [String: Any]
-    let comparison = try #require((root?["comparisons"] as? [[String: Any]])?.first)
+    let comparison = try #require(
+      (root?["comparisons"] as? [[String: Any]])?.first { $0["topic"] as? String == "replication" })
     func figures(_ id: String, _ faults: String...) -> [[String: Any]] {
       (comparison["rows"] as? [[String: Any]] ?? []).flatMap {
         $0["figures"] as? [[String: Any]] ?? []

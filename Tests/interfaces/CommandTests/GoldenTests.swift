@@ -70,7 +70,7 @@ import TestScale
     let report = try Tool.run("analyze", example, "--evidence", "quick").output
     let patterns = [
       #/Analysis\n\n(.*)/#, #/(?s)\n(\*\*A\. .*?)\n\nThe rest/#, #/(?s)\n(\| decision.*?)\n\n/#,
-      #/(?s)\n(\*\*What .*?)\n\nThe figures/#,
+      #/(?s)\n(\*\*`db` loses .*?)\n\nThe figures/#,
     ]
     let excerpt = try patterns.map { try #require(report.firstMatch(of: $0)).output.1 }
     let quoted = excerpt.joined(separator: "\n\n")

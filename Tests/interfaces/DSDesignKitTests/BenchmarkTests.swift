@@ -27,6 +27,7 @@ import Testing
     ("consensus", "replication", "raft"), ("transactions", "transactions", "saga-orchestration"),
     ("clocks", "clocks", "hybrid-clock"), ("conflicts", "conflicts", "or-set"),
     ("failure-detection", "failure-detection", "heartbeat"),
+    ("election", "election", "lease-with-token"), ("dual-write", "transactions", "outbox"),
   ])
   func `each kind of decision has a benchmark in a default report`(
     name: String, decision: String, algorithm: String
@@ -35,7 +36,7 @@ import Testing
     let source = EvidenceSource(Report(result.analysis))
     let evidence = source.comparisons(depth: .quick)
     let comparison = try #require(evidence.comparisons.first { $0.decision == decision })
-    #expect(comparison.rows.map(\.isChosen) == [false, true])
+    #expect(comparison.rows.indices.filter { comparison.rows[$0].isChosen } == [1])
     #expect(comparison.rows[1].algorithm == algorithm)
     #expect(comparison.rows.count(where: \.isInUse) == 1)
     #expect(comparison.rows[0].cells != comparison.rows[1].cells)
@@ -45,12 +46,54 @@ import Testing
     let words = section.split(whereSeparator: \.isWhitespace).count {
       $0.contains(where: \.isLetter)
     }
-    #expect(words < 90 * evidence.comparisons.count)
+    #expect(words < 120 * evidence.comparisons.count)
 
     let json = evidence.comparisons.map {
       EvidenceJSON(file: "system.yaml").comparison($0, in: evidence, of: result.analysis.knowledge)
     }
     #expect(source.recheck(["evidence": .array(json)]).holds)
+  }
+
+  @Test(arguments: [
+    ("order-platform", ComparisonTopic.replication, "orders-db"),
+    ("iot-telemetry", .replication, "readings-log"), ("settlement-network", .replication, "ledger"),
+    ("social-feed", .partition, "claim-handle"),
+    ("collaborative-editor", .partition, "invite-member"),
+  ])
+  func `a starter's first benchmark shows the benefit of a leading step`(
+    name: String, topic: ComparisonTopic, subject: String
+  ) throws {
+    let first = try #require(try comparisons(try text("../../templates/systems/\(name)")).first)
+    #expect(
+      first.topic == topic && first.subject == subject && !first.verdict.contains("no benefit"))
+  }
+
+  @Test func `the simpler option of every comparison wins if nothing needs more`() throws {
+    let source = EvidenceSource(Report(try analyze(try text("decisions/simple-options")).analysis))
+    let all = source.comparisons(depth: .quick, all: true).comparisons
+    #expect(Set(all.filter(\.rows[0].isChosen).map(\.topic)) == Set(ComparisonTopic.allCases))
+    #expect(
+      source.comparisons(depth: .quick).comparisons.contains {
+        $0.verdict.hasPrefix("data_loss is met without synchronous replication")
+      })
+  }
+
+  @Test func `the summary has every decision, and fits one screen`() throws {
+    let all = try EvidenceSource.sample(seed: 1).comparisons(depth: .quick, all: true).comparisons
+    #expect(Set(all.map(\.topic)) == Set(ComparisonTopic.allCases))
+    let lines = DecisionSummary.table(all).text(width: 80).split(separator: "\n")
+    #expect(lines.count < 24 && lines.allSatisfy { $0.count <= 80 && !$0.contains("–") })
+  }
+
+  @Test func `neither the seed nor the evidence changes the plan`() throws {
+    let file = SourceFile(name: "system.yaml", text: try text("decisions/dual-write"))
+    let plans = try [(1, ReportOptions.Evidence.none), (2, .quick), (3, .full)].map {
+      seed, evidence in
+      try Session().analyze([file], options: .init(seed: UInt64(seed))).report(
+        options: .init(evidence: evidence)
+      ).components(separatedBy: "## Trade-offs")[0]
+    }
+    #expect(Set(plans).count == 1 && plans[0].contains("outbox"))
   }
 
   @Test func `the recommended way out of a conflict comes first`() throws {

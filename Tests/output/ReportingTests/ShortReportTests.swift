@@ -69,7 +69,7 @@ struct ShortReportTests {
     }
     let words = prose.flatMap { $0.element.split(whereSeparator: \.isWhitespace) }
     #expect(words.count { $0.contains { $0.isLetter || $0.isNumber } } <= 2000)
-    #expect(text.contains("**What synchronous replication costs.**"))
+    #expect(text.contains("**`orders-db` loses its leader.**"))
     #expect(text.contains("`dsdesign bench --system ") && !text.contains("--protocol"))
   }
 

@@ -1,7 +1,8 @@
 import Analysis
 import Benchmarks
+import TextFormatting
 
-/// The costs of a recommended option and of the one that it beats, measured on the spec's topology.
+/// The harm and the cost of a decision's options, measured on the spec's topology and load.
 ///
 /// Names in its sentences are delimited by `ValueText.nameMarks`.
 package struct Comparison: Sendable {
@@ -17,6 +18,10 @@ package struct Comparison: Sendable {
     var trial: Trial?
     /// The total that a count is out of.
     var total: Int?
+    /// Half the width of the 95% confidence interval, if the value is a mean over faults.
+    var margin: Double?
+    /// Whether the value is the worst case of an input that the spec omits.
+    var isUpperBound = false
 
     var finiteValue: Double? { value.isFinite ? value : nil }
   }
@@ -37,6 +42,7 @@ package struct Comparison: Sendable {
     package var work: Work?
     /// The figures that only JSON has, such as those under faults.
     var details: [MeasuredValue] = []
+    package var timeline: RequestTimeline?
   }
 
   package struct Work: Sendable {
@@ -49,26 +55,35 @@ package struct Comparison: Sendable {
   package var topic: ComparisonTopic
   /// The name of the store, operation or other element that the decision is about.
   package var subject: String
-  /// The lead, such as `What a commit in a second region costs`.
+  /// The lead, such as `Losing the leader of db`.
   package var title: String
   /// What was run, as a sentence.
   package var setup: String
   /// The heading of the column that names the options.
   package var heading: String
   package var columns: [String]
-  /// The option that loses, and then the recommended one.
+  /// The simpler option or the one that a fix replaces, then its alternatives.
   package var rows: [Row]
   /// What the figures mean for the stated requirement, as a sentence.
   package var conclusion: String
   package var parameters: [ParameterInUse] = []
   /// The sides and the duration of the network partition, if a figure was measured in one.
   var partition = ""
+  /// The run that shows the harm step by step.
+  var replay: (id: CounterexampleID, changes: [ParameterChange])?
 
   /// The row of the report's table of decisions that the comparison justifies.
   package var decision: String { topic.decision }
 
   /// The conclusion as plain text.
   package var verdict: String { ValueText.unmarked(conclusion) }
+
+  package func replayCommand(_ file: String) -> String? {
+    replay.map {
+      "dsdesign simulate \(Trial.input(file)) --replay \(Trial.quoted($0.id.text))"
+        + $0.changes.map { " --set \($0.text)" }.joined()
+    }
+  }
 
   /// The comparison as a table for a terminal.
   package var table: BenchmarkTable {
@@ -79,7 +94,9 @@ package struct Comparison: Sendable {
       columns: ([heading] + columns).map { .init($0, isNumber: false) },
       rows: rows.map { row in
         [row.title + (row.isInUse ? " (today)" : "") + (row.isChosen ? " *" : "")] + row.cells
-      }, notes: [verdict] + (assumed.isEmpty ? [] : ["Assumed: \(ValueText.joined(assumed))."]))
+      },
+      notes: [verdict]
+        + (assumed.isEmpty ? [] : ["Assumed: \(ValueText.joined(assumed))."]))
   }
 
   /// Adds a column with each row's CPU time, at the smallest recorded size that is at least the row's
@@ -121,93 +138,57 @@ extension Comparison.MeasuredValue {
     self.init(id: id, value: Double(count), unit: "count", text: BenchmarkNumber.grouped(count))
   }
 
+  /// A count for each fault.
+  init(id: String, _ mean: SampleMean, isUpperBound: Bool = false) {
+    self.init(
+      id: id, value: mean.value, unit: "count", text: "", margin: mean.margin,
+      isUpperBound: isUpperBound)
+    let hasInterval = !isUpperBound && mean.margin >= 0.05 * mean.value
+    text =
+      mean.value == 0
+      ? "0" : amount + (hasInterval ? " ± \(Self.rounded(mean.margin, digits: 1))" : "")
+    if hasInterval, mean.margin > mean.value {
+      text = "0 to \(Self.rounded(mean.value + mean.margin))"
+    }
+  }
+
+  init(id: String, share: SampleMean) {
+    self.init(
+      id: id, value: share.value, unit: "share", text: Self.rounded(100 * share.value) + "%",
+      margin: share.margin)
+  }
+
+  /// - Parameter otherwise: The text if there is no such time.
+  init(id: String, milliseconds time: SampleMean?, otherwise: String = "none") {
+    self.init(
+      id: id, value: time?.value ?? .infinity, unit: "ms",
+      text: time.map { MetricValue.time($0.value) } ?? otherwise, margin: time?.margin)
+  }
+
+  init(id: String, nanoseconds time: Int64?, otherwise: String = "none") {
+    self.init(
+      id: id, milliseconds: time.map { SampleMean(Double($0 / 1_000) / 1_000) },
+      otherwise: otherwise)
+    margin = nil
+  }
+
+  /// The value in a sentence, without its interval.
+  var amount: String {
+    unit == "count" ? (isUpperBound && value > 0 ? "up to " : "") + Self.rounded(value) : text
+  }
+
+  /// Rounds to significant digits.
+  static func rounded(_ value: Double, digits: Int = 2) -> String {
+    guard value >= 0.001 else { return value > 0 ? "under 0.001" : "0" }
+    var step = 1e-4
+    while min(value, 1e14) / step >= (digits == 1 ? 10 : 100) { step *= 10 }
+    return NumberText.fixed(
+      (min(value, 1e14) / step).rounded() * step, places: 4, keepsZeros: false, groupedFrom: 1000)
+  }
+
   init(metadataBytes bytes: Int) {
     self.init(
       id: Metric.metadata.id, value: Double(bytes), unit: "B",
       text: "\(BenchmarkNumber.grouped(bytes)) B")
   }
-}
-
-/// The decisions that are compared. The raw value is the ID of the decision topic.
-package enum ComparisonTopic: String, Sendable, CaseIterable {
-  case replication
-  case transaction = "transaction-pattern"
-  case conflicts = "conflict-handling"
-  case clock = "clocks-and-ordering"
-  case detection = "failure-detection"
-
-  var decision: String {
-    switch self {
-    case .replication, .detection: rawValue
-    case .transaction: "transactions"
-    case .conflicts: "conflicts"
-    case .clock: "clocks"
-    }
-  }
-
-  /// The categories of the findings that advise against the option in use.
-  var categories: [String] {
-    switch self {
-    case .replication:
-      ["ack-write-loss", "quorum-shared-domain", "too-few-replicas", "even-voters", "spof"]
-    case .transaction: ["two-phase-commit-misuse", "saga-no-compensation", "atomicity-missing"]
-    case .conflicts: ["lww-lost-update", "conflict-unresolved", "invariant-not-mergeable"]
-    case .clock: ["wall-clock-ordering", "clock-skew-bound", "ordering-not-guaranteed"]
-    case .detection: ["failover-too-aggressive"]
-    }
-  }
-
-  /// The IDs of the decision topics that a comparison is evidence for.
-  package var decisions: [String] { self == .replication ? [rawValue, "consensus"] : [rawValue] }
-}
-
-/// All simulation results for an analysis.
-package struct EvidenceReport: Sendable {
-  /// At most two comparisons, with the more important one first.
-  package var comparisons: [Comparison] = []
-  /// Runs that demonstrate findings.
-  package var counterexamples: [Counterexample] = []
-  /// The comparisons that were skipped to limit the work, as `topic/subject`.
-  package var leftOut: [String] = []
-  package var depth = EvidenceDepth.quick
-  package var seed: UInt64 = 1
-  /// The machine on which the CPU times were measured, if there are any.
-  package private(set) var machine: String?
-
-  package init() {}
-
-  /// The comparison that is evidence for a decision.
-  package func comparison(topic: String, subject: String) -> Comparison? {
-    comparisons.first { $0.topic.decisions.contains(topic) && $0.subject == subject }
-  }
-
-  package func counterexample(rule: String, subject: String) -> Counterexample? {
-    counterexamples.first { $0.rules.contains(.init(rule: rule, subject: subject)) }
-  }
-
-  /// Returns the report with the CPU times of the compared algorithms.
-  package func adding(_ timings: OperationReport?) -> EvidenceReport {
-    guard let timings else { return self }
-    var report = self
-    report.comparisons = comparisons.map { $0.adding(timings) }
-    if report.comparisons.map(\.columns) != comparisons.map(\.columns) {
-      report.machine = timings.machine.description
-    }
-    return report
-  }
-
-  /// The command that reproduces the comparisons.
-  package func command(_ file: String) -> String {
-    "dsdesign bench --system \(Trial.input(file))" + (depth == .full ? " --evidence full" : "")
-      + (seed == 1 ? "" : " --seed \(seed)")
-  }
-}
-
-/// How much simulation to run.
-package enum EvidenceDepth: String, Sendable, Hashable, CaseIterable {
-  case quick
-  /// The same comparisons with more seeds, and more counterexamples.
-  case full
-
-  var seeds: Int { self == .quick ? 2 : 25 }
 }

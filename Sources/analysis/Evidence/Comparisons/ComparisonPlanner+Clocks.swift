@@ -1,5 +1,6 @@
 import Analysis
 import Benchmarks
+import SystemGraph
 import SystemModel
 
 extension ComparisonPlanner {
@@ -24,75 +25,93 @@ extension ComparisonPlanner {
   func changedClock(of name: String, isData: Bool, in fixed: RunBuilder) -> PlannedComparison? {
     guard let chosen = clock(of: name, isData: isData, in: fixed.inputs) else { return nil }
     let today = clock(of: name, isData: isData, in: inputs)?.kind
-    guard today ?? .wall == .wall else { return nil }
-    return clocks(name, chosen.kind, nodes: chosen.nodes, inUse: today)
+    guard today ?? .wall == .wall, chosen.kind != .wall else { return nil }
+    return clocks(name, isData: isData, chosen.kind, nodes: chosen.nodes, inUse: today, .fix)
   }
 
-  /// Compares the clock that gives an operation its required order with the wall clock.
-  func keptClock(_ operation: OperationInputs) -> PlannedComparison? {
-    let name = operation.name
-    guard isMet(.ordering, by: name), keeps(.clock, of: name),
-      let today = clock(of: name, isData: false, in: inputs)
+  func keptClock(of name: String, isData: Bool) -> PlannedComparison? {
+    guard keeps(.clock, of: name), !misses([.ordering], name),
+      let today = clock(of: name, isData: isData, in: inputs)
     else { return nil }
+    let result = isData ? nil : met([.ordering], by: name)
     return clocks(
-      name, today.kind, nodes: today.nodes, inUse: recommendations.isProposal ? nil : today.kind)
+      name, isData: isData, today.kind == .wall ? .hybrid : today.kind, nodes: today.nodes,
+      inUse: recommendations.isProposal ? nil : today.kind,
+      today.kind == .wall ? .sufficient(for: result) : .kept(for: result))
   }
 
-  private func clocks(_ name: String, _ chosen: ClockKind, nodes: Int, inUse: ClockKind?)
-    -> PlannedComparison?
-  {
-    guard chosen != .wall else { return nil }
-    let (offset, nodes) = (analysis.numbers.clockMilliseconds, min(max(2, nodes), 5_000))
-    let trial = ClockTrial(
-      nodes: nodes, uncertainty: nanoseconds((offset ?? 0) / 2), gap: 1_000_000, seed: seed)
-    let usesIDs = inputs.operation(name)?.orderingSource == .timeOrderedID
-    return PlannedComparison(topic: .clock, subject: name) {
-      func row(_ kind: ClockKind, _ title: String, wait: Comparison.MeasuredValue?)
-        -> Comparison.Row
-      {
-        let result = trial.run(kind)
-        let counts = [
-          ("harm:reversed-dependent", result.reversedDependent),
+  /// The shortest round trip between two nodes that timestamp writes. A write cannot follow one that
+  /// it has read much sooner.
+  private func gap(of name: String, isData: Bool) -> Double {
+    let writers = (isData ? graph.item(name)?.writers.map(\.name) ?? [] : [name]).compactMap(
+      inputs.operation)
+    let all = writers.flatMap {
+      $0.servicePlaces.isEmpty
+        ? $0.stores.compactMap(inputs.store).flatMap(\.nodes) : $0.servicePlaces
+    }
+    let places = Array(all.uniqued().prefix(20))
+    let sharesPlaces =
+      places.count == 1
+      || writers.contains { !$0.servicePlaces.isEmpty && $0.instances > places.count }
+    let pairs = places.flatMap { from in
+      places.filter { $0 != from || sharesPlaces }.map {
+        inputs.way(from, $0).medianMilliseconds
+      }
+    }
+    return pairs.min() ?? 1
+  }
+
+  private func clocks(
+    _ name: String, isData: Bool, _ logical: ClockKind, nodes: Int, inUse: ClockKind?,
+    _ standing: Standing
+  ) -> PlannedComparison {
+    PlannedComparison(subject: name, standing: standing) {
+      let (skew, nodes) = (analysis.numbers.clockMilliseconds, min(max(2, nodes), 5_000))
+      let gap = gap(of: name, isData: isData)
+      // A minute stands for an unbounded skew.
+      let trial = ClockTrial(
+        nodes: nodes, uncertainty: nanoseconds(min(skew ?? 60_000, 3.6e6) / 2),
+        gap: nanoseconds(gap), seed: seed)
+      let usesIDs = !isData && inputs.operation(name)?.orderingSource == .timeOrderedID
+      let rows = [ClockKind.wall, logical].enumerated().map { index, kind in
+        let (result, title) = (
+          trial.run(kind), usesIDs && kind == .wall ? "time-ordered IDs" : kind.noun
+        )
+        // Wall clocks order dependent writes if each commit waits out the skew, as in TrueTime.
+        let wait = kind == .wall ? skew.map { _ in trial.run(.interval).wait } : result.wait
+        let others = [
           ("reversed_independent", result.reversedIndependent), ("concurrent", result.concurrent),
         ]
-        // The share of misordered pairs depends on the skew.
-        let shares = (offset == nil ? [] : counts).map { id, count in
-          let share = Double(count) / Double(ClockTrial.pairs)
-          return Comparison.MeasuredValue(
-            id: id, value: share, unit: "share", text: MetricValue.percent(share))
-        }
         return Comparison.Row(
           title: title.prefix(1).uppercased() + title.dropFirst(), algorithm: kind.rawValue,
-          isChosen: kind == chosen, isInUse: kind == inUse,
-          figures: [.init(metadataBytes: result.metadataBytes), wait],
+          isChosen: index == standing.chosen, isInUse: kind == inUse,
+          figures: [
+            .init(id: "harm:reversed-dependent", share: result.reversedShare),
+            .init(metadataBytes: result.metadataBytes),
+            .init(id: "commit_wait", nanoseconds: wait, otherwise: "unbounded"),
+          ],
           work: .init(benchmark: kind.rawValue, operations: ["receive", "merge"], size: nodes),
-          details: shares)
+          details: others.map {
+            .init(id: $0, share: SampleMean(Double($1) / Double(ClockTrial.pairs)))
+          })
       }
-      func wait(_ kind: ClockKind) -> Comparison.MeasuredValue {
-        let time = Double(trial.run(kind).wait / 1_000) / 1_000
-        let origin = analysis.numbers.isClockStated ? "" : " (assumed skew)"
-        return .init(
-          id: "commit_wait", value: time, unit: "ms",
-          text: time == 0 ? "none" : MetricValue.time(time) + origin)
-      }
-      // Wall clocks order dependent writes only if each commit waits out the skew, as in TrueTime.
-      let rows = [
-        row(
-          .wall, usesIDs ? "time-ordered IDs" : "wall clock",
-          wait: offset.map { _ in wait(.interval) }),
-        row(chosen, chosen.noun, wait: wait(chosen)),
-      ]
-      let bytes = trial.run(chosen).metadataBytes - trial.run(.wall).metadataBytes
-      let price =
-        bytes > 0 ? "For \(BenchmarkNumber.grouped(bytes)) B more" : "With no more metadata"
+      var tradeOff = TradeOff(option: "a \(logical.noun)")
+      tradeOff.weigh(rows.compactMap { $0.figures[0] }, "the share of reversed pairs")
+      tradeOff.weigh(rows.compactMap { $0.figures[1] }, "the metadata")
+      let bound =
+        skew.map {
+          "by up to \(analysis.numbers.isClockStated ? "" : "an assumed ")\(MetricValue.time($0))"
+        } ?? "without bound"
       return Comparison(
-        topic: .clock, subject: name, title: "What a \(chosen.noun) costs",
-        setup: "The timestamps of \(marked(name)), on \(nodes) nodes.", heading: "Clock",
-        columns: ["Metadata per write", "Wait needed for causal order"], rows: rows,
-        conclusion: "\(price), each write is ordered after those that it has read, "
-          + (offset == nil
-            ? "which no wait achieves while the clock skew is unbounded."
-            : "without waiting out the clock skew."))
+        topic: .clock, subject: name, title: "The clocks of \(marked(name)) differ \(bound)",
+        setup:
+          "In each pair of writes, the second reads the first and follows it by one round trip (\(MetricValue.time(gap))).",
+        heading: "Clock",
+        columns: ["Pairs reversed", "Metadata per write", "Wait needed for causal order"],
+        rows: rows,
+        conclusion: tradeOff.conclusion(standing)
+          + (skew.map { " Wall clocks suffice for writes more than \(MetricValue.time($0)) apart." }
+            ?? ""))
     }
   }
 }

@@ -2,9 +2,8 @@ import Benchmarks
 
 /// The figures that JSON has in addition to those of a comparison's table.
 extension ComparisonPlanner {
-  /// The faults that bear on a decision, and that the placement of one of its options allows.
-  static func faults(for topic: ComparisonTopic, on runs: [BuiltRun]) -> [FaultKind] {
-    guard topic != .transaction else { return [.outageAndRestart] }
+  /// The faults that the placement of one of a store's options allows.
+  static func faults(on runs: [BuiltRun]) -> [FaultKind] {
     let spansZones = runs.contains { Set($0.sites.map(\.zone)).count > 1 }
     let spansRegions = runs.contains { Set($0.sites.map(\.region)).count > 1 }
     return [.leaderLoss] + (spansZones ? [.zoneLoss] : [])
@@ -14,6 +13,7 @@ extension ComparisonPlanner {
   private static func metrics(under fault: FaultKind) -> [Metric] {
     switch fault {
     case .outageAndRestart: [.harm(.halfDone)]
+    case .leaderCrash: [.noticedByMajority]
     case .leaderPause: [.harm(.falseSuspicions)]
     case .partition: [.answered(from: Metric.everywhere), .harm(.lostWrites)]
     default: [.unavailable, .harm(.lostWrites)]
@@ -24,15 +24,17 @@ extension ComparisonPlanner {
   func details(of option: ProtocolOption, under faults: [FaultKind], beside row: Comparison.Row)
     -> [Comparison.MeasuredValue]
   {
-    guard measuresDetails else { return [] }
-    let percents = depth == .full ? [50, 99] : [50]
+    guard measuresDetails, !faults.isEmpty else { return [] }
+
     let latencies = option.built.clientRegions.flatMap { region in
-      percents.map { Metric.latency(from: region, percent: $0) }
+      [50, 99].map { Metric.latency(from: region, percent: $0) }
     }
     let steady = Trial(option.target, seed: seed, seeds: depth.seeds)
     let trials = faults.compactMap { trial(of: option, under: $0) }
     let results = TrialRunner(option.builder).run([steady] + trials, costs: [option.target])
-    let costs = (latencies + [.bytes]).filter { !row.allFigures.map(\.id).contains($0.id) }
+    let costs = (latencies + [.messages, .bytes]).filter {
+      !row.allFigures.map(\.id).contains($0.id)
+    }
     return costs.compactMap { Comparison.MeasuredValue($0, steady, results) }
       + trials.flatMap { trial in
         Self.metrics(under: trial.faults[0]).map { metric in

@@ -28,84 +28,86 @@ extension ComparisonPlanner {
     }
   }
 
-  private static func work(_ kind: MergeKind, _ trial: MergeTrial) -> Comparison.Work {
-    let isByElement = [.set, .map, .sequence].contains(kind)
-    return .init(
-      benchmark: kind.rawValue, operations: ["merge", "merge state", "merge delta"],
-      size: isByElement ? trial.updates : trial.replicas)
-  }
-
-  private static func harms(_ kind: MergeKind, _ trial: MergeTrial) -> [Comparison.MeasuredValue] {
-    let result = trial.run(kind)
-    return [.init(id: "harm:lost-updates", count: result.lost)]
-      + (kind == .boundedCounter ? [.init(id: "harm:beyond-bound", count: result.excess)] : [])
-  }
-
-  /// Compares the metadata of the recommended merge with that of last-writer-wins.
   func changedMerge(of name: String, in fixed: RunBuilder) -> PlannedComparison? {
-    guard mergingStore(of: name) != nil,
-      let item = fixed.inputs.data.first(where: { $0.name == name }),
-      let chosen = Self.mergeKind(of: item), chosen != .register,
+    guard let chosen = fixed.inputs.data.first(where: { $0.name == name }).flatMap(Self.mergeKind),
+      chosen != .register,
       let today = inputs.data.first(where: { $0.name == name }),
       Self.mergeKind(of: today) ?? .register == .register
     else { return nil }
-    let trial = MergeTrial(replicas: min(item.writingReplicas, 30))
-    return PlannedComparison(topic: .conflicts, subject: name) {
-      let bytes = [MergeKind.register, chosen].map(trial.metadataBytes)
-      let rows = zip([MergeKind.register, chosen], bytes).map { kind, bytes in
-        Comparison.Row(
-          title: kind.title, algorithm: kind.rawValue, isChosen: kind == chosen,
-          isInUse: kind == Self.mergeKind(of: today), figures: [.init(metadataBytes: bytes)],
-          work: Self.work(kind, trial), details: Self.harms(kind, trial))
-      }
-      let extra = BenchmarkNumber.grouped(max(0, bytes[1] - bytes[0]))
-      return Comparison(
-        topic: .conflicts, subject: name, title: "What merging concurrent writes costs",
-        setup: "One item of \(marked(name)), after \(MergeTrial.updatesPerReplica) updates at each "
-          + "of \(trial.replicas) replicas and a merge.", heading: "Conflict resolution",
-        columns: ["Metadata"], rows: rows,
-        conclusion: "For \(extra) B more per item, \(chosen.benefit), and no write waits longer.")
-    }
+    return merges(of: today, chosen, .fix)
   }
 
-  /// Compares local writes to a CRDT with sending them all to one region.
   func keptMerge(_ item: DataInputs) -> PlannedComparison? {
-    guard let kind = Self.mergeKind(of: item), kind != .register, keeps(.conflicts, of: item.name),
-      let store = mergingStore(of: item.name)
+    guard let kind = Self.mergeKind(of: item), keeps(.conflicts, of: item.name) else { return nil }
+    guard kind != .register else { return merges(of: item, .map, .sufficient(for: nil)) }
+    let result = graph.item(item.name)?.writers.lazy.compactMap {
+      met([.onPartition, .latency], by: $0.name)
+    }.first
+    return merges(of: item, kind, .kept(for: result))
+  }
+
+  /// Compares a merge with last-writer-wins, while the replicas are connected and after a partition.
+  private func merges(of item: DataInputs, _ merge: MergeKind, _ standing: Standing)
+    -> PlannedComparison?
+  {
+    guard let store = mergingStore(of: item.name), let node = graph.item(item.name),
+      let first = store.nodes.first
     else { return nil }
-    let writers = (graph.item(item.name)?.writers ?? []).map(\.name)
-    guard let writer = writers.first(where: { isMet(.latency, by: $0) }),
-      let today = option(builder, store.name, writer, isSpecified: true),
-      !CommitShape(today.built).leavesRegion
-    else { return nil }
-    let places = today.built.places
-    let home = places.filter { $0.region == places[0].region }
-    // The clients must have a replica of their own, or merging saves them nothing.
-    guard
-      let far = today.built.clientRegionsByDistance.last(where: { region in
-        region != places[0].region && places.contains { $0.region == region }
-          && inputs.operation(writer)?.entry(from: region)?.region ?? region == region
-      }), let rival = variant(of: today, on: home),
-      var planned = latencies(
-        .conflicts, item.name, of: writer, from: far, rival: rival.titled("One home region"),
-        chosen: today.titled("\(kind.title) in each region"),
-        LatencyWording(
-          title: "What merging concurrent writes saves",
-          setup: "One write to \(marked(item.name)), simulated", heading: "Writes go to",
-          cause: "Merging", unit: "write"))
-    else { return nil }
-    let (run, trial) = (planned.run, MergeTrial(replicas: min(item.writingReplicas, 30)))
-    planned.run = {
-      guard var comparison = run() else { return nil }
-      comparison.columns.append("Metadata after \(trial.updates) updates")
-      for (index, kind) in [MergeKind.register, kind].enumerated() {
-        comparison.rows[index].figures.append(.init(metadataBytes: trial.metadataBytes(kind)))
-        comparison.rows[index].work = Self.work(kind, trial)
+    return PlannedComparison(subject: item.name, standing: standing) {
+      let trial = MergeTrial(replicas: min(item.writingReplicas, 30))
+      let delay =
+        store.lag.milliseconds
+        + (store.nodes.map { inputs.way(first, $0).medianMilliseconds }.max() ?? 0) / 2
+      let total = node.writers.compactMap { $0.value.rate?.value.perSecond }.reduce(0, +)
+      let stated = node.hottestShare.flatMap { total > 0 ? total * $0.low : nil }
+      let rows = [MergeKind.register, merge].enumerated().map { index, kind in
+        let shares = (stated.map { [$0] } ?? [1 / 60, 1]).map {
+          Comparison.MeasuredValue(
+            id: "lost_share",
+            share: trial.lostShare(
+              kind, overlap: $0 * delay / 1_000, runs: depth.faults, seed: seed))
+        }
+        var connected = shares[shares.count - 1]
+        connected.isUpperBound = stated == nil
+        connected.text = shares.map(\.text).uniqued().joined(separator: " to ")
+        let result = trial.run(kind)
+        var apart = Comparison.MeasuredValue(id: "harm:lost-updates", count: result.lost)
+        apart.text += " of \(trial.updates)"
+        return Comparison.Row(
+          title: kind.title, algorithm: kind.rawValue, isChosen: index == standing.chosen,
+          isInUse: kind == Self.mergeKind(of: item) && !recommendations.isProposal,
+          figures: [connected, apart, .init(metadataBytes: result.metadataBytes)],
+          work: .init(
+            benchmark: kind.rawValue, operations: ["merge", "merge state", "merge delta"],
+            size: [.set, .map, .sequence].contains(kind) ? trial.updates : trial.replicas),
+          details: kind == .boundedCounter
+            ? [.init(id: "harm:beyond-bound", count: result.excess)] : [])
       }
-      comparison.rows[1].details += Self.harms(kind, trial)
-      return comparison
+      var tradeOff = TradeOff(
+        option: merge == .map ? "merging updates of different fields" : "merging")
+      let lost = rows.compactMap { $0.figures[0] }
+      if let stated {
+        // Without a hot key, every record has the same rate.
+        let daily = 86_400 * (node.value.hottestKey == nil ? total : stated)
+        tradeOff.weigh(
+          harm: lost.map { .init(id: "", SampleMean($0.value * daily)) }, "lost updates a day")
+      } else if lost[0].value > 0, lost[1].value == 0 {
+        tradeOff.benefits.append("save \(lost[0].text) of the updates without a fault")
+      }
+      tradeOff.weigh(
+        rows.compactMap { $0.figures[2] }, "the metadata")
+      let rate =
+        stated.map { "\(Comparison.MeasuredValue.rounded($0 * 3_600)) updates an hour" }
+        ?? "1 to 60 updates a minute"
+      return Comparison(
+        topic: .conflicts, subject: item.name,
+        title: "\(trial.replicas) replicas update the same \(marked(item.name))",
+        setup:
+          "Simulated at \(rate) and an assumed delay of \(MetricValue.time(delay)).",
+        heading: "Conflict resolution",
+        columns: ["Updates lost", "Lost in a partition", "Metadata"], rows: rows,
+        conclusion: tradeOff.conclusion(standing))
     }
-    return planned
   }
 }
 
@@ -123,12 +125,4 @@ extension MergeKind {
     }
   }
 
-  fileprivate var benefit: String {
-    switch self {
-    case .siblings: "the application receives every concurrent version"
-    case .map: "concurrent updates of different fields are kept"
-    case .boundedCounter: "the bound holds while each site has a share left"
-    default: "concurrent updates are kept"
-    }
-  }
 }

@@ -31,22 +31,82 @@ extension ComparisonPlanner {
     )?.titled(titles[kind ?? own] ?? "")
   }
 
+  /// The assumed time until a crashed process, or its replacement, runs again.
+  static let downtime = nanoseconds(5_000)
+
   private func coordination(
-    of name: String, rival: ProtocolOption?, chosen: ProtocolOption?, cause: String
+    of name: String, _ first: ProtocolOption?, _ second: ProtocolOption?, _ standing: Standing
   ) -> PlannedComparison? {
-    guard let rival, let chosen, rival.title != chosen.title, let operation = inputs.operation(name)
+    guard let first, let second, first.kind != second.kind, let operation = inputs.operation(name),
+      let region = [first, second].clientRegions.first
     else { return nil }
-    let isPartial = operation.hasDuration || !RunBuilder.externalParticipants(operation).isEmpty
-    let pattern =
-      chosen.built.run.kind == .twoPhaseCommit
-      ? "two-phase commit" : rival.built.run.kind == .stepAfterStep ? "durable progress" : "a saga"
-    return latencies(
-      .transaction, name, of: name, rival: rival, chosen: chosen,
-      LatencyWording(
-        title: "What \(pattern) costs",
-        setup: "The commits and messages of \(marked(name)), simulated"
-          + (isPartial ? " without the time of its work and external calls" : ""),
-        heading: "Coordination", cause: cause, unit: "request"))
+    let options = [first, second]
+    return PlannedComparison(
+      subject: name, standing: standing, estimatedEvents: events(of: options)
+    ) {
+      let trials = options.map { option in
+        // An operation is also at risk while it waits for an external service.
+        var builder = option.builder
+        builder.omitsExternalTime = false
+        var built = (try? builder.run(option.target)) ?? option.built
+        if !built.hasStatedKeys { built.run.load.keys = 1 }
+        return faultTrial(built)
+      }
+      let works = trials.map { $0.interruptedWork(downtime: Self.downtime) }
+      let locks = options.map { $0.kind == .twoPhaseCommit }
+      let states = zip(works, locks).map { work, locks in
+        var time = Comparison.MeasuredValue(
+          id: "stuck_for", nanoseconds: work.abandoned.value > 0 ? nil : work.duration)
+        time.text =
+          time.value.isInfinite
+          ? "partial until repaired" : "\(locks ? "locked" : "visibly partial") for \(time.text)"
+        return time
+      }
+      var columns = [
+        Column("Requests stuck", works.map { .init(id: "stuck_per_fault", $0.stuck) }),
+        Column("Their state", states),
+      ]
+      var tradeOff = TradeOff(
+        option: locks[1]
+          ? "two-phase commit" : first.kind == .stepAfterStep ? "durable progress" : "a saga")
+      tradeOff.weigh(
+        harm: works.map { .init(id: "", $0.abandoned) }, "abandoned requests per crash")
+      var remark = ""
+      if locks.contains(true) {
+        let isRange = !first.built.hasStatedKeys
+        let blocked = options.indices.map {
+          Comparison.MeasuredValue(
+            id: "blocked_per_fault",
+            locks[$0] ? trials[$0].blockedRequests(by: works[$0]) : SampleMean(0),
+            isUpperBound: isRange)
+        }
+        columns.append(Column("Others blocked", blocked))
+        tradeOff.weigh(harm: blocked, "blocked requests")
+        tradeOff.weigh(
+          harm: zip(works, locks).map { .init(id: "", $1 ? $0.abandoned : $0.stuck) },
+          "visibly partial requests")
+        if isRange {
+          remark =
+            " Only requests for the same row are blocked; state \(marked("hottest_key")) for a closer figure."
+        }
+      }
+      columns.append(latency(of: options, from: region, name, unit: "request", &tradeOff))
+      let isPartial = operation.hasDuration || !RunBuilder.externalParticipants(operation).isEmpty
+      return Comparison(
+        topic: .transaction, subject: name, title: "The coordinator of \(marked(name)) crashes",
+        setup:
+          "Simulated with one coordinator at \(first.rate(of: "requests")), down for an assumed 5 s."
+          + (isPartial ? " The median excludes the steps' work and external calls." : ""),
+        heading: "Coordination", columns: columns.map(\.title),
+        rows: rows(
+          options, standing, columns, timelines: zip(trials, works).map(Self.timeline),
+          faults: [.outageAndRestart]),
+        conclusion: tradeOff.conclusion(standing) + remark, parameters: options.parameters)
+    }
+  }
+
+  static func timeline(_ trial: FaultTrial, _ work: FaultTrial.InterruptedWork) -> RequestTimeline {
+    trial.outage(.leaderCrash, lasting: downtime, recovery: downtime, lost: work.abandoned).timeline
   }
 
   func changedTransaction(of name: String, in fixed: RunBuilder) -> PlannedComparison? {
@@ -54,14 +114,14 @@ extension ComparisonPlanner {
     let operation = inputs.operation(name)
     let isStated = operation?.progress != nil || operation?.coordination != nil
     return coordination(
-      of: name, rival: steps(builder, name, isSpecified: isStated), chosen: steps(fixed, name),
-      cause: "The fix")
+      of: name, steps(builder, name, isSpecified: isStated), steps(fixed, name), .fix)
   }
 
   /// Compares the protocol that gives an operation its required atomicity with the next best one.
   func keptTransaction(_ operation: OperationInputs) -> PlannedComparison? {
     let name = operation.name
-    guard isMet(.atomicity, by: name), keeps(.transaction, of: name),
+    let result = results([.atomicity], of: name).first
+    guard result?.conclusion.status != .notMet, keeps(.transaction, of: name),
       let today = steps(builder, name, isSpecified: true), today.built.run.kind != .stepAfterStep
     else { return nil }
     let decision = analysis.decisions.first {
@@ -72,10 +132,11 @@ extension ComparisonPlanner {
       && decision?.verdicts.contains {
         decision?.topic.options[$0.option].id == "two-phase-commit" && $0.excluded.isEmpty
       } == true
-    let isCommit = today.built.run.kind == .twoPhaseCommit
-    let rival: ProtocolKind = isCommit ? .saga : canPrepare ? .twoPhaseCommit : .stepAfterStep
-    return coordination(
-      of: name, rival: steps(builder, name, rival), chosen: today,
-      cause: isCommit ? "An atomic commit" : "The saga")
+
+    return today.kind == .twoPhaseCommit
+      ? coordination(of: name, today, steps(builder, name, .saga), .sufficient(for: result))
+      : coordination(
+        of: name, steps(builder, name, canPrepare ? .twoPhaseCommit : .stepAfterStep), today,
+        .kept(for: result))
   }
 }

@@ -36,11 +36,10 @@ package struct Recommendations: Sendable {
 
 /// A comparison that has not run yet.
 struct PlannedComparison {
-  var topic: ComparisonTopic
   var subject: String
+  var standing: Standing
   var estimatedEvents = 0
-  /// Returns `nil` if the results justify nothing.
-  var run: () -> Comparison?
+  var run: () -> Comparison
 }
 
 /// Chooses and runs the benchmarks for the decisions that matter most.
@@ -54,6 +53,8 @@ package struct ComparisonPlanner: Sendable {
   package var seed: UInt64
   /// Whether to run the simulations for `Comparison.Row.details` too.
   var measuresDetails = false
+  /// Whether to add the comparisons that a report leaves out.
+  var runsAll = false
 
   /// The most events that one comparison may need, whatever the budget. Short timers could otherwise
   /// take hours to simulate.
@@ -61,7 +62,7 @@ package struct ComparisonPlanner: Sendable {
 
   var analysis: Analysis { recommendations.analysis }
   var inputs: SimulationInputs { builder.inputs }
-  var graph: Graph { analysis.facts.graph }
+  var graph: Graph { builder.graph }
 
   package init(_ recommendations: Recommendations, depth: EvidenceDepth) {
     (self.recommendations, self.depth) = (recommendations, depth)
@@ -69,25 +70,26 @@ package struct ComparisonPlanner: Sendable {
     builder = RunBuilder(recommendations.analysis)
   }
 
-  /// Runs the most important comparisons, at most one for each decision.
+  /// Runs the most important comparisons, at most one for each decision. They are selected before
+  /// they run, so no result can remove one.
   ///
   /// - Parameter budget: The limit on the estimated number of simulated events.
   package func run(budget: Int = .max) -> EvidenceReport {
     var report = EvidenceReport()
     (report.depth, report.seed) = (depth, seed)
     var left = budget
-    var settled: Set<ComparisonTopic> = []
-    for (topic, plan) in candidates where report.comparisons.count < Self.limit {
-      guard !settled.contains(topic), let planned = plan() else { continue }
+    var settled: Set<[String]> = []
+    for (topic, plan) in candidates where runsAll || report.comparisons.count < Self.limit {
+      guard !settled.contains([topic.decisions[0]]), let planned = plan(),
+        runsAll || planned.standing.decides(isProposal: recommendations.isProposal),
+        settled.insert(runsAll ? [topic.rawValue, planned.subject] : [topic.decisions[0]]).inserted
+      else { continue }
       if planned.estimatedEvents > min(left, ceiling) {
         report.leftOut.append("\(topic.rawValue)/\(planned.subject)")
-        settled.insert(topic)
-        continue
+      } else {
+        left -= planned.estimatedEvents
+        report.comparisons.append(planned.run())
       }
-      left -= planned.estimatedEvents
-      guard let comparison = planned.run() else { continue }
-      report.comparisons.append(comparison)
-      settled.insert(topic)
     }
     return report
   }
@@ -110,6 +112,16 @@ package struct ComparisonPlanner: Sendable {
     var seen: Set<[String]> = []
     for step in recommendations.steps.prefix(3 * Self.subjectLimit) {
       if step.fixes.isEmpty { add(.replication, [step.finding], remoteStandby) }
+      let (rule, name) = (step.finding.rule, step.finding.subject.name)
+      // These fixes take several forms, or have no patch.
+      if rule.category == "byzantine-outside-model", step.finding.subject.kind == .store {
+        add(.consensus, [name]) { consensus(in: $0, isFix: true) }
+      }
+      let harm = analysis.knowledge.scenarios.first { $0.id == rule.counterexample }?
+        .counterexample?.harm
+      if rule.category == "lock-without-fencing", harm == SimulatedViolation.staleEffects.rawValue {
+        add(.fencing, [name]) { fencing(of: $0, isFix: true) }
+      }
       for edit in step.fixes.flatMap(\.edits) {
         guard let topic = Self.topic(of: edit, fixing: step.finding),
           seen.insert([topic.rawValue] + edit.keys.prefix(2)).inserted
@@ -118,10 +130,21 @@ package struct ComparisonPlanner: Sendable {
       }
     }
     let operations = inputs.operations.sorted { $0.ratePerSecond ?? 0 > $1.ratePerSecond ?? 0 }
-    add(.replication, builder.storesByImportance.filter(\.isMain), keptReplication)
+    let stores = builder.storesByImportance.filter(\.isMain)
+    add(.consensus, stores) { consensus(in: $0.name) }
+    add(.replication, stores, keptReplication)
+    add(.partition, operations.filter(\.writes)) { stance(of: $0.name) }
     add(.transaction, operations.filter { $0.participants.count > 1 }, keptTransaction)
     add(.conflicts, inputs.data.filter { $0.conflict != nil || $0.isEscrowed }, keptMerge)
-    add(.clock, operations.filter { $0.orderingSource != nil }, keptClock)
+    add(.publication, operations.filter { $0.publication != nil }) { publication(of: $0.name) }
+    add(.clock, operations.filter { $0.orderingSource != nil }) {
+      keptClock(of: $0.name, isData: false)
+    }
+    add(.clock, inputs.data.filter { $0.timestamps != nil }) {
+      keptClock(of: $0.name, isData: true)
+    }
+    add(.fencing, graph.coordination) { fencing(of: $0.name) }
+    add(.detection, graph.detections.map(\.name), keptDetector)
     return all
   }
 
@@ -137,14 +160,20 @@ package struct ComparisonPlanner: Sendable {
     case ("data", "conflict"), ("data", "escrow"): return .conflicts
     case ("data", "timestamps"), ("operations", "ordering_by"): return .clock
     case ("failure_detection", _): return .detection
+    case ("data", "home"): return .partition
+    case ("operations", "requirements") where finding.choice != nil: return .partition
+    case ("operations", "publishes"): return .publication
+    case ("coordination", "fencing"): return .fencing
     default: return nil
     }
   }
 
-  /// Compares an entry of the spec before and after all the patches that edit it.
+  /// Compares an entry of the spec before and after the patches that change one of its decisions.
   private func changed(_ topic: ComparisonTopic, at path: [String]) -> PlannedComparison? {
-    let fixes = recommendations.steps.flatMap(\.fixes).filter {
-      $0.edits.contains { $0.keys.starts(with: path) }
+    let fixes = recommendations.steps.flatMap(\.fixes).filter { fix in
+      fix.edits.contains {
+        $0.keys.starts(with: path) && Self.topic(of: $0, fixing: fix.finding) == topic
+      }
     }
     let editor = SpecEditor(analysis.facts.file).applying(fixes.edits)
     guard let (spec, file) = editor?.read(editing: analysis.description) else { return nil }
@@ -159,6 +188,13 @@ package struct ComparisonPlanner: Sendable {
     case .conflicts: changedMerge(of: path[1], in: fixed)
     case .clock: changedClock(of: path[1], isData: path[0] == "data", in: fixed)
     case .detection: changedDetector(path[1], in: fixed)
+    case .partition: changedStance(at: path, in: fixed)
+    case .publication:
+      [builder, fixed].map { $0.inputs.operation(path[1])?.publication?.pattern == .outbox } == [
+        false, true,
+      ] ? publication(of: path[1], isFix: true) : nil
+    case .fencing: fencing(of: path[1], isFix: true)
+    case .consensus: nil
     }
   }
 
@@ -178,12 +214,18 @@ package struct ComparisonPlanner: Sendable {
     return !isOpposed && !isEdited
   }
 
-  /// Whether an operation has a requirement, and the analysis reports no problem with it.
-  func isMet(_ kind: RequirementKind, by operation: String) -> Bool {
-    guard let node = analysis.facts.graph.operation(operation) else { return false }
-    return analysis.requirements[node].byKind.contains {
-      $0.kind == kind && $0.result.isUnchallenged
-    }
+  /// The result of the first of these requirements that an operation has and meets.
+  func met(_ kinds: [RequirementKind], by operation: String) -> RequirementResult? {
+    results(kinds, of: operation).first(where: \.conclusion.holds)
+  }
+
+  func misses(_ kinds: [RequirementKind], _ operation: String) -> Bool {
+    !results(kinds, of: operation).allSatisfy(\.isUnchallenged)
+  }
+
+  func results(_ kinds: [RequirementKind], of operation: String) -> [RequirementResult] {
+    let all = graph.operation(operation).map { analysis.requirements[$0].byKind } ?? []
+    return kinds.compactMap { kind in all.first { $0.kind == kind }?.result }
   }
 }
 

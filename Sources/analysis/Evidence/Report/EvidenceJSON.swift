@@ -35,6 +35,7 @@ package struct EvidenceJSON {
       "scenario": .string(comparison.scenario(in: knowledge)),
       "decision": .string(comparison.decision), "cut": .string(comparison.partition),
       "verdict": .string(comparison.verdict),
+      "replay": comparison.replayCommand(file).map { .string($0) } ?? .null,
       "parameters": .array(comparison.parameters.map(Self.parameter)), "rows": .array(rows),
     ]
   }
@@ -54,6 +55,8 @@ package struct EvidenceJSON {
     object["id"] = .string(figure.id)
     object["value"] = figure.finiteValue.map { .double($0) } ?? .null
     object["unit"] = .string(figure.unit)
+    if let margin = figure.margin { object["margin"] = .double(margin) }
+    if figure.isUpperBound { object["upper_bound"] = true }
     if let total = figure.total { object["of"] = JSONValue(total) }
     let direct: JSONValue = [
       "protocol": .string(row.algorithm), "set": .array([]), "faults": .array([]),

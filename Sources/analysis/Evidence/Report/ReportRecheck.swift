@@ -36,7 +36,7 @@ package struct ReportRecheck: Sendable {
       let isFull = figure["command"]?.text?.contains(" --evidence full") == true
       var planner = ComparisonPlanner(recommendations, depth: isFull ? .full : .quick)
       let seed = figure["run"]?["first_seed"]?.whole.flatMap { UInt64(exactly: $0) }
-      planner.measuresDetails = true
+      (planner.measuresDetails, planner.runsAll) = (true, true)
       planner.seed = seed ?? planner.seed
       let key = "\(isFull) \(planner.seed)"
       let evidence = reruns[key] ?? planner.run()
@@ -60,9 +60,9 @@ package struct ReportRecheck: Sendable {
             entry.command = trial.command(file)
           } else {
             let evidence = rerun(figure)
-            let now = evidence.comparison(topic: topic, subject: subject)?.rows.first {
-              $0.title == title
-            }
+            let now = evidence.comparisons.filter {
+              $0.topic.decisions.contains(topic) && $0.subject == subject
+            }.flatMap(\.rows).first { $0.title == title }
             let faults = items(figure["run"]?["faults"]).compactMap(\.text)
             entry.now =
               now?.allFigures.first {

@@ -24,11 +24,12 @@ struct Bench: ParsableCommand {
       A name selects every benchmark that starts with it: 'bench raft', 'bench vector-clock \
       or-set', 'bench primary-backup'. With no names and no --only, every algorithm runs, and each \
       protocol only at its smallest size. That takes about a minute on two cores. --full adds the \
-      other sizes.
+      other sizes. The run ends with one screen that compares the options of each decision.
 
-      With --system and no names, bench reproduces the benchmarks in that spec's report. Text \
+      With --system and no names, bench runs every comparison that applies to that spec, \
+      including those in its report. Text \
       adds the CPU time of their algorithms on this machine, and JSON the results under faults. \
-      If the report has no benchmark, bench runs every protocol on the spec's topology.
+      If none applies, bench runs every protocol on the spec's topology.
 
       --save writes the results to a file. --baseline compares against saved results and reports \
       changes that exceed the noise.
@@ -56,7 +57,7 @@ struct Bench: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Reproduce the benchmarks of this spec's report, or run the named protocols on its placement; '-' reads standard input.",
+      "Compare the options of this spec's decisions, or run the named protocols on its placement; '-' reads standard input.",
       valueName: "file"))
   var system: String?
 
@@ -109,6 +110,7 @@ struct Bench: ParsableCommand {
         output.operations = operations
       }
       if !chosen.protocols.isEmpty { output.protocols = simulate(chosen.protocols, plan, &printer) }
+      if selectsAll, spec == nil, format != .json { printer.show([try summary()]) }
     }
     if let save { try Files.write(output.json(withComparison: false), to: save) }
     if let comparisons = output.comparisons { printer.show(comparisons) }
@@ -158,15 +160,16 @@ struct Bench: ParsableCommand {
       repeatability: Repeatability(measured, on: machine, before: before, after: after))
   }
 
-  /// - Returns: `nil` if no decision of the spec's report depends on a benchmark.
+  /// - Returns: `nil` if no comparison applies to the spec.
   private func compare(_ source: EvidenceSource, _ settings: OperationHarness.Settings)
     throws(DiagnosticError) -> BenchComparisons?
   {
     let saved = try timings.read()
     let writesJSON = format == .json || save != nil
-    var report = source.comparisons(depth: evidence, withDetails: writesJSON || baseline != nil)
+    var report = source.comparisons(
+      depth: evidence, withDetails: writesJSON || baseline != nil, all: true)
     guard !report.comparisons.isEmpty else {
-      Terminal.printError("bench: this spec's report has no benchmark; running every protocol\n")
+      Terminal.printError("bench: no comparison applies to this spec; running every protocol\n")
       return nil
     }
     let names = report.comparisons.flatMap(\.rows).compactMap(\.work?.benchmark)
@@ -175,6 +178,13 @@ struct Bench: ParsableCommand {
     report = report.adding(saved ?? (algorithms.isEmpty ? nil : measure(algorithms, settings)))
     let file = source.analysis.facts.file.name
     return BenchComparisons(report: report, file: file, knowledge: source.analysis.knowledge)
+  }
+
+  private func summary() throws -> BenchmarkTable {
+    let line = progress("comparing the options of each decision")
+    defer { line.clear() }
+    return DecisionSummary.table(
+      try EvidenceSource.sample(seed: seed).comparisons(depth: evidence, all: true).comparisons)
   }
 
   private func plan(for design: Analysis?) throws(DiagnosticError) -> ProtocolBenchmarks.Plan {

@@ -7,7 +7,7 @@ import Reporting
 /// The output of `bench --system`: the comparisons behind a spec's design.
 struct BenchComparisons {
   static let heading =
-    "Benchmarks behind the report's decisions (virtual time on the spec's topology)"
+    "Benchmarks of the spec's decisions (virtual time on the spec's topology)"
 
   let report: EvidenceReport
   let file: String
@@ -16,7 +16,8 @@ struct BenchComparisons {
   var preamble: [String] {
     [
       "A * marks the recommended option. The figures are from reference algorithms, not products, "
-        + "with seed \(report.seed)." + (report.machine.map { " CPU times are from \($0)." } ?? "")
+        + "with seed \(report.seed). Counts are means per fault, and ± is their 95% interval."
+        + (report.machine.map { " CPU times are from \($0)." } ?? "")
     ]
   }
 

@@ -36,7 +36,10 @@ struct BenchPrinter {
       return begin(BenchComparisons.heading, parts)
     }
     begin(BenchComparisons.heading, comparisons.preamble)
-    show(comparisons.report.comparisons.map(\.table))
+    for comparison in comparisons.report.comparisons {
+      let replay = comparison.replayCommand(comparisons.file).map { "  $ \($0)\n" }
+      print(comparison.table.text(width: width) + (replay ?? ""))
+    }
     compare(changes)
   }
 

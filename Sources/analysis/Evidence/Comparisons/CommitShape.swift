@@ -1,0 +1,55 @@
+import Benchmarks
+
+/// The replicas that have a write when it is acknowledged.
+struct CommitShape: Equatable {
+  let kind: ProtocolKind
+  let nodes: Int
+  let acknowledgments: Int
+  /// Whether every acknowledged write is outside the first node's zone, and outside its region.
+  let leavesZone: Bool
+  let leavesRegion: Bool
+  let zones: Int
+  /// The nodes in the first node's zone.
+  let neighbors: Int
+
+  init(_ built: BuiltRun) {
+    let (sites, settings) = (built.sites, built.run.settings)
+    let count = sites.count
+    let needed =
+      switch built.run.kind {
+      case .asynchronous, .multiLeader: 1
+      case .synchronous, .semiSynchronous: 1 + settings.standbysAwaited
+      case .leaderlessQuorum: settings.writeQuorum ?? 1
+      case .pbft, .hotStuff, .tendermint: count - (count - 1) / 3
+      default: count / 2 + 1
+      }
+    (kind, nodes, acknowledgments) = (built.run.kind, count, min(needed, count))
+    (zones, neighbors) = (Set(sites.map(\.zone)).count, sites.count { $0.zone == sites[0].zone })
+    leavesZone = min(needed, count) > neighbors
+    leavesRegion = min(needed, count) > sites.count { $0.region == sites[0].region }
+  }
+
+  var hasPrimary: Bool { [.asynchronous, .semiSynchronous, .synchronous].contains(kind) }
+
+  /// Describes the commit, and says where its replicas are if that distinguishes it from `other`.
+  func title(beside other: CommitShape) -> String {
+    if nodes == 1 { return "A single node" }
+    if acknowledgments == 1 { return kind.isLeaderless ? "One replica" : "The leader alone" }
+    let members = kind.isByzantine ? "validators" : algorithm == nil ? "replicas" : "voters"
+    let title = "\(acknowledgments) of \(nodes) \(members)"
+    if leavesRegion != other.leavesRegion {
+      return title + (leavesRegion ? ", across regions" : ", within one region")
+    }
+    guard other.acknowledgments > 1 else { return title }
+    if leavesZone == other.leavesZone {
+      return nodes == other.nodes && neighbors != other.neighbors
+        ? "\(title), in \(zones) zones" : title
+    }
+    return title + (leavesZone ? ", across zones" : ", within one zone")
+  }
+
+  /// The name of the consensus algorithm, if the protocol is one.
+  var algorithm: String? {
+    [.raft: "Raft", .multiPaxos: "Multi-Paxos", .pbft: "PBFT", .tendermint: "Tendermint"][kind]
+  }
+}

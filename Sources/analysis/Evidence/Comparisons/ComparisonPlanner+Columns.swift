@@ -1,0 +1,108 @@
+import Analysis
+import Benchmarks
+import Simulation
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// One figure for each option of a comparison.
+struct Column {
+  var title: String
+  var figures: [Comparison.MeasuredValue]
+
+  init(_ title: String, _ figures: [Comparison.MeasuredValue]) {
+    (self.title, self.figures) = (title, figures)
+  }
+}
+
+/// What the comparisons of protocols share.
+extension ComparisonPlanner {
+  func faultTrial(_ built: BuiltRun) -> FaultTrial {
+    var run = built.run
+    run.seed = seed
+    return FaultTrial(run, rate: built.rate, faults: depth.faults)
+  }
+
+  /// Roughly the events of each option's runs, with and without faults.
+  func events(of options: [ProtocolOption]) -> Int {
+    options.map {
+      $0.built.run.estimatedEvents + $0.built.injecting([.leaderCrash], seed: 1).estimatedEvents
+    }.reduce(0, +) * depth.seeds
+  }
+
+  /// - Parameter faults: The faults under which JSON has further figures.
+  func rows(
+    _ options: [ProtocolOption], _ standing: Standing, _ columns: [Column],
+    timelines: [RequestTimeline] = [], faults: [FaultKind]
+  ) -> [Comparison.Row] {
+    options.enumerated().map { index, option in
+      var row = Comparison.Row(
+        title: option.title, algorithm: option.kind.rawValue, isChosen: index == standing.chosen,
+        isInUse: option.isSpecified && !recommendations.isProposal,
+        figures: columns.map { $0.figures[index] }, work: option.work,
+        timeline: timelines.dropFirst(index).first)
+      row.details = details(of: option, under: faults, beside: row)
+      if index > 0, options[0].isSpecified {
+        row.added = option.built.sites.dropFirst(options[0].built.sites.count).map(\.zone)
+      }
+      return row
+    }
+  }
+
+  /// Each metric's figures without faults, under the same load and seeds for every option.
+  func steady(_ metrics: [Metric], of options: [ProtocolOption]) -> [[Comparison.MeasuredValue]] {
+    let runs = options.map { option in
+      let trial = Trial(option.target, seed: seed, seeds: depth.seeds)
+      return (
+        trial: trial,
+        results: TrialRunner(option.builder).run(
+          metrics == [.messages] ? [] : [trial],
+          costs: metrics.contains(.messages) ? [option.target] : [])
+      )
+    }
+    return metrics.map { metric in
+      runs.map {
+        Comparison.MeasuredValue(metric, $0.trial, $0.results)
+          ?? .init(id: metric.id, nanoseconds: nil, otherwise: "no response")
+      }
+    }
+  }
+
+  /// Measures and weighs the median latency. It never says that a target is met, because an
+  /// operation does more than the benchmark runs.
+  func latency(
+    of options: [ProtocolOption], from region: String, _ operation: String, unit: String,
+    _ tradeOff: inout TradeOff
+  ) -> Column {
+    let figures = steady([50, 99].map { .latency(from: region, percent: $0) }, of: options)
+    let remark = latencyTarget(of: operation).map { target in
+      let (own, limit) = (figures[target.column][1], BuiltRun.text(target.milliseconds))
+      return own.value <= target.milliseconds
+        ? " (latency target: \(limit))"
+        : " (\(target.column == 1 ? "p99 \(own.text), " : "")above the target of \(limit))"
+    }
+    let origin = options[0].built.clientRegions.count > 1 ? " from \(marked(region))" : ""
+    tradeOff.weigh(figures[0], "the median \(unit)\(origin)", remark: remark ?? "")
+    return Column("Median \(unit)", figures[0])
+  }
+
+  /// The latency target to judge by. Its column is 0 for the median and 1 for the p99.
+  func latencyTarget(of operation: String) -> (milliseconds: Double, column: Int)? {
+    let entries = graph.operation(operation)?.plan.requirements.latency?.value.entries ?? []
+    let targets = entries.filter { $0.percent.fraction >= 0.5 }.map {
+      (milliseconds: $0.duration.value.inMilliseconds, column: $0.percent.fraction >= 0.99 ? 1 : 0)
+    }
+    return targets.filter { $0.milliseconds > 0 }.min { $0.milliseconds < $1.milliseconds }
+  }
+}
+
+extension [ProtocolOption] {
+  var parameters: [ParameterInUse] {
+    flatMap(\.built.parameters).filter { $0.field != "--set" }.uniqued(on: \.name)
+  }
+
+  /// The client regions that all options have, with the one nearest to the first node first.
+  var clientRegions: [String] {
+    self[1].built.clientRegionsByDistance.filter(self[0].built.clientRegions.contains)
+  }
+}

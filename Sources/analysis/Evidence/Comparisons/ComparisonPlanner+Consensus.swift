@@ -1,0 +1,62 @@
+import Analysis
+import Benchmarks
+import Simulation
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+extension ComparisonPlanner {
+  /// Compares Raft, Multi-Paxos and the Byzantine protocols on the sites of a store that uses one of them.
+  func consensus(in name: String, isFix: Bool = false) -> PlannedComparison? {
+    guard isFix || keeps(.consensus, of: name), let writer = writers(of: name).first,
+      let today = option(builder, name, writer.name, isSpecified: true),
+      CommitShape(today.built).algorithm != nil, today.built.places.count > 2,
+      !isFix || !today.kind.isByzantine
+    else { return nil }
+    let first: [ProtocolKind] = today.kind.isByzantine ? [.raft, today.kind] : [today.kind, .pbft]
+    let kinds = Array((first + [.pbft, .raft, .multiPaxos]).uniqued())
+    let options = kinds.compactMap { kind -> ProtocolOption? in
+      let places = builder.extended(today.built.places, to: kind.minNodes)
+      guard
+        let option = kind == today.kind && places == today.built.places
+          ? today : variant(of: today, on: places, kind)
+      else { return nil }
+      let shape = CommitShape(option.built)
+      return option.titled(
+        "\(shape.algorithm ?? ""), \(shape.acknowledgments) of \(shape.nodes)"
+          + (kind.isByzantine ? "" : " (no node may lie)"))
+    }
+    guard options.count == kinds.count, let region = options.clientRegions.first else { return nil }
+    let standing: Standing =
+      isFix
+      ? .fix
+      : today.kind.isByzantine
+        ? .kept(for: met([.byzantine], by: writer.name)) : .sufficient(for: nil)
+    return PlannedComparison(
+      subject: name, standing: standing, estimatedEvents: events(of: options)
+    ) {
+      var tradeOff = TradeOff(option: "Byzantine fault tolerance")
+      if options.prefix(2).map({ EquivocationTrial($0.built.run).diverges }) == [true, false] {
+        tradeOff.benefits.append("keep the replicas in agreement if the leader lies")
+      }
+      let crashes = options.map { faultTrial($0.built).failovers(recovery: $0.built.recovery) }
+      let columns = [
+        Column("Failover", crashes.map { .init(id: "failover", milliseconds: $0.gap) }),
+        latency(of: options, from: region, writer.name, unit: "write", &tradeOff),
+        Column("Messages", steady([.messages], of: options)[0]),
+      ]
+      tradeOff.weigh(columns[2].figures, "the messages")
+      let faults = Self.faults(on: options.map(\.built))
+      return Comparison(
+        topic: .consensus, subject: name, title: "The leader of \(marked(name)) crashes or lies",
+        setup: "Simulated without the CPU time of signatures.", heading: "Protocol and quorum",
+        columns: columns.map(\.title),
+        rows: rows(options, standing, columns, timelines: crashes.map(\.timeline), faults: faults),
+        conclusion: tradeOff.conclusion(standing), parameters: options.parameters,
+        partition: measuresDetails && faults.contains(.partition)
+          ? options[1].built.partitionText : "",
+        replay: (CounterexampleID(scenario: EquivocationScenario.id, subject: name, seed: seed), [])
+      )
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import Analysis
+import Benchmarks
+import Simulation
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+extension ComparisonPlanner {
+  /// Compares a dual write with an outbox, for an operation that uses or needs one of them.
+  func publication(of name: String, isFix: Bool = false) -> PlannedComparison? {
+    guard let operation = inputs.operation(name), operation.writes,
+      isFix || keeps(.publication, of: name),
+      graph.description.blueprints.owner(of: name, in: "operations") == nil
+    else { return nil }
+    let pattern = operation.publication?.pattern
+    let target = { RunTarget(.event(operation: name), $0) }
+    guard isFix || pattern == .outbox || pattern == .dualWrite,
+      let direct = ProtocolOption(builder, target(.dualWrite), isSpecified: pattern == .dualWrite),
+      let outbox = ProtocolOption(builder, target(.outbox), isSpecified: pattern == .outbox)
+    else { return nil }
+    let options = [direct.titled("Dual write"), outbox.titled("Outbox")]
+    let standing: Standing =
+      isFix
+      ? .fix
+      : pattern == .outbox
+        ? .kept(for: met([.atomicity, .exactlyOnce, .dataLoss], by: name))
+        : .sufficient(for: met([.atomicity], by: name))
+    return PlannedComparison(
+      subject: name, standing: standing, estimatedEvents: events(of: options)
+    ) {
+      let trials = options.map { faultTrial($0.built) }
+      let crashes = trials.map { $0.interruptedWork(downtime: Self.downtime) }
+      let outages = trials.map {
+        $0.interruptedWork(downtime: Self.downtime, isolation: nanoseconds(1_000))
+      }
+      let columns = [
+        Column("Events lost", crashes.map { .init(id: "lost_per_fault", $0.abandoned) }),
+        Column(
+          "Lost after a 1 s broker outage",
+          outages.map { .init(id: "lost_after_outage", $0.abandoned) }),
+        Column("Duplicates", crashes.map { .init(id: "duplicates_per_fault", $0.duplicates) }),
+        // By Little's law, the mean delay is the number of unpublished events divided by the rate.
+        Column(
+          "Publication delay",
+          crashes.map {
+            .init(
+              id: "publication_delay", milliseconds: $0.stuck.scaled(by: 1_000 / direct.built.rate))
+          }),
+      ]
+      var tradeOff = TradeOff(option: "an outbox")
+      tradeOff.weigh(harm: columns[0].figures, "lost events per crash")
+      tradeOff.weigh(harm: columns[2].figures, "duplicates")
+      tradeOff.weigh(columns[3].figures, "the delay")
+      let polling = MetricValue.time(Double(outbox.built.run.settings.pollingInterval) / 1e6)
+      return Comparison(
+        topic: .publication, subject: name, title: "The service of \(marked(name)) crashes",
+        setup:
+          "Simulated as one instance at \(direct.rate(of: "events")), with a relay assumed to poll every \(polling).",
+        heading: "Publishing", columns: columns.map(\.title),
+        rows: rows(
+          options, standing, columns, timelines: zip(trials, crashes).map(Self.timeline), faults: []
+        ), conclusion: tradeOff.conclusion(standing), parameters: options.parameters)
+    }
+  }
+}

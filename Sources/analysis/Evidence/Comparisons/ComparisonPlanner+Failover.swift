@@ -1,0 +1,154 @@
+import Analysis
+import Benchmarks
+import Simulation
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+extension ComparisonPlanner {
+  /// Compares two ways to commit, under the loss of the failure domain in which they differ.
+  func failover(
+    of store: String, _ writer: String, _ options: [ProtocolOption], _ standing: Standing,
+    assuming: String
+  ) -> PlannedComparison? {
+    guard let region = options.clientRegions.first, let lag = inputs.store(store)?.lag else {
+      return nil
+    }
+    let shapes = options.map { CommitShape($0.built) }
+    let domain = LostDomain(shapes[0], shapes[1], at: options[0].built.sites[0])
+    // The fault decides nothing if the first option commits outside the domain, and keeps its quorum.
+    let inside = options[0].built.run.deployment.nodes(in: domain.target).count
+    guard
+      inside >= shapes[0].acknowledgments || shapes[0].nodes - inside < shapes[0].acknowledgments
+    else { return nil }
+    return PlannedComparison(
+      subject: store, standing: standing, estimatedEvents: events(of: options)
+    ) {
+      let results = options.map {
+        lose(domain, of: $0.built, lag: lag.milliseconds, clients: region)
+      }
+      let (lost, gaps) = (results.map(\.lost), results.map(\.gap))
+      var tradeOff = TradeOff(option: domain.remedy)
+      var columns: [Column] = []
+      if lost.contains(where: { $0.value > 0 && $0.text != Self.unknown })
+        || gaps[0].value.isFinite == gaps[1].value.isFinite
+      {
+        columns.append(Column("Acknowledged writes lost", lost))
+      }
+      if lost.allSatisfy(\.value.isFinite) { tradeOff.weigh(harm: lost, "lost writes") }
+      if lost[0].text == Self.everything, lost[1].value == 0 {
+        tradeOff.benefits.append("keep every write")
+      }
+      if gaps.contains(where: \.value.isInfinite) {
+        columns.append(Column("Writes resume after", gaps))
+        if gaps[1].value.isFinite {
+          tradeOff.benefits.append("limit the outage to \(gaps[1].text)")
+        }
+        if gaps[0].value.isFinite {
+          tradeOff.costs.append("block writes until the lost node is replaced")
+        }
+      }
+      let median = latency(of: options, from: region, writer, unit: "write", &tradeOff)
+      columns.append(median)
+
+      // The clients of a lost region would move too.
+      let later = results[1].later
+      if !domain.isRegion, later.value.isFinite, later.value > 2 * median.figures[1].value + 5 {
+        columns.append(Column("Median after failover", results.map(\.later)))
+        tradeOff.costs.append("need \(later.text) after the failover")
+      }
+      var remarks = ""
+      let depends = lost[0].value.isFinite && lost[0].value > 0
+      if depends {
+        let more = Comparison.MeasuredValue.rounded(10 * lost[0].value)
+        remarks =
+          " The loss grows with the lag: about \(more) at \(BuiltRun.text(10 * lag.milliseconds))."
+      }
+      let faults = Self.faults(on: options.map(\.built))
+      return Comparison(
+        topic: .replication, subject: store, title: "\(marked(store)) loses \(domain.name)",
+        setup: "Simulated at \(options[0].rate(of: "writes"))"
+          + (depends ? " and an assumed lag of \(BuiltRun.text(lag.milliseconds))" : "")
+          + "\(assuming).",
+        heading: "Commit waits for", columns: columns.map(\.title),
+        rows: rows(options, standing, columns, timelines: results.map(\.timeline), faults: faults),
+        conclusion: tradeOff.conclusion(standing) + remarks, parameters: options.parameters,
+        partition: measuresDetails && faults.contains(.partition)
+          ? options[1].built.partitionText : "")
+    }
+  }
+
+  private static let (unknown, everything) = ("no quorum", "all since the last backup")
+
+  private func lose(_ domain: LostDomain, of built: BuiltRun, lag: Double, clients region: String)
+    -> (
+      lost: Comparison.MeasuredValue, gap: Comparison.MeasuredValue,
+      later: Comparison.MeasuredValue, timeline: RequestTimeline
+    )
+  {
+    var built = built
+    if domain.isRegion {
+      built.run.settings = built.settingsAcrossRegions
+      // A regional failover cannot wait for the standbys of the lost region.
+      built.run.settings.promotesAnyReachable = true
+    }
+    let (trial, shape) = (faultTrial(built), CommitShape(built))
+    let survivors = shape.nodes - built.run.deployment.nodes(in: domain.target).count
+    // Without a quorum, nothing decides which of the survivors' entries count.
+    let isCountable = survivors >= (shape.hasPrimary ? 1 : shape.acknowledgments)
+    let mean =
+      isCountable
+      ? trial.lostWrites(with: domain.target, lag: nanoseconds(lag), recovery: built.recovery)
+      : SampleMean(0)
+    var lost = Comparison.MeasuredValue(id: "lost_per_fault", mean)
+    if !isCountable {
+      (lost.value, lost.text) = (.infinity, survivors == 0 ? Self.everything : Self.unknown)
+    }
+    let outage = trial.outage(.nodeLoss([domain.target]), recovery: built.recovery, lost: mean)
+    // The requests are too sparse to time a long outage more closely.
+    let second = nanoseconds(1_000)
+    var later = LatencyHistogram()
+    for site in outage.sites where Place(site.name).region == region {
+      later.merge(site.during.latency)
+    }
+    return (
+      lost,
+      .init(
+        id: "outage", nanoseconds: outage.gap.map { $0 < 10 * second ? $0 : $0 / second * second },
+        otherwise: "a repair"),
+      .init(id: "p50_after_failover", nanoseconds: later.quantile(0.5), otherwise: "no response"),
+      outage.timeline
+    )
+  }
+}
+
+/// The failure that sets two ways to commit apart.
+private struct LostDomain {
+  let target: Fault.Target
+  let name: String
+  /// What the second way does differently.
+  let remedy: String
+
+  var isRegion: Bool { if case .region = target { true } else { false } }
+
+  init(_ before: CommitShape, _ after: CommitShape, at site: Simulation.Topology.SimulatedSite) {
+    if after.leavesRegion, !before.leavesRegion || !after.kind.isByzantine {
+      (target, name, remedy) = (
+        .region(site.region), "the region \(marked(site.region))",
+        before.leavesRegion ? "the new quorum" : "a commit in a second region"
+      )
+    } else if before.acknowledgments > 1, after.neighbors < before.neighbors {
+      (target, name, remedy) = (
+        .zone(site.zone), "the zone \(marked(site.zone))", "the new placement"
+      )
+    } else {
+      target = .node(0)
+      name =
+        after.kind.isByzantine
+        ? "a validator" : after.kind.isLeaderless ? "a replica" : "its leader"
+      remedy =
+        before.acknowledgments > 1
+        ? "the new quorum" : after.hasPrimary ? "synchronous replication" : "a quorum commit"
+    }
+  }
+}

@@ -1,0 +1,97 @@
+import Analysis
+import Benchmarks
+import Simulation
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+extension ComparisonPlanner {
+  /// A fix that gives an item one home region, or lets an operation reject requests in a partition.
+  func changedStance(at path: [String], in fixed: RunBuilder) -> PlannedComparison? {
+    guard path[0] == "operations" else {
+      return graph.item(path[1])?.writers.lazy.compactMap { stance(of: $0.name, isFix: true) }.first
+    }
+    let stances = [builder, fixed].map {
+      $0.inputs.operation(path[1])?.requirements.onPartition?.value
+    }
+    return stances[0] != .refuse && stances[1] == .refuse ? stance(of: path[1], isFix: true) : nil
+  }
+
+  /// Compares writing on both sides of a partition with writing on one. Only a store in which several
+  /// regions can accept writes offers both.
+  func stance(of name: String, isFix: Bool = false) -> PlannedComparison? {
+    guard let operation = inputs.operation(name),
+      isFix
+        || keeps(.partition, of: name) && !misses([.onPartition, .consistency], name)
+          && operation.written.allSatisfy({ keeps(.conflicts, of: $0) }),
+      let store = operation.writtenStores.compactMap(inputs.store).first(where: {
+        RunBuilder.protocolKind(of: $0).isLeaderless
+      }), operation.unmodeledWait(in: operation.own(store)) == nil, !store.isOnlyAppended,
+      let today = option(builder, store.name, name, isSpecified: true),
+      Set(today.built.sites.map(\.region)).count > 1, today.built.clientRegions.count > 1
+    else { return nil }
+    let (shape, hasLeaders) = (CommitShape(today.built), today.kind == .multiLeader)
+    let isAvailable = 2 * shape.acknowledgments <= shape.nodes
+    let other =
+      hasLeaders
+      ? variant(of: today, .asynchronous)
+      : variant(of: today, nil, .init(.writeQuorum, isAvailable ? shape.nodes / 2 + 1 : 1))
+    guard let other, isAvailable || !isFix else { return nil }
+    let ap = (isAvailable ? today : other).titled("AP: the nearest region")
+    let cp = (isAvailable ? other : today).titled(
+      hasLeaders ? "CP: one home region" : "CP: a majority")
+    let standing: Standing =
+      isFix
+      ? .fix
+      : isAvailable
+        ? .kept(for: met([.onPartition, .latency], by: name))
+        : .sufficient(for: met([.onPartition], by: name))
+    let options = (isFix ? [ap, cp] : [cp, ap]).map { option in
+      var option = option
+      (option.built.statedRate, option.built.run.settings.failover) = (
+        operation.ratePerSecond, .none
+      )
+      if !option.built.hasStatedKeys, !option.built.run.settings.keepsSiblings {
+        option.built.run.load.keys = 1
+      }
+      return option
+    }
+    return PlannedComparison(
+      subject: name, standing: standing, estimatedEvents: events(of: options)
+    ) {
+      partition(of: name, options, standing, TradeOff(option: isFix ? "CP" : "AP"))
+    }
+  }
+
+  private func partition(
+    of name: String, _ options: [ProtocolOption], _ standing: Standing, _ tradeOff: TradeOff
+  ) -> Comparison {
+    let (built, minute) = (options[0].built, nanoseconds(60_000))
+    let results = options.map { faultTrial($0.built).partition(built.sides, lasting: minute) }
+    var tradeOff = tradeOff
+    var columns = [
+      Column("Writes refused", results.map { .init(id: "refused_per_fault", $0.refused) }),
+      Column(
+        "Writes overwritten",
+        results.map {
+          .init(id: "overwritten_per_fault", $0.overwritten, isUpperBound: !built.hasStatedKeys)
+        }),
+    ]
+    tradeOff.weigh(harm: columns[1].figures, "overwritten writes")
+    tradeOff.weigh(harm: columns[0].figures, "refused writes")
+    columns.append(
+      latency(of: options, from: options.clientRegions.last ?? "", name, unit: "write", &tradeOff))
+    let isRange = !built.hasStatedKeys && results.contains { $0.overwritten.value > 0 }
+    let remark =
+      " A write is overwritten only if both sides change its record; state \(marked("items")) or \(marked("hottest_key")) for a closer figure."
+    return Comparison(
+      topic: .partition, subject: name,
+      title: "A partition isolates \(marked(built.sites[0].region)) for a minute",
+      setup:
+        "\(marked(name)), simulated at \(options[0].rate(of: "writes")), split evenly among its regions. Stale reads are not counted.",
+      heading: "A write needs", columns: columns.map(\.title),
+      rows: rows(options, standing, columns, timelines: results.map(\.timeline), faults: []),
+      conclusion: tradeOff.conclusion(standing) + (isRange ? remark : ""),
+      parameters: options.parameters, partition: "\(built.partitionSidesText) for 60 s")
+  }
+}

@@ -1,0 +1,164 @@
+import Analysis
+import Benchmarks
+import Simulation
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// The comparisons whose harm is a process pause that is taken for a crash.
+extension ComparisonPlanner {
+  /// Compares a lease without fencing and with it.
+  func fencing(of name: String, isFix: Bool = false) -> PlannedComparison? {
+    guard let lock = inputs.coordination(name), lock.term.assumption == nil,
+      isFix ? !lock.isFenced : keeps(.fencing, of: name),
+      let plain = ProtocolOption(
+        builder, RunTarget(.coordination(name), .lease), isSpecified: !lock.isFenced),
+      let fenced = ProtocolOption(
+        builder, RunTarget(.coordination(name), .fencedLease), isSpecified: lock.isFenced)
+    else { return nil }
+    let options = [
+      plain.titled("Without fencing"), fenced.titled("The resource rejects a stale holder"),
+    ]
+    let standing: Standing = isFix ? .fix : lock.isFenced ? .kept(for: nil) : .sufficient(for: nil)
+    let renewals = Int(min(1e9, lock.term.milliseconds / max(0.5, lock.renewal.milliseconds)))
+    return PlannedComparison(
+      subject: name, standing: standing, estimatedEvents: 40_000 + 500 * renewals
+    ) {
+      let results = options.map { pauseTrial($0.built).lease() }
+      let columns =
+        Self.columns(results, reaction: "Takeover after a crash") + [
+          Column("Messages per write", steady([.messages], of: options)[0])
+        ]
+      let pauses = columns[0].figures
+      var tradeOff = TradeOff(option: "fencing")
+      if pauses[0].value.isFinite, pauses[1].value.isInfinite {
+        tradeOff.benefits.append(
+          "prevent the stale write that a pause of \(pauses[0].text) can cause")
+      }
+      tradeOff.weigh(columns[1].figures, "the takeover time")
+      tradeOff.weigh(columns[2].figures, "the messages")
+      let longer =
+        inputs.pause.milliseconds > lock.term.milliseconds
+        ? [] : [ParameterChange(.pause, Int(min(9e8, 2 * lock.term.milliseconds + 1)))]
+      return Comparison(
+        topic: .fencing, subject: name,
+        title: "The holder of \(marked(name)) pauses during a write",
+        setup:
+          "A lease of \(BuiltRun.text(lock.term.milliseconds)), renewed every \(MetricValue.time(lock.renewal.milliseconds))\(lock.renewal.assumption == nil ? "" : " (assumed)").",
+        heading: "Lease", columns: columns.map(\.title),
+        rows: rows(options, standing, columns, faults: []),
+        conclusion: tradeOff.conclusion(standing) + statedPause, parameters: options.parameters,
+        replay: (CounterexampleID(scenario: "lease-pause", subject: name, seed: seed), longer))
+    }
+  }
+
+  /// Compares a detector's timers before and after their fix.
+  func changedDetector(_ name: String, in fixed: RunBuilder) -> PlannedComparison? {
+    guard let today = heartbeats(name, builder, isSpecified: true),
+      let chosen = heartbeats(name, fixed), today.title != chosen.title
+    else { return nil }
+    return detectors(name, [today, chosen], .fix)
+  }
+
+  func keptDetector(_ name: String) -> PlannedComparison? {
+    guard keeps(.detection, of: name), let today = heartbeats(name, builder, isSpecified: true)
+    else { return nil }
+    return detectors(name, [today], .sufficient(for: nil))
+  }
+
+  /// Another detector's timing depends on product internals that the spec does not state.
+  private func heartbeats(_ name: String, _ builder: RunBuilder, isSpecified: Bool = false)
+    -> ProtocolOption?
+  {
+    guard let detector = builder.inputs.detection(name),
+      [.heartbeat, .healthCheck].contains(detector.method), detector.interval.assumption == nil
+    else { return nil }
+    let limit =
+      detector.timeoutMilliseconds.map { "timeout \(BuiltRun.text($0))" }
+      ?? "\(detector.missed) missed"
+    return ProtocolOption(builder, RunTarget(.detection(name)), isSpecified: isSpecified)?.titled(
+      "Every \(BuiltRun.text(detector.interval.milliseconds)), \(limit)")
+  }
+
+  /// The φ accrual detector that needs as long as a heartbeat detector to notice a crash.
+  private func accrual(equalTo option: ProtocolOption, _ result: PauseTrial.Result)
+    -> ProtocolOption
+  {
+    var phi = option.titled("φ accrual, tuned equally")
+    (phi.isSpecified, phi.built.run.kind) = (false, .phiAccrual)
+    (phi.built.run.settings.phiFit, phi.built.run.settings.acceptablePause) = (.akka, 0)
+    phi.built.run.settings.acceptablePause = nanoseconds(
+      result.reaction.value - detection(phi).reaction.value)
+    return phi
+  }
+
+  private func detectors(_ name: String, _ given: [ProtocolOption], _ standing: Standing)
+    -> PlannedComparison?
+  {
+    // A store's failover manager comes with its own kind of detector.
+    let hasChoice =
+      inputs.detection(name)?.watched.flatMap(inputs.store) == nil
+      && inputs.detection(name)?.method == .heartbeat
+    guard hasChoice || given.count > 1 else { return nil }
+    let intervals = given.map { min($0.built.run.settings.missed, 1_000_000) + 15 }.reduce(0, +)
+    return PlannedComparison(subject: name, standing: standing, estimatedEvents: 2_000 * intervals)
+    {
+      var (options, results) = (given, given.map(detection))
+      if hasChoice {
+        options.append(accrual(equalTo: given[standing.chosen], results[standing.chosen]))
+        results += options.suffix(1).map(detection)
+      }
+      let columns = Self.columns(results, reaction: "Crash detected after")
+      var tradeOff = TradeOff(option: given.count > 1 ? "the fix" : "φ accrual")
+      tradeOff.weigh(columns[0].figures, "the tolerated pause", moreIsBetter: true)
+      let limit = recoveryMilliseconds(watchedBy: name).map {
+        " (\(marked("recovery_time")): \(BuiltRun.text($0)))"
+      }
+      tradeOff.weigh(columns[1].figures, "the detection time", remark: limit ?? "")
+      // No command reproduces a run of the tuned detector, so it has no details.
+      let all =
+        rows(given, standing, columns, faults: [.leaderPause, .leaderCrash])
+        + rows(options, standing, columns, faults: []).dropFirst(given.count)
+      return Comparison(
+        topic: .detection, subject: name,
+        title: "A node that \(marked(name)) watches pauses or crashes",
+        setup: "A pause is harmful if it is taken for a crash. No heartbeat is lost.",
+        heading: "Heartbeats", columns: columns.map(\.title), rows: all,
+        conclusion: tradeOff.conclusion(standing) + statedPause,
+        parameters: options[standing.chosen].built.parameters)
+    }
+  }
+
+  private func detection(_ option: ProtocolOption) -> PauseTrial.Result {
+    pauseTrial(option.built).detection(within: option.built.recovery)
+  }
+
+  private func pauseTrial(_ built: BuiltRun) -> PauseTrial {
+    var run = built.run
+    // Each member judges by itself, so more members would only add events.
+    (run.seed, run.deployment.nodes) = (seed, Array(run.deployment.nodes.prefix(4)))
+    return PauseTrial(run)
+  }
+
+  private static func columns(_ results: [PauseTrial.Result], reaction: String) -> [Column] {
+    [
+      Column(
+        "Shortest harmful pause",
+        results.map { .init(id: "harmful_pause", milliseconds: $0.harmfulPause) }),
+      Column(reaction, results.map { .init(id: "reaction", milliseconds: $0.reaction) }),
+    ]
+  }
+
+  private var statedPause: String {
+    inputs.pause.assumption == nil
+      ? " The spec reports pauses of up to \(BuiltRun.text(inputs.pause.milliseconds))." : ""
+  }
+
+  /// The shortest recovery time of the operations that need the watched component.
+  private func recoveryMilliseconds(watchedBy name: String) -> Double? {
+    guard let watched = inputs.detection(name)?.watched else { return nil }
+    return inputs.operations.filter {
+      $0.stores.contains(watched) || graph.operation($0.name)?.service?.name == watched
+    }.compactMap(\.recoveryMilliseconds).min()
+  }
+}

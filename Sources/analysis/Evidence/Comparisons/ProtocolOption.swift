@@ -1,0 +1,64 @@
+import Analysis
+import Benchmarks
+import SystemGraph
+import SystemModel
+
+/// One row of a comparison of protocols, before it runs.
+struct ProtocolOption {
+  let builder: RunBuilder
+  let target: RunTarget
+  var built: BuiltRun
+  var title = ""
+  /// Whether the option is the spec as it is written.
+  var isSpecified = false
+
+  /// Returns `nil` if the protocol cannot run on the spec.
+  init?(_ builder: RunBuilder, _ target: RunTarget, isSpecified: Bool = false) {
+    var target = target
+    // A p99 needs about a thousand requests.
+    if target.subject.fits(.raft) || target.subject.fits(.saga) {
+      target.changes.append(ParameterChange(.calls, 750))
+    }
+    var builder = builder
+    builder.allowsTooFewValidators = true
+    guard let built = try? builder.run(target) else { return nil }
+    (self.builder, self.target, self.built) = (builder, target, built)
+    self.isSpecified = isSpecified
+  }
+
+  func titled(_ title: String) -> ProtocolOption {
+    var option = self
+    option.title = title
+    return option
+  }
+
+  var kind: ProtocolKind { built.run.kind }
+
+  /// The load, such as `184 writes/s`.
+  func rate(of noun: String) -> String {
+    let number =
+      built.rate < 10
+      ? Comparison.MeasuredValue.rounded(built.rate) : BenchmarkNumber.fixed(built.rate, places: 0)
+    return (built.statedRate == nil ? "an assumed " : "") + "\(number) \(noun)/s"
+  }
+
+  var work: Comparison.Work? {
+    let nodes = built.run.deployment.nodes.count
+    func work(_ benchmark: String, _ operation: String, _ size: Int) -> Comparison.Work {
+      .init(benchmark: benchmark, operations: [operation], size: size)
+    }
+    let name = built.run.kind.rawValue
+    return switch built.run.kind {
+    case .raft, .multiPaxos: work(name, "leader", nodes)
+    case .pbft: work(name, "primary", nodes)
+    case .asynchronous: work("primary-backup", "asynchronous", nodes)
+    case .synchronous, .semiSynchronous: work("primary-backup", "synchronous", nodes)
+    case .leaderlessQuorum: work(name, "coordinator", nodes)
+    case .twoPhaseCommit: work(name, "coordinator", nodes - 1)
+    case .saga: work(name, "complete", built.run.settings.steps?.count ?? 1)
+    case .heartbeat: work("missed-heartbeats", "heartbeat", 1)
+    case .phiAccrual: work(name, "heartbeat", 1_000)
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,88 @@
+import Analysis
+import SystemModel
+import TextFormatting
+
+/// Which of two options the analysis recommends, and why. No figure changes this.
+enum Standing {
+  /// A finding calls for the second option.
+  case fix
+  /// The spec keeps the second option, for the requirement if one is given.
+  case kept(for: RequirementResult?)
+  /// The spec keeps the first, simpler option, and no finding about the requirement opposes it.
+  case sufficient(for: RequirementResult?)
+
+  var chosen: Int { if case .sufficient = self { 0 } else { 1 } }
+
+  /// Whether a finding or a stated requirement depends on the choice. A proposal must also justify
+  /// what it adds for an inferred one.
+  func decides(isProposal: Bool) -> Bool {
+    switch self {
+    case .fix: true
+    case .kept(let result): result.map { $0.isStated || isProposal } ?? false
+    case .sufficient(let result): result?.isStated == true
+    }
+  }
+}
+
+/// Derives a comparison's conclusion from the figures of its first two options.
+struct TradeOff {
+  /// The second option, as a noun in a sentence.
+  let option: String
+  /// Phrases that begin with a regular verb, such as `avoid 11 lost writes`.
+  var benefits: [String] = []
+  var costs: [String] = []
+
+  /// Weighs a harm, if the two intervals do not overlap.
+  mutating func weigh(harm figures: [Comparison.MeasuredValue], _ noun: String) {
+    let (before, after) = (figures[0], figures[1])
+    // A mean takes the plural.
+    let amounts = figures.map { $0.amount == "1" ? "1.0" : $0.amount }
+    if before.value > 0, after.value == 0 {
+      benefits.append("avoid \(amounts[0]) \(noun)")
+    } else if before.value == 0, after.value > 0 {
+      costs.append("cause \(amounts[1]) \(noun)")
+    } else {
+      weigh(figures, "the \(noun)")
+    }
+  }
+
+  /// Weighs a quantity that both options have, if it differs by more than the noise.
+  mutating func weigh(
+    _ figures: [Comparison.MeasuredValue], _ noun: String, moreIsBetter: Bool = false,
+    remark: String = ""
+  ) {
+    let (before, after) = (figures[0], figures[1])
+    let noise = max((before.margin ?? 0) + (after.margin ?? 0), 0.05 * before.value)
+    guard after.value.isFinite, abs(after.value - before.value) > noise,
+      before.amount != after.amount
+    else { return }
+    let rises = after.value > before.value
+    let phrase =
+      "\(rises ? "raise" : "lower") \(noun) from \(before.amount) to \(after.amount)\(remark)"
+    if rises == moreIsBetter { benefits.append(phrase) } else { costs.append(phrase) }
+  }
+
+  func conclusion(_ standing: Standing) -> String {
+    if case .sufficient(let result) = standing {
+      let condition = result?.conclusion.status == .metIf ? ", under its listed condition" : ""
+      let met = result?.conclusion.holds == true ? result : nil
+      let start =
+        met.map { "\(marked($0.kind.rawValue)) is met without \(option)\(condition)." }
+        ?? "No finding calls for \(option)."
+      let gain = benefits.isEmpty ? "gain nothing in these runs" : ValueText.joined(benefits)
+      return "\(start) That option would \(gain)"
+        + (costs.isEmpty ? "." : ", but \(ValueText.joined(costs)).")
+    }
+    let price = costs.isEmpty ? "The runs show no cost." : "It \(Self.present(costs))."
+    guard benefits.isEmpty else {
+      return
+        "\(option.prefix(1).uppercased() + option.dropFirst()) \(Self.present(benefits)). \(price)"
+    }
+    let caveat = if case .fix = standing { ", which does not refute the finding" } else { "" }
+    return "These runs show no benefit of \(option)\(caveat). \(price)"
+  }
+
+  private static func present(_ phrases: [String]) -> String {
+    ValueText.joined(phrases.map { $0.replacing(" ", with: "s ", maxReplacements: 1) })
+  }
+}
