@@ -1,8 +1,9 @@
+import Analysis
 import Evidence
 import Markup
 import Reporting
 
-/// Bar charts of a comparison's key results.
+/// A comparison's chart: a timeline for the first one, if it has requests, and otherwise bars.
 struct EvidenceFigure {
   let comparison: Comparison
   /// The index among all comparisons, which makes the element IDs unique.
@@ -10,6 +11,7 @@ struct EvidenceFigure {
 
   /// The figure, or `nil` if all options have the same results.
   var figure: PageFigure? {
+    if index == 0, let timeline = TimelineFigure(comparison) { return timeline.figure }
     var markup = HTMLBuilder()
     for chart in comparison.columns.indices.compactMap(chart) {
       markup.element("p", ["class": "measure"], chart.title)
@@ -17,7 +19,7 @@ struct EvidenceFigure {
     }
     guard !markup.text.isEmpty else { return nil }
     return PageFigure(
-      id: "figure-evidence-\(index)", title: comparison.title,
+      id: "figure-evidence-\(index)", title: ValueText.unmarked(comparison.title),
       caption: "The results from the table above in which the options differ.", svg: markup.text)
   }
 
@@ -29,7 +31,7 @@ struct EvidenceFigure {
     }
     let bars = zip(comparison.rows, figures).map { row, figure in
       BarChart.Bar(
-        label: row.title + (row.isInUse ? " (today)" : row.isChosen ? " (recommended)" : ""),
+        label: row.label,
         value: figure.value, shown: figure.text, tone: row.isChosen ? .good : .plain)
     }
     return BarChart(
