@@ -1,9 +1,17 @@
 extension Sequence {
   /// Groups the elements by key. The groups are in order of first appearance.
   package func groups<Key: Equatable>(by key: (Element) -> Key) -> [[Element]] {
-    var groups: [(key: Key, members: [Element])] = []
-    for element in self { groups.add([element], to: key(element)) }
-    return groups.map(\.members)
+    var (keys, groups): ([Key], [[Element]]) = ([], [])
+    for element in self {
+      let own = key(element)
+      if let index = keys.firstIndex(of: own) {
+        groups[index].append(element)
+      } else {
+        keys.append(own)
+        groups.append([element])
+      }
+    }
+    return groups
   }
 }
 

@@ -1,3 +1,4 @@
+import Parallel
 import SystemModel
 import Budgets
 import Diagnostics
@@ -35,7 +36,8 @@ public final class FactBase: @unchecked Sendable {
   /// For the record of each unverified margin, what a finding about it presumes.
   var marginPresumptions: [ObjectIdentifier: Presumption] = [:]
   /// The estimates of each operation, in spec order.
-  var estimates: [OperationNumbers] = []
+  var lazyEstimates = Once<[OperationNumbers]> { [] }
+  var estimates: [OperationNumbers] { lazyEstimates.value }
   let simulations: QuorumSimulation.Cache
 
   init(file: SourceFile, graph: Graph, simulations: QuorumSimulation.Cache) {

@@ -40,7 +40,7 @@ struct FactBuilder: @unchecked Sendable {
     let budgets = Background { BudgetSheet(graph, knowledge: knowledge) }
     let numbers = NumbersBuilder(graph: graph, assumed: assumed, simulations: base.simulations)
       .build()
-    base.estimates = numbers.operations
+    base.lazyEstimates = Once { [all = numbers.operations] in all }
     fillOperations(products, numbers)
     base.budgets = budgets.take()
     finish(system)
@@ -57,6 +57,18 @@ struct FactBuilder: @unchecked Sendable {
     let (system, products) = fillComponents(overrides: [:])
     fillOperations(products, nil)
     finish(system)
+    return base
+  }
+
+  /// Builds the facts and the budgets. The facts that depend on estimates stay unknown.
+  func buildWithBudgets() -> FactBase {
+    let (system, products) = fillComponents(overrides: [:])
+    let numbers = NumbersBuilder(graph: graph, assumed: assumed, simulations: base.simulations)
+    base.lazyEstimates = Once { numbers.build().operations }
+    fillOperations(products, nil)
+    base.budgets = BudgetSheet(graph, knowledge: knowledge)
+    finish(system)
+    BudgetFacts(base: base).fill()
     return base
   }
 

@@ -46,7 +46,7 @@ enum EditTemplate {
     }
     let own = [String(subject.record.path.prefix { $0 != "." }), subject.name]
     var lines: [Resolution.Line] = []
-    for line in text.text(format: format).split(separator: "; ") {
+    for line in text.text(format: format).split(separator: ";" as Character) {
       let halves = line.drop { $0 == " " }.split(separator: ": ", maxSplits: 1)
       let node = halves.dropFirst().first.flatMap {
         YAMLComposer.compose(SourceFile(name: "", text: String($0))).root
@@ -55,7 +55,9 @@ enum EditTemplate {
       let parts = halves[0].trimmingPrefix(".").split(
         separator: ".", omittingEmptySubsequences: false)
       let paths = parts.reduce([halves[0].hasPrefix(".") ? own : []]) { paths, part in
-        paths.flatMap { path in part.split(separator: ", ").map { path + [restore($0)] } }
+        paths.flatMap { path in
+          part.split(separator: "," as Character).map { path + [restore($0.drop { $0 == " " })] }
+        }
       }
       for var keys in paths {
         // The name of a setting can contain periods.

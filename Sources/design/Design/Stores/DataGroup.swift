@@ -237,16 +237,18 @@ struct DataGroup {
     let available =
       offered.contains(where: permitted.contains) ? offered.filter(permitted.contains) : offered
     guard available.count > 1 else { return available }
+    let entries = Dictionary(
+      uniqueKeysWithValues: workload.graph.operations.map { ($0.name, brief.entries(of: $0)) })
     func distance(_ region: String, _ operations: [OperationNode]) -> Double {
       operations.reduce(0) { sum, operation in
-        let trips = brief.entries(of: operation).map { brief.roundTrip($0, region) }
+        let trips = entries[operation.name, default: []].map { brief.roundTrip($0, region) }
         return sum + (workload.rate(of: operation) + 1) * trips.reduce(0, +)
           / Double(max(trips.count, 1))
       }
     }
     func cost(_ region: String) -> [Double] {
       let misses = (layout.has(.localReads) ? writers : users).flatMap { operation in
-        brief.entries(of: operation).filter {
+        entries[operation.name, default: []].filter {
           brief.roundTrip($0, region) > operation.latencyTarget ?? .infinity
         }
       }
@@ -256,7 +258,12 @@ struct DataGroup {
       ]
     }
     let pinned = pinned(brief).filter(available.contains)
-    let home = (pinned.isEmpty ? available : pinned).map { ($0, cost($0)) }
+    // Equivalent regions cost the same, and the first of them would win.
+    let candidates = (pinned.isEmpty ? available : pinned).groups { region in
+      [brief.regionClass(region)]
+        + workload.graph.operations.map { entries[$0.name, default: []].contains(region) ? 1 : 0 }
+    }.map { $0[0] }
+    let home = candidates.map { ($0, cost($0)) }
       .min { $0.1.lexicographicallyPrecedes($1.1) }!.0
     let nearest = available.sorted { brief.roundTrip(home, $0) < brief.roundTrip(home, $1) }
     if layout.hasValidators { return nearest }

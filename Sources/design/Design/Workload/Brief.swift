@@ -27,6 +27,7 @@ struct Brief: Sendable {
   var withheld: Set<[String]> = []
   /// The results of `placements`, which every candidate asks for.
   let knownPlacements = Memo<[String?], [Placement]>()
+  private let regionClasses = Memo<String, Int>()
 
   /// The region that is assumed if the spec has none.
   static let defaultRegion = "main"
@@ -137,6 +138,18 @@ struct Brief: Sendable {
     return names.isEmpty ? [region] : names.map { "\(region)/\($0)" }
   }
 
+  /// The index of the first region that has as many zones, and is as far from each other region.
+  func regionClass(_ region: String) -> Int {
+    regionClasses.value(for: region) {
+      regions.firstIndex { other in
+        zones(of: other).count == zones(of: region).count
+          && regions.allSatisfy {
+            $0 == other || $0 == region || roundTrip($0, other) == roundTrip($0, region)
+          }
+      } ?? -1
+    }
+  }
+
   /// The round-trip time in seconds.
   func roundTrip(_ one: String, _ other: String) -> Double {
     guard one != other else { return 0 }
@@ -148,7 +161,8 @@ struct Brief: Sendable {
   func entries(of operation: OperationNode) -> [String] {
     unique(
       operation.value.from.values.map(\.region).compactMap { origin in
-        regions.min { roundTrip(origin, $0) < roundTrip(origin, $1) }
+        regions.contains(origin)
+          ? origin : regions.min { roundTrip(origin, $0) < roundTrip(origin, $1) }
       })
   }
 }

@@ -29,7 +29,10 @@ final class Workload: Sendable {
     }
     guard let (spec, file) = tree.read(for: brief) else { return nil }
     self.brief = brief
-    (facts, allNeeds) = Analyzer(following: brief.analysis).requirements(of: spec, in: file)
+    // The built-in design topics read no estimate or result, but those of the user can.
+    let hasOwnTopics = brief.knowledge.topics.contains { $0.isCustom && $0.use != nil }
+    (facts, allNeeds) = Analyzer(following: brief.analysis).requirements(
+      of: spec, in: file, withEstimates: hasOwnTopics)
   }
 
   func needs(of operation: OperationNode) -> Needs {
