@@ -67,18 +67,33 @@ public struct Analyzer: Sendable {
 
   /// Builds only the facts and requirements, for queries.
   public func facts(of description: SystemDescription, in file: SourceFile) -> FactBase {
-    requirements(of: description, in: file).facts
+    requirements(of: description, in: file, withEstimates: true).facts
   }
 
   /// Builds only the facts and the requirements of each operation, for the designer.
-  package func requirements(of description: SystemDescription, in file: SourceFile) -> (
+  ///
+  /// - Parameter withEstimates: Whether to include the facts that depend on estimates and results.
+  package func requirements(
+    of description: SystemDescription, in file: SourceFile, withEstimates: Bool
+  ) -> (
     facts: FactBase, needs: [Needs]
   ) {
     let description = description.namingProducts(by: knowledge)
-    let (facts, _) = FactBuilder(
-      description, file: file, knowledge: knowledge, simulations: simulations
-    ).build()
-    return (facts, fillNeeds(facts).0.map(\.needs))
+    let builder = FactBuilder(
+      description, file: file, knowledge: knowledge, simulations: simulations)
+    guard !withEstimates else {
+      let facts = builder.build().0
+      return (facts, fillNeeds(facts).0.map(\.needs))
+    }
+    let facts = builder.buildWithBudgets()
+    let stage = RequirementStage(facts: facts, rules: knowledge.requirements)
+    for item in facts.all(.data) { set(item, "needs", needsRecord(stage.needs(of: item), item)) }
+    let needs = facts.all(.operation).map { operation in
+      let needs = stage.needs(of: operation, stated: stage.stated(operation))
+      set(operation, "needs", needsRecord(needs, operation))
+      return needs
+    }
+    return (facts, needs)
   }
 
   /// Builds the facts without the estimates, budgets and requirements, which take most of the time.
@@ -105,7 +120,8 @@ public struct Analyzer: Sendable {
     for clash in clashes { clash.fill(operations[clash.operation].subject.record) }
     let filter = FindingFilter(options.rules, facts: facts, knowledge: knowledge)
     let stage = FindingStage(
-      facts: facts, knowledge: knowledge, acceptedRisks: acceptedRisks(description, options))
+      facts: facts, knowledge: knowledge,
+      acceptedRisks: AcceptedRisks(description, today: options.today))
     let (candidates, findingQuestions) = find(stage, facts)
     let matches = candidates.filter { _, finding in
       description.uses.isEmpty || description.blueprints.owner(ofPath: finding.subject.path) == nil
@@ -328,17 +344,6 @@ public struct Analyzer: Sendable {
       let selection = stage.selection(rules[...])
       return (subjects.flatMap { stage.run(selection, on: $0) }, stage.questions)
     }
-  }
-
-  private func acceptedRisks(_ description: SystemDescription, _ options: AnalysisOptions)
-    -> AcceptedRisks
-  {
-    AcceptedRisks(
-      entries: description.acceptedRisks.values.map { risk in
-        return .init(
-          rule: risk.rule.value, subject: risk.subject?.value, because: risk.because?.value,
-          until: risk.until.map { "\($0.value)" })
-      }, today: options.today)
   }
 
   private func assumptions(

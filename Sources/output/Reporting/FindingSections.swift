@@ -26,15 +26,22 @@ package struct FindingSections {
   }
 
   func accepted(limit: Int) -> [String] {
-    let findings = report.findingGroups.filter(\.isAccepted).flatMap(\.findings)
-    let lines = findings.prefix(limit).map { finding in
-      let until = finding.accepted?.until.map { " until \(MarkdownText.inline($0))" } ?? ""
-      let because = finding.accepted?.because.map { ": \(MarkdownText.inline($0))" } ?? ""
-      return
-        "**Accepted risk** · \(finding.rule.severity.rawValue) · `\(finding.rule.id)` for \(MarkdownText.code(finding.subject.name)) at \(LocationText.text(report.location(of: finding))), accepted\(until)\(because)"
+    let risks = analysis.carriedRisks.filter {
+      $0.acceptance?.isExpired != true || $0.id == CarriedRisk.moneyID
     }
-    let more = findings.count - lines.count
-    return more > 0 ? lines + ["\(ValueText.grouped(Int64(more))) more in the JSON report"] : lines
+    let lines = risks.prefix(limit).map { risk in
+      let start = "\(risk.severity.rawValue) · `\(risk.id)` for \(MarkdownText.code(risk.subject))"
+      guard let entry = risk.acceptance, !entry.isExpired else {
+        return
+          "**\(MarkdownText.fragment(risk.title))** · \(start). A review needs its `owner` under `accepted_risks`."
+      }
+      let parts = [(" by ", entry.owner), (" until ", entry.until), (": ", entry.because)]
+        .compactMap { link, text in text.map { link + MarkdownText.inline($0) } }
+      return "**Accepted risk** · \(start), accepted\(parts.joined())"
+    }
+    let more = risks.count - lines.count
+    return more > 0
+      ? lines + ["`dsdesign review` lists \(Phrasing.count(more, "more risk"))."] : lines
   }
 
   package func section(_ group: FindingGroup) -> FindingText {
@@ -87,10 +94,6 @@ package struct ConflictSection {
   package let title: String
   package var text: String
 
-  package init(title: String, text: String) {
-    self.title = title
-    self.text = text
-  }
 }
 
 /// The details of a finding. Each part is one line of Markdown.

@@ -438,6 +438,7 @@ package final class JSONReport: Sendable {
     if let accepted = finding.accepted {
       object["accepted"] = [
         "because": text(accepted.because), "until": text(accepted.until),
+        "owner": text(accepted.owner),
         "expired": .bool(accepted.isExpired),
       ]
     }

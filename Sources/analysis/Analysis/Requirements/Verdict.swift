@@ -49,9 +49,13 @@ package struct Verdict: Sendable {
     (failing, undecided) = (notMet, notShown)
     let checks = analysis.verification.checks
     undecidedChecks = checks.count { $0.result == .undecided }
-    unknownGuarantees = analysis.operations.filter {
-      $0.provided == nil && !$0.subject.names(of: "touches").isEmpty
-    }.map(\.subject.name)
+    unknownGuarantees = zip(analysis.operations, analysis.graph.operations).filter {
+      operation, node in
+      // Guarantees describe the main path, so there are none if only an error step uses data.
+      operation.provided == nil && !operation.subject.names(of: "touches").isEmpty
+        && (node.plan.errorSteps.isEmpty
+          || node.plan.steps.contains { !$0.reads.isEmpty || !$0.writes.isEmpty })
+    }.map(\.1.name)
     ambiguousCalls = analysis.graph.operations.flatMap { caller in
       caller.plan.ambiguousCallees.map { (caller.name, $0.name) }
     }

@@ -43,22 +43,6 @@ public struct BoundText: Sendable {
   /// The text with its expressions evaluated.
   public var text: String { text(format: ValueText.plain) }
 
-  /// The text with `ValueText.nameMarks` around its names, which outlives the analysis.
-  package var markedText: String { text(format: marking) }
-
-  private func marking(_ value: Value) -> String {
-    switch value {
-    case .record: ValueText.marked(ValueText.plain(value))
-    case .list(let items): ValueText.joined(items.map(marking))
-    case .string(let text) where ValueText.mayHoldMarks(text): text
-    case .string(let text)
-    where facts.graph.store(text) != nil || facts.graph.item(text) != nil
-      || facts.graph.description.operations[text] != nil:
-      ValueText.marked(text)
-    default: ValueText.plain(value)
-    }
-  }
-
   /// Renders the text, using `format` for each value.
   public func text(format: (Value) -> String) -> String {
     let body =

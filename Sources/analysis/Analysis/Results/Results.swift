@@ -205,6 +205,8 @@ public struct AcceptedRisk: Sendable {
   public let until: String?
   /// Whether the `until` date has passed, so that the finding is no longer treated as accepted.
   public let isExpired: Bool
+  /// The person or team that accepts the risk.
+  public let owner: String?
 }
 
 /// A question about an unspecified fact that could change the results.

@@ -11,7 +11,7 @@ public enum AcceptedRiskCheck {
     guard !risks.isEmpty else { return [] }
     let rules = Set(
       analysis.knowledge.findings.flatMap { [$0.id] + $0.formerly }
-        + RequirementKind.allCases.map(\.riskID))
+        + RequirementKind.allCases.map(\.riskID) + [CarriedRisk.moneyID])
     let subjects = Set(SubjectKind.allCases.flatMap { analysis.facts.all($0).map(\.name) })
     var found: [String: Set<String>] = [:]
     for finding in analysis.findings + analysis.suppressed {
@@ -23,6 +23,7 @@ public enum AcceptedRiskCheck {
     where result.isStated && result.conclusion.status == .notShown {
       found[result.kind.riskID, default: []].formUnion(result.names)
     }
+    found[CarriedRisk.moneyID] = Set(analysis.toleratedMoneyErrors.map(\.subject))
     return risks.compactMap { risk in
       func at(_ span: SourceSpan) -> SourceLocation {
         SourceLocation(file: analysis.facts.file, span: span)

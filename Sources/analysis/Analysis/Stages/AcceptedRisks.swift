@@ -1,20 +1,16 @@
 import Knowledge
+import SystemModel
 
 /// The findings that the team has accepted, by rule and subject.
 struct AcceptedRisks {
-  struct Entry {
-    let rule: String
-    /// The name of the subject, or `nil` to match every subject.
-    let subject: String?
-    let because: String?
-    /// The last day on which the risk is accepted, as `YYYY-MM-DD`.
-    let until: String?
-  }
-
-  let entries: [Entry]
+  let entries: [SystemModel.AcceptedRisk]
   /// The current date as `YYYY-MM-DD`. Dates are compared as strings. If the value is `nil`, no
   /// entry expires.
   let today: String?
+
+  init(_ spec: SystemDescription, today: String?) {
+    (entries, self.today) = (spec.acceptedRisks.values, today)
+  }
 
   func acceptance(_ rule: FindingRule, subject: String) -> AcceptedRisk? {
     entries.isEmpty ? nil : acceptance(of: [rule.id] + rule.formerly, subject: subject)
@@ -26,14 +22,16 @@ struct AcceptedRisks {
     return result.names.lazy.compactMap { acceptance(of: [result.kind.riskID], subject: $0) }.first
   }
 
-  private func acceptance(of ids: [String], subject: String) -> AcceptedRisk? {
+  func acceptance(of ids: [String], subject: String) -> AcceptedRisk? {
     guard
       let entry = entries.first(where: {
-        ids.contains($0.rule)
-          && ($0.subject == nil || $0.subject == subject)
+        ids.contains($0.rule.value)
+          && ($0.subject == nil || $0.subject?.value == subject)
       })
     else { return nil }
-    let isExpired = entry.until.map { until in today.map { until < $0 } ?? false } ?? false
-    return AcceptedRisk(because: entry.because, until: entry.until, isExpired: isExpired)
+    let until = entry.until.map { "\($0.value)" }
+    let isExpired = until.map { until in today.map { until < $0 } ?? false } ?? false
+    return AcceptedRisk(
+      because: entry.because?.value, until: until, isExpired: isExpired, owner: entry.owner?.value)
   }
 }

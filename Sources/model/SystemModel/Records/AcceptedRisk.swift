@@ -6,6 +6,7 @@ public struct AcceptedRisk: Record {
   public var rule: Stated<String> = .missing("")
   public var subject: Stated<String>?
   public var because: Stated<String>?
+  package var owner: Stated<String>?
   public var until: Stated<CalendarDate>?
 
   public init() {}
@@ -18,6 +19,10 @@ public struct AcceptedRisk: Record {
       "Name of the finding's subject; if omitted, all findings of the rule are accepted.",
       affects: [])
     Field("because", \.because, "Reason for accepting the risk.", affects: [])
+    Field(
+      "owner", \.owner,
+      "Person or team that accepts the risk; a review approves only risks that have one.",
+      affects: [])
     Field(
       "until", \.until,
       "Last day on which the risk is accepted; after that, the finding counts again.", affects: [])

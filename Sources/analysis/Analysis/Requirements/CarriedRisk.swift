@@ -1,0 +1,69 @@
+import Knowledge
+import SystemGraph
+import SystemModel
+
+/// A risk that the spec takes on instead of removing it. An approval must name these.
+package struct CarriedRisk: Sendable {
+  /// The name under which `accepted_risks` accepts a tolerated duplicate or loss of money.
+  package static let moneyID = "money-error-tolerated"
+
+  /// The `rule` of its entry in `accepted_risks`.
+  package let id: String
+  package let title: String
+  package let subject: String
+  package let severity: Severity
+  /// Its entry in `accepted_risks`; `nil` if it is only tolerated or ignored.
+  package let acceptance: AcceptedRisk?
+
+  package var lacksOwner: Bool {
+    severity >= .medium
+      && (acceptance?.isExpired != false || acceptance?.owner?.allSatisfy(\.isWhitespace) != false)
+  }
+}
+
+extension Analysis {
+  /// The accepted findings and results, the ignored findings that matter, and the tolerated errors in money.
+  package var carriedRisks: [CarriedRisk] {
+    let ignored = suppressed.filter { finding in
+      finding.rule.severity >= .high || finding.broken != nil
+    }
+    let ofFindings = (findings.filter { $0.accepted != nil } + ignored).map {
+      CarriedRisk(
+        id: $0.rule.id, title: $0.rule.title, subject: $0.subject.name, severity: $0.rule.severity,
+        acceptance: $0.accepted)
+    }
+    let ofResults = requirements.all.filter { $0.isStated && $0.acceptance != nil }.map {
+      CarriedRisk(
+        id: $0.kind.riskID, title: "`\($0.kind.rawValue)` is not shown", subject: $0.subject.name,
+        severity: .medium, acceptance: $0.acceptance)
+    }
+    return ofFindings + ofResults + toleratedMoneyErrors
+  }
+
+  /// The operations that may repeat or lose a write of money, by their `tolerates` or `data_loss`.
+  var toleratedMoneyErrors: [CarriedRisk] {
+    let risks = AcceptedRisks(description, today: options.today)
+    return graph.operations.compactMap { operation in
+      let money = operation.writes.filter { $0.value.dataClass?.value == .money }
+      guard !money.isEmpty,
+        description.blueprints.owner(of: operation.name, in: "operations") == nil
+      else { return nil }
+      let tolerated = operation.plan.steps.filter {
+        $0.writes.contains { money.contains(identical: $0.item) }
+      }.flatMap(\.tolerates)
+      let mayLose = money.contains {
+        ($0.value.dataLoss?.value.limit ?? operation.plan.requirements.dataLoss?.value)?.duration
+          ?? .zero > .zero
+      }
+      let errors =
+        (tolerated.contains(.duplicate) ? ["duplicate"] : [])
+        + (tolerated.contains(.loss) || mayLose ? ["loss"] : [])
+      guard !errors.isEmpty else { return nil }
+      return CarriedRisk(
+        id: CarriedRisk.moneyID,
+        title: "A \(errors.joined(separator: " or ")) of money is tolerated",
+        subject: operation.name, severity: .high,
+        acceptance: risks.acceptance(of: [CarriedRisk.moneyID], subject: operation.name))
+    }
+  }
+}
