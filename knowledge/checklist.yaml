@@ -846,6 +846,12 @@
         In a full-scale test environment, send twice the peak load to {service.name} for 5 minutes, then return to peak
         load. Goodput must return to normal within 5 minutes. Repeat with all caches flushed at peak, and with one zone
         taken down and restored.
+    - for: system
+      when: "!system.services.exists(s, s.is_own)"
+      answers: []
+      open: The spec names no service of yours, so it does not say how the system sheds load after a disturbance.
+      expects: "{system.name} returns to normal by itself once the trigger is gone."
+      verify: At peak load, stall the store for a minute. Confirm that the backlog and the retries drain without intervention.
   otherwise: The spec has no services that you operate.
   sources: [{cite: bronson21}, {cite: huang22}]
   examples:
@@ -964,6 +970,12 @@
         Raise the load on {service.name} to twice the peak in 10% steps, holding each step for 10 minutes. Goodput must
         stay near its maximum, and the p99 latency of accepted requests must stay within budget. The rejected requests
         must be those with the lowest priority.
+    - for: system
+      when: "!system.services.exists(s, s.is_own)"
+      answers: []
+      open: The spec names no service of yours, so it does not say what limits or sheds load (`services`).
+      expects: "{system.name} rejects excess requests quickly, and keeps serving the rest."
+      verify: Send twice the peak load. Confirm that successful throughput stays level, and that rejections are fast.
   otherwise: The spec has no services that you operate.
   sources: [{cite: dagor18}, {cite: sre16, at: ch. 21}]
   examples:
@@ -1001,7 +1013,7 @@
       when: store.nodes > 0 && store.role != 'cache'
       answers:
         - answer: no
-          if: store.zone_count <= 1
+          if: store.zone_count <= 1 && store.zone_loss_stops
           says: All {store.name} nodes are in {store.zones[0]}.
           points: [store.replicas]
         - answer: yes
@@ -1072,7 +1084,7 @@
   examples:
     - {answer: no, system: {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {db: {product: postgresql, replicas: [r/a, r/a]}}}}
     - {answer: yes, system: {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {conf: {product: etcd, replicas: [r/a, r/b, r/c]}}}}
-    - {answer: partly, system: {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {conf: {product: etcd, replicas: [r/a, r/b, r/c]}}, services: {shop: {runs_in: [r/a], instances: 2}}}}
+    - {answer: no, system: {topology: {regions: {r: {zones: [a, b, c]}}}, stores: {conf: {product: etcd, replicas: [r/a, r/b, r/c]}}, services: {shop: {runs_in: [r/a], instances: 2}}}}
     - {answer: not applicable, system: {system: {name: x}}}
 
 - id: change-goes-wrong
@@ -1600,12 +1612,18 @@
             engineer gain access and read its logs.
         - if: size(service.recovers_with) > 0
           also: Also block {names(service.recovers_with)}.
+    - for: system
+      when: "!system.services.exists(s, s.is_own)"
+      answers: []
+      open: The spec names no service of yours, so it does not say what the system needs in order to start or to recover.
+      expects: "{system.name} keeps serving while deployment, discovery or configuration is unavailable."
+      verify: Block access to the control plane for an hour. Confirm that requests succeed, and that a failover still works.
   otherwise: The spec has no services that you operate.
   sources: [{cite: awsstatic}]
   examples:
     - {answer: unknown, system: {topology: {regions: {r: {zones: [a, b, c]}}}, services: {shop: {runs_in: [r/a, r/b]}}}}
     - {answer: no, system: {topology: {regions: {r: {zones: [a, b, c]}}}, services: {shop: {runs_in: [r/a, r/b], recovers_with: [login]}, login: {runs_in: [r/a, r/b], depends_on: [shop]}}}}
-    - {answer: not applicable, system: {topology: {regions: {r: {zones: [a, b, c]}}}}}
+    - {answer: unknown, system: {topology: {regions: {r: {zones: [a, b, c]}}}}}
 
 - id: hot-key
   title: Hot key

@@ -19,12 +19,21 @@ package struct ChecklistState: Sendable {
     package var isStale: Bool { !changes.isEmpty }
     /// Whether the item is unanswered and does not apply to this system.
     package var isImplicitlyNotApplicable: Bool { answer == nil && prepared.isNotApplicable }
-    /// Whether the item needs an answer, because it has none or its answer is stale.
-    package var isOpen: Bool { answer == nil ? !prepared.isNotApplicable : isStale }
+    /// Whether the item is unanswered, and the spec shows that it is covered.
+    package var isAnsweredBySpec: Bool { answer == nil && prepared.answer == .yes }
+
+    /// Whether the item needs an answer: neither the team nor the spec gives one, or it is stale.
+    package var isOpen: Bool {
+      answer == nil ? !prepared.isNotApplicable && !isAnsweredBySpec : isStale
+    }
     /// Whether the answer is "no" or "partly".
     package var isNegative: Bool { answer == .no || answer == .partly }
-    /// Whether the team answered "yes" although the spec indicates "no".
-    package var isContradicted: Bool { answer == .yes && prepared.answer == .no }
+    package var isContradicted: Bool { answer.map(contradicts) ?? false }
+
+    /// Whether an answer dismisses the item although the spec indicates "no".
+    package func contradicts(_ answer: ChecklistAnswer) -> Bool {
+      [.yes, .notApplicable].contains(answer) && prepared.answer == .no
+    }
   }
 
   /// The entries, in checklist order.
@@ -68,7 +77,7 @@ package enum ChecklistGate: String, Sendable, CaseIterable {
   case stale
   /// The due date has passed.
   case overdue
-  /// The answer is "yes" although the spec indicates "no".
+  /// The answer is "yes" or "not applicable" although the spec indicates "no".
   case contradicted
 
   package func holds(_ entry: ChecklistState.Entry, in state: ChecklistState) -> Bool {

@@ -52,12 +52,6 @@ package struct Walkthrough: Sendable {
   /// The current item, or `nil` if the walkthrough is finished.
   package var current: ChecklistState.Entry? { position.map { state.entries[$0] } }
 
-  /// The number of items left after the current one.
-  package var remaining: Int {
-    guard let position else { return 0 }
-    return state.entries[(position + 1)...].count { asksAll || $0.isOpen }
-  }
-
   /// The change to save for a step; `nil` if there is none.
   package func change(for step: Step) -> AnswerChange? {
     guard let entry = current else { return nil }

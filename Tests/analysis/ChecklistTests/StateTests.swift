@@ -15,11 +15,11 @@ import Testing
     return [item: change.applied(to: nil)]
   }
 
-  @Test func `the spec's answer is that of the worst component, or partly if they differ`()
+  @Test func `the spec's answer is that of the worst component`()
     throws
   {
     let shown = try state().entries.map(\.prepared.answer)
-    #expect(shown == [.partly, nil, .notApplicable])
+    #expect(shown == [.no, nil, .notApplicable])
     let evidence = try state().entries[0].prepared.evidence
     #expect(evidence.map(\.text.text) == ["db has no fence.", "log has tokens."])
     #expect(evidence[0].location?.start.line == 5)

@@ -25,7 +25,6 @@ import Testing
   @Test func `open items are asked in order until none is left`() throws {
     var walk = Walkthrough(try state())
     #expect(walk.current?.id == "leader")
-    #expect(walk.remaining == 1)
     #expect(positions(&walk, [.answer(.no), .answer(.yes)]) == ["shards", "end"])
     #expect(walk.state.entries.map(\.answer) == [.no, .yes, nil])
     #expect(Walkthrough(walk.state).current == nil)

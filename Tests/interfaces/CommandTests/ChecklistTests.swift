@@ -48,6 +48,11 @@ import TestScale
     }
   }
 
+  /// An answer's key, and the replies to the questions that follow it.
+  private func keys(_ key: String, for item: [String: Any]) -> String {
+    key + (key == "n" ? "\n\n" : key != "p" && item["shows"] as? String == "no" ? "Tested\n" : "")
+  }
+
   private func items() throws -> [[String: Any]] {
     let list = try Tool.run("checklist", design, "--list", "--format", "json")
     let document = try JSONSerialization.jsonObject(with: Data(list.output.utf8))
@@ -62,11 +67,12 @@ import TestScale
   {
     let asked = try open().count
     #expect(asked > 20)
+    let all = try items()
     let first = try terminal()
     for number in 1...5 {
       try first.expect("== \(number)/\(Self.count) ")
       try first.expect("> ")
-      first.send(number % 2 == 0 ? "n" : "y")
+      first.send(keys(number % 2 == 0 ? "n" : "y", for: all[number - 1]))
     }
     try first.expect("== 6/\(Self.count) ")
     first.send("q")
@@ -79,7 +85,7 @@ import TestScale
     for number in try open() {
       try second.expect("== \(number)/\(Self.count) ")
       try second.expect("> ")
-      second.send(["y", "p", "n", "x"][number % 4])
+      second.send(keys(["y", "p", "n", "x"][number % 4], for: all[number - 1]))
     }
     try second.expect("Answers:")
     #expect(try second.end() == 0)
@@ -97,11 +103,27 @@ import TestScale
     third.send("q")
     #expect(try third.end() == 0)
     let list = try Tool.run("checklist", design, "--list", "--today", "2026-11-24")
-    #expect(list.output.contains("(`leader-fails`) | partly | yes |  |  | **stale**"))
+    #expect(list.output.contains("(`leader-fails`) | no | yes |  |  | **stale**"))
+  }
+
+  @Test func `a contradicted answer needs a reason, and no asks for an owner and a date`() throws {
+    let walk = try terminal()
+    try walk.expect("> ")
+    walk.send("y")
+    try walk.expect("The spec contradicts this answer.")
+    walk.send("\n")
+    try walk.expect("== 1/")
+    #expect(answers.isEmpty)
+    walk.send("no\nplatform\n2027-01-31\nq")
+    try walk.expect("Next: dsdesign checklist")
+    #expect(try walk.end() == 0)
+    #expect(
+      answers.contains("answer: no\n") && answers.contains("owner: platform\n")
+        && answers.contains("due: 2027-01-31\n"))
   }
 
   @Test func `typing yes in full saves no note`() throws {
-    let walk = try terminal()
+    let walk = try terminal("--item", "something-expires")
     try walk.expect("> ")
     walk.send("yes\nq")
     #expect(try walk.end() == 0)
@@ -111,7 +133,7 @@ import TestScale
   @Test func `Enter after an answer does not skip the next item`() throws {
     let walk = try terminal()
     try walk.expect("> ")
-    walk.send("y\nn\n\nq")
+    walk.send("p\np\n\nq")
     #expect(try walk.end() == 0)
     #expect(try items().prefix(3).map { $0["open"] as? Bool } == [false, false, true])
     #expect(walk.output.contains("== 4/") && !walk.output.contains("== 5/"))
@@ -122,10 +144,10 @@ import TestScale
   {
     let walk = try terminal("--item", item)
     try walk.expect("> ")
-    walk.send("noAda\neAsk the DBA\nq")
+    walk.send("poAda\neAsk the DBA\nq")
     #expect(try walk.end() == 0)
     #expect(answerCount(answers) == 1 && !answers.contains("network-splits"))
-    #expect(answers.contains("\n  \(item):\n    answer: no\n"))
+    #expect(answers.contains("\n  \(item):\n    answer: partly\n"))
     #expect(answers.contains("owner: Ada\n") && answers.contains("note: Ask the DBA\n"))
   }
 
@@ -171,7 +193,7 @@ import TestScale
   {
     let walk = try terminal()
     try walk.expect("> ")
-    walk.send("y")
+    walk.send("p")
     try walk.expect("== 2/")
     try walk.expect("> ")
     walk.send("eHalf a thou")
@@ -187,7 +209,7 @@ import TestScale
   func `a terminal hangup loses no answers`() throws {
     let walk = try terminal()
     try walk.expect("> ")
-    walk.send("n")
+    walk.send("n\n\n")
     try walk.expect("== 2/")
     walk.hangUp()
     #expect(try walk.end() != 0)
@@ -202,7 +224,7 @@ import TestScale
     try walk.expect("> ")
     walk.signal(SIGTSTP)
     try walk.expect("== 1/")
-    walk.send("y")
+    walk.send("yTested\n")
     try walk.expect("== 2/")
     walk.send("q")
     #expect(try walk.end() == 0)
@@ -276,7 +298,7 @@ import TestScale
   @Test func `concurrent edits to the answers file are preserved, including comments`() throws {
     let walk = try terminal()
     try walk.expect("> ")
-    walk.send("y")
+    walk.send("yTested\n")
     try walk.expect("== 2/")
     let edited = answers.replacing(
       "    answer: yes", with: "    # seen on Monday\n    answer: no\n    ticket: OPS-7")
@@ -295,7 +317,7 @@ import TestScale
   {
     let walk = try terminal()
     try walk.expect("> ")
-    walk.send("y")
+    walk.send("yTested\n")
     try walk.expect("== 2/")
     let good = answers
     try "answers: [".write(toFile: answersPath, atomically: true, encoding: .utf8)

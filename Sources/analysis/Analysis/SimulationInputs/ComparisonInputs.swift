@@ -73,8 +73,6 @@ extension OperationInputs {
   package var recoveryMilliseconds: Double? {
     node.plan.requirements.recoveryTime?.value.inMilliseconds
   }
-  /// Whether the operation can respond without its dependencies.
-  package var hasFallback: Bool { node.value.fallback?.value.isPresent ?? false || node.canWait }
   /// Whether the spec says how long the operation or one of its steps takes.
   package var hasDuration: Bool {
     node.value.duration != nil || node.plan.steps.contains { $0.listed?.duration != nil }

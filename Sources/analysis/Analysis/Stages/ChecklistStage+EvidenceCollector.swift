@@ -127,13 +127,11 @@ extension ChecklistStage {
       return answer == .yes ? 3 : Self.rank(answer)
     }
 
-    /// The combined answer, or `nil` if every known answer is `yes` but some are unknown.
+    /// The worst answer, or `nil` if every known answer is `yes` but some are unknown.
     var answer: ChecklistAnswer? {
       let ranks =
         order.map { rank($0.subject) } + answers.values.map(Self.rank).filter { $0 < 2 }
-      if ranks.contains(where: { $0 < 2 }) {
-        return ranks.allSatisfy { $0 == 0 || $0 == 2 } ? .no : .partly
-      }
+      if let worst = ranks.min(), worst < 2 { return Self.ranked[worst] }
       return ranks.allSatisfy { $0 == 3 } ? .yes : nil
     }
 

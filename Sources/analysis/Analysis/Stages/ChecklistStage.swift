@@ -6,9 +6,8 @@ import Knowledge
 ///
 /// For each subject of an item, the first matching piece of evidence is used. Findings in the
 /// item's rules and categories also count as evidence: a high-severity finding means `no`, and a
-/// medium-severity, unverified or accepted finding means `partly`. The item's answer is `yes` or
-/// `no` if all subjects agree, and `partly` otherwise. An unknown fact never leads to `yes` or
-/// `not applicable`.
+/// medium-severity, unverified or accepted finding means `partly`. The item's answer is that of its
+/// worst evidence. An unknown fact never leads to `yes` or `not applicable`.
 struct ChecklistStage {
   let analysis: Analysis
 
@@ -41,7 +40,11 @@ struct ChecklistStage {
       let bindings = facts.bindings(subject)
       if let when = check.when {
         let (value, premises) = when.trace(bindings)
-        collected.note(premises)
+        // A question for a spec without services is no basis for an answer: adding a service adds its facts.
+        let isFallback =
+          check.subject == .system && check.answers.isEmpty
+          && premises.contains { $0.fact.declaration.name == "services" }
+        if !isFallback { collected.note(premises) }
         collected.undecided += (value.unknownFacts?.facts ?? []).map { ($0, subject) }
         guard value.isTrue else { continue }
       }

@@ -9,6 +9,7 @@ extension ComparisonPlanner {
   /// Compares a dual write with an outbox, for an operation that uses or needs one of them.
   func publication(of name: String, isFix: Bool = false) -> PlannedComparison? {
     guard let operation = inputs.operation(name), operation.writes,
+      !operation.writtenStores.contains(operation.publication?.store ?? ""),
       isFix || keeps(.publication, of: name),
       graph.description.blueprints.owner(of: name, in: "operations") == nil
     else { return nil }

@@ -27,7 +27,7 @@ package struct Trial: Sendable, Hashable {
   static func input(_ file: String) -> String { file == "<stdin>" ? "-" : quoted(file) }
 
   /// Quotes a word for the shell, if necessary.
-  static func quoted(_ word: String) -> String {
+  package static func quoted(_ word: String) -> String {
     let isPlain = word.utf8.allSatisfy { byte in
       switch byte {
       case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),

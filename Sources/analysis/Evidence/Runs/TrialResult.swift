@@ -12,8 +12,6 @@ package struct TrialResult: Sendable, Hashable {
   package var detections: [[Nanoseconds]] = []
   /// The violations, summed over all seeds.
   package var harms: [ProtocolMetrics.ViolationCount] = []
-  /// For each seed that has violations, a description of its first violation.
-  package var firstHarms: [(seed: UInt64, text: String)] = []
   /// The operation counts in each time bucket, summed over all seeds.
   package var timeline: [ProtocolMetrics.Bucket] = []
   /// The width of a timeline bucket.
@@ -40,9 +38,6 @@ package struct TrialResult: Sendable, Hashable {
     if let gap = figures.unavailable { unavailable.append(gap) }
     if kind.family == .detection { detections.append(figures.detections) }
     for harm in figures.violations {
-      if harm.count > 0 {
-        firstHarms.append((seed, "\(harm.kind.words): \(harm.first)"))
-      }
       guard let index = harms.firstIndex(where: { $0.kind == harm.kind }) else {
         harms.append(harm)
         continue

@@ -33,6 +33,9 @@ struct PipedWalk {
         try session.take(step)
         session.walk.move(to: position)
       case .step(let step):
+        if case .answer(let answer) = step, let challenge = session.page?.challenge(to: answer) {
+          session.screen.showMessage(challenge)
+        }
         try session.take(step)
         answered = if case .answer = step { position } else { nil }
       case .quit: break reading

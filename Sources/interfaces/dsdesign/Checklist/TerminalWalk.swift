@@ -1,6 +1,7 @@
 import Checklist
 import Diagnostics
 import DesignReview
+import Knowledge
 import Markup
 import SystemIO
 
@@ -76,10 +77,10 @@ struct TerminalWalk {
     return event == .enter
   }
 
-  /// Lets the user assign the last item before the program exits, if its answer calls for work.
+  /// Lets the user assign the last item before the program exits, if it is only partly covered.
   private mutating func followUpOnLastItem() {
     while let position = answered,
-      [.no, .partly].contains(session.walk.state.entries[position].answer)
+      session.walk.state.entries[position].answer == .partly
     {
       session.screen.showMessage("e note · o owner · d due date · any other key to finish")
       session.screen.write("> ")
@@ -103,6 +104,7 @@ struct TerminalWalk {
 
   private mutating func perform(_ command: WalkCommand, on page: ChecklistPage) {
     switch command {
+    case .step(.answer(let given)): answer(given, on: page)
     case .step(let step): take(step)
     case .editNote:
       edit("note: ", session.walk.current?.given?.note) { .note($0) }
@@ -112,6 +114,41 @@ struct TerminalWalk {
     case .details: showPages(session.screen.lines(page.paragraphs))
     case .help: showPages(help.flatMap { [""] + session.screen.wrapped($0) })
     case .quit: break
+    }
+  }
+
+  /// Saves an answer. One that the spec contradicts needs a reason, and "no" an owner and a date.
+  private mutating func answer(_ answer: ChecklistAnswer, on page: ChecklistPage) {
+    let position = session.walk.position
+    if let challenge = page.challenge(to: answer) {
+      session.screen.showMessage(
+        "\(challenge) To keep the answer, give your reason. Enter alone goes back.")
+      guard let reason = ask("reason: ", after: answer) else { return }
+      take(
+        .note(
+          [session.walk.current?.given?.note, reason].compactMap(\.self).joined(separator: "; ")))
+    }
+    take(.answer(answer))
+    guard answer == .no, answered == position else { return }
+    let next = session.walk.position
+    session.walk.move(to: position)
+    if session.walk.current?.given?.owner == nil,
+      let owner = ask("owner (Enter for none): ", after: answer)
+    {
+      take(.owner(owner))
+    }
+    if session.walk.current?.given?.due == nil { editDue() }
+    session.walk.move(to: next)
+  }
+
+  /// Reads a line that follows an answer's key; `nil` if it is empty.
+  private mutating func ask(_ prompt: String, after answer: ChecklistAnswer) -> String? {
+    switch LineEditor(prompt: prompt).edit("", keys, &session.screen) {
+    // The user has typed the whole word, and only its first letter was the key.
+    case .entered(String(answer.rawValue.dropFirst())): ask(prompt, after: answer)
+    case .entered(let text): text.allSatisfy(\.isWhitespace) ? nil : text
+    case .cancelled: nil
+    case .ended(_, let event): terminate(by: event)
     }
   }
 

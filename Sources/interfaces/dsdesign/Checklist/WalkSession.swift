@@ -11,6 +11,8 @@ struct WalkSession {
   let store: AnswersStore
   let analysis: Analysis
   let plan: ChecklistPlan?
+  /// The arguments that name the spec and its answers in a command.
+  let arguments: String
   var screen = Screen()
 
   /// The current item; `nil` when the walk is finished.
@@ -50,12 +52,14 @@ struct WalkSession {
     }
   }
 
-  /// Prints a summary of the checklist and the path of the answers file.
+  /// Prints a summary, the path of the answers file and the next command.
   mutating func close() {
     screen.line("")
-    screen.show(ChecklistPage.closing(walk.state))
+    screen.showMessage(ChecklistPage.closing(walk.state))
     screen.showMessage(
       store.exists ? "Answers: \(store.path)" : "Nothing was answered, so there is no answers file."
     )
+    let command = walk.state.entries.contains(where: \.isOpen) ? "checklist" : "review"
+    screen.showMessage("Next: dsdesign \(command) \(arguments)")
   }
 }

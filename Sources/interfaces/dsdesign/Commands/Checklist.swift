@@ -3,6 +3,7 @@ import ArgumentParser
 import Design
 import Checklist
 import Diagnostics
+import Evidence
 import JSONDocument
 import Knowledge
 import Reporting
@@ -55,7 +56,7 @@ struct ChecklistCommand: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Exit with 1 if any item is unanswered, negative (no or partly), stale, overdue or contradicted (answered yes although the spec shows no). Takes a comma-separated list of conditions, or never. With --non-interactive, defaults to 'unanswered,negative,stale'.",
+      "Exit with 1 if any item is unanswered, negative (no or partly), stale, overdue or contradicted (answered yes or not applicable although the spec shows no). Takes a comma-separated list of conditions, or never. With --non-interactive, defaults to 'unanswered,negative,stale'.",
       valueName: "conditions"))
   var failOn: FailGates?
 
@@ -70,7 +71,7 @@ struct ChecklistCommand: ParsableCommand {
     completion: .checklistItems)
   var item: String?
 
-  @Flag(help: "Include items that are already answered.")
+  @Flag(help: "Include items that you or the spec have already answered.")
   var all = false
 
   @OptionGroup var dateOption: TodayOption<AnswerDate>
@@ -149,12 +150,15 @@ struct ChecklistCommand: ParsableCommand {
   {
     Terminal.flush()
     let walk = Walkthrough(state, from: item, asksAll: all)
-    var session = WalkSession(walk: walk, store: store, analysis: analysis, plan: plan)
+    let arguments = ([file] + (answers.map { ["--answers", $0] } ?? [])).map(Trial.quoted).joined(
+      separator: " ")
+    var session = WalkSession(
+      walk: walk, store: store, analysis: analysis, plan: plan, arguments: arguments)
     guard walk.current != nil else {
-      session.close()
       session.screen.showMessage(
         "No items are open. Use --all to review every item again, or --item ID to start at a specific one."
       )
+      session.close()
       return state
     }
     if isatty(0) == 1, isatty(1) == 1, let keys = KeyReader() {

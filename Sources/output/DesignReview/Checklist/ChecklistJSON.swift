@@ -41,7 +41,8 @@ package struct ChecklistJSON {
       "yes": count { $0.answer == .yes }, "partly": count { $0.answer == .partly },
       "no": count { $0.answer == .no },
       "not_applicable": count { $0.answer == .notApplicable || $0.isImplicitlyNotApplicable },
-      "unanswered": count { $0.answer == nil && !$0.isImplicitlyNotApplicable },
+      "unanswered": count { $0.answer == nil && $0.isOpen },
+      "answered_by_spec": count { $0.isAnsweredBySpec },
       "stale": count(\.isStale),
       "overdue": count(state.isOverdue), "contradicted": count(\.isContradicted),
     ]

@@ -71,11 +71,12 @@ enum ChecklistLabels {
     add(state.count { $0.answer == .no }, "no")
     add(
       state.count { $0.answer == .notApplicable || $0.isImplicitlyNotApplicable }, "not applicable")
-    add(state.count { $0.answer == nil && !$0.isImplicitlyNotApplicable }, "unanswered")
+    add(state.count(\.isAnsweredBySpec), "answered by the spec")
+    add(state.count { $0.answer == nil && $0.isOpen }, "unanswered")
     var text = "\(Phrasing.count(state.entries.count, "item")): \(parts.joined(separator: ", "))"
     let marks = [
       (state.count(\.isStale), "stale"), (state.count(state.isOverdue), "overdue"),
-      (state.count(\.isContradicted), "answered yes although the spec shows no"),
+      (state.count(\.isContradicted), "contradicted by the spec"),
     ].filter { $0.0 > 0 }
     if !marks.isEmpty { text += "; " + marks.map { "\($0.0) \($0.1)" }.joined(separator: ", ") }
     return text + "."

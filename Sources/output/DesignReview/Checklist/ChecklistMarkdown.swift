@@ -53,7 +53,7 @@ package struct ChecklistMarkdown {
       let cells = [
         "\(MarkdownText.fragment(entry.prepared.item.title)) (`\(entry.id)`)",
         ChecklistLabels.shown(entry.prepared, plan),
-        entry.answer?.rawValue ?? (entry.isImplicitlyNotApplicable ? "" : "**unanswered**"),
+        entry.answer?.rawValue ?? (entry.isOpen ? "**unanswered**" : ""),
         entry.given?.owner.map(MarkdownText.inline) ?? "",
         entry.given?.due?.description ?? "",
         ChecklistLabels.marks(entry, in: state).map { "**\($0)**" }.joined(separator: ", "),

@@ -141,26 +141,26 @@ package struct ChecklistPage {
       paragraphs.append(
         Paragraph(
           kind: .item,
-          text: "You answered yes, but the spec shows no. Correct the answer or the spec."))
+          text: "The spec shows no. Correct the answer or the spec."))
     }
     return paragraphs
   }
 
-  /// A one-sentence status, followed by the items that need attention.
-  package static func closing(_ state: ChecklistState) -> [Paragraph] {
-    var paragraphs = [Paragraph(kind: .text, text: ChecklistLabels.summary(state))]
-    func tell(_ what: String, _ condition: (ChecklistState.Entry) -> Bool) {
-      let ids = state.entries.filter(condition).map(\.id)
-      if !ids.isEmpty {
-        paragraphs.append(
-          Paragraph(kind: .item, text: "\(what): \(ids.joined(separator: ", "))"))
-      }
+  /// The objection to an answer that the analysis contradicts; `nil` if there is none.
+  package func challenge(to answer: ChecklistAnswer) -> String? {
+    guard entry.contradicts(answer), let evidence = entry.prepared.evidence.first else {
+      return nil
     }
-    tell("Unanswered") { $0.isOpen && $0.answer == nil }
-    tell("Stale (answer again)") { $0.isStale }
-    tell("Gaps without an owner") { $0.isNegative && $0.given?.owner == nil }
-    tell("Gaps without a due date") { $0.isNegative && $0.given?.due == nil }
-    tell("Overdue", state.isOverdue)
-    return paragraphs
+    return "The spec contradicts this answer. \(evidence.text.sentence)"
+  }
+
+  /// The status in one paragraph.
+  package static func closing(_ state: ChecklistState) -> String {
+    let unassigned = state.entries.filter {
+      $0.isNegative && ($0.given?.owner == nil || $0.given?.due == nil)
+    }.map(\.id)
+    let gaps =
+      " Gaps without an owner or a date: \(Phrasing.subjects(unassigned, limit: 4) { $0 })."
+    return ChecklistLabels.summary(state) + (unassigned.isEmpty ? "" : gaps)
   }
 }
