@@ -66,10 +66,13 @@ package struct HTMLReport {
     partials: [String: String]
   ) throws(TemplateProblem) -> String {
     let review = Review(report, checklist: checklist, isFull: isFull, isForPage: true)
-    return render(
-      BlockReader.read(try MarkdownReview(review).render(template: template, partials: partials)),
-      PageParts(report, hasIDs: true),
-      isFolded: false)
+    let text = try MarkdownReview(review).render(template: template, partials: partials)
+    var parts = PageParts(report, hasIDs: text.contains(/[ *]F1[ .:*]/))
+    // An open condition is no all-clear, whatever the analysis found.
+    if ["low", "clear"].contains(parts.verdictStyle), !review.summary.conditions.isEmpty {
+      parts.verdictStyle = "medium"
+    }
+    return render(BlockReader.read(text), parts, isFolded: false)
   }
 
   /// Renders a Markdown document as a page.

@@ -54,7 +54,8 @@ package struct PageParts {
       case .nothingSerious: "low"
       case .nothingFound: "clear"
       }
-    figures[PageAnchor.topology.text] = TopologyFigure(analysis: analysis).figure?.html
+    figures[PageAnchor.topology.text] =
+      TopologyFigure(analysis: analysis, topology: TopologyLayout(report)).figure?.html
     let presented = FindingPresenter(report).all()
     figures[PageAnchor.dataFlow.text] =
       FlowFigure.dataFlow(.dataFlow(of: analysis, marking: hasIDs ? presented : []))?.html

@@ -2,6 +2,7 @@ import Foundation
 import Testing
 
 @testable import Reporting
+@testable import DesignReview
 @testable import HTMLPages
 
 /// Small charts are recorded in `Tests/Golden/charts` as files that a browser can open.
@@ -60,15 +61,15 @@ import Testing
             .init(
               name: "a",
               items: [
-                .init(name: "checkout", role: "", isStore: false),
-                .init(name: "orders", role: "leads", isStore: true, isLeader: true),
+                .init(name: "checkout", isStore: false),
+                .init(name: "orders", isStore: true, isLeader: true, notes: ["leads"]),
               ]),
             .init(name: "b", items: [], more: 0),
           ]),
         .init(
           name: "<west>",
           zones: [
-            .init(name: "", items: [.init(name: "orders", role: "×2", isStore: true)], more: 3)
+            .init(name: "", items: [.init(name: "orders", isStore: true, notes: ["×2"])], more: 3)
           ]),
       ], links: [.init(first: 0, second: 1, label: "76 ms")])
     try expectChart(map.svg, "map")

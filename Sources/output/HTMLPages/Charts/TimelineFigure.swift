@@ -63,7 +63,7 @@ struct TimelineFigure {
     if let span = timeline.lostSpan {
       let end = Double(span.upperBound) / length
       box(
-        "lost", from: min(end - 0.012, Double(span.lowerBound) / length), to: end,
+        "lost", from: min(end - 0.025, Double(span.lowerBound) / length), to: end,
         share: min(1, max(0.06, timeline.lostShare)))
     }
     let start = Double(timeline.fault.lowerBound)

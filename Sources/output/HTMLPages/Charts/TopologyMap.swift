@@ -1,32 +1,11 @@
+import DesignReview
 import Knowledge
 import Markup
 
 /// Draws regions, their zones, the components in each zone, and the latency between regions.
 struct TopologyMap {
-  struct Region {
-    let name: String
-    let zones: [Zone]
-  }
-
-  struct Zone {
-    /// The zone's name. It is empty for components that are placed in the region without a zone.
-    let name: String
-    let items: [Item]
-    /// The number of components that are not shown.
-    var more = 0
-  }
-
-  struct Item {
-    let name: String
-    /// The replica's role, such as `leader`. It is empty for an ordinary replica.
-    let role: String
-    let isStore: Bool
-    var isLeader = false
-    /// The severity of each open finding of at least medium severity.
-    var findings: [Severity] = []
-
-    var label: String { role.isEmpty ? name : "\(name) · \(role)" }
-  }
+  typealias Region = TopologyLayout.Region
+  typealias Zone = TopologyLayout.Zone
 
   /// A link between two regions, given by their indices; `first` is less than `second`.
   struct Link {

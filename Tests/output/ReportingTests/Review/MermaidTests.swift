@@ -23,12 +23,18 @@ import Testing
     let review = try Rendered.review("order-platform")
     let lines = review.topology.mermaid.split(separator: "\n").map(String.init)
     #expect(lines.first == "flowchart LR")
-    #expect(lines.contains("    subgraph r0z0[\"a\"]"))
-    #expect(lines.contains { $0.hasSuffix("[(\"orders-db<br/>leader\")]") })
+    #expect(
+      lines.contains { $0.contains("r0z0[\"a<br/>") && $0.contains("orders-db #183; leader") })
     #expect(lines.contains("  r0 <-->|\"76 ms, stated\"| r1"))
     #expect(
       lines.count { $0.contains("subgraph") }
         == lines.count { $0.hasSuffix(" end") || $0 == "  end" })
+  }
+
+  @Test func `the topology marks what the target changes`() throws {
+    let review = Review(try Sample.starter("iot-telemetry").describingTarget())
+    #expect(review.topology.mermaid.contains("readings-log #183; to add"))
+    #expect(review.topologyChanges?.contains("| `readings-log` |") == true)
   }
 
   @Test func `a spec without locations gets a placeholder diagram`() throws {
@@ -40,7 +46,7 @@ import Testing
         == "flowchart TD\n  n0([\"clients\"])\n  n1[\"request handlers<br/>o\"]\n  n0 --> n1")
   }
 
-  @Test func `a crowded diagram shows counts per zone`() throws {
+  @Test func `a crowded diagram counts what it omits`() throws {
     let stores = (0..<40).map { "  s\($0): {product: custom, replicas: [r/a, r/b]}" }
     let review = Review(
       try Sample.report(
@@ -52,7 +58,7 @@ import Testing
         \(stores.joined(separator: "\n"))
         operations: {o: {}}
         """))
-    #expect(review.topology.mermaid.contains("r0z0n[\"40 stores\"]"))
-    #expect(review.topology.legend.contains("Each zone shows only its node counts."))
+    #expect(review.topology.mermaid.contains("and 32 more"))
+
   }
 }
