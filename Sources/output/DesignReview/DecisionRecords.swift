@@ -20,13 +20,68 @@ struct DecisionRecords {
     let all = numbering.records.count + numbering.settled.count
     let kept = builder.report.isProposal ? 0 : sections.unchanged.count
     return .init(
-      proposals: proposals(limit: ReviewBuilder.rowLimit),
+      proposals: proposals(limit: ReviewBuilder.rowLimit), alternatives: alternatives,
       kept: kept == 0
         ? nil
         : "No alternative is proposed for \(Phrasing.count(kept, kept == all ? "design choice" : "other design choice")) in the spec.",
       records: designed.map(record) + records.map { record($0) }, settled: settled.map(line),
       furtherDecisions: ReviewBuilder.omissionNote(
         all, shown: records.count + settled.count, "decision"))
+  }
+
+  /// For an existing system, these are the alternatives to the decisions that its steps make.
+  private var alternatives: [Review.Alternative] {
+    let numbering = builder.numbering
+    // The records cite the sources, and the table does not.
+    let sections = DecisionSections(report: builder.report, prose: prose, notes: Footnotes([:]))
+    let ofSteps = numbering.proposals.compactMap {
+      group -> (step: Int, title: String, options: [Review.Decision.Option])? in
+      let fixed = numbering.findings(fixedWith: group)
+      let steps = numbering.indices { own in fixed.contains { $0.findings[0] === own.findings[0] } }
+        .filter { $0 < builder.document.steps.count }
+      let options = sections.reasons(against: group, limit: 2).shown.map {
+        Review.Decision.Option(title: $0.title, reason: $0.reason)
+      }
+      return steps.first.map { ($0, "\(title(group)) (\(Phrasing.steps(steps)))", options) }
+    }.sorted { $0.step < $1.step }
+    let all =
+      designed.map { ($0.decision.title, $0.decision.options) }
+      + ofSteps.map { ($0.title, $0.options) }
+    return all.filter { !$0.1.isEmpty }.prefix(DesignDecisions.limits.upperBound).flatMap {
+      title, options in
+      options.prefix(2).enumerated().map {
+        .init(
+          decision: $0 == 0 ? MarkdownText.cell(title) : "The same",
+          option: MarkdownText.cell($1.title), reason: MarkdownText.cell($1.reason))
+      }
+    }
+  }
+
+  /// The load and the stated requirements of the operations that a decision affects.
+  private func situation(of subjects: [String]) -> (sentences: [String], met: [String]) {
+    let operations = analysis.facts.graph.operations.filter { operation in
+      ([operation.name] + operation.stores.map(\.name) + operation.writes.map(\.name)).contains(
+        where: subjects.contains)
+    }
+    guard !operations.isEmpty else { return ([], []) }
+    let names = operations.map(\.name)
+    let rate = operations.compactMap { $0.value.rate?.value.perSecond }.reduce(0, +)
+    let stated = analysis.requirements.stated.filter {
+      $0.results.contains { names.contains($0.subject.name) }
+    }
+    func list(_ all: [StatedRequirement]) -> [String] {
+      all.isEmpty
+        ? []
+        : [
+          Phrasing.subjects(all.map(\.text).uniqued(on: \.self), limit: 6, style: MarkdownText.code)
+        ]
+    }
+    let load =
+      "This concerns \(builder.names(names))\(rate > 0 ? ", with a combined rate of up to \(ValueText.decimal(rate)) requests/s" : "")."
+    return (
+      [load] + list(stated).map { "The spec requires \($0)." },
+      list(stated.filter { $0.status == .met }).map { "The design meets \($0)." }
+    )
   }
 
   func proposals(limit: Int) -> [Review.Proposal] {
@@ -50,15 +105,20 @@ struct DecisionRecords {
       rejected: rejected.isEmpty ? "–" : MarkdownText.cell(rejected.joined(separator: "; ")))
   }
 
-  private func record(id: String, _ decision: DesignDecision) -> Review.Decision {
-    .init(
-      id: id, title: decision.title, status: "proposed", context: decision.context, today: nil,
+  func record(id: String, _ decision: DesignDecision) -> Review.Decision {
+    let situation = situation(of: decision.subjects)
+    let benefits = decision.benefits + situation.met
+    return .init(
+      id: id, title: decision.title, status: "proposed",
+      context: (situation.sentences + [decision.context]).joined(separator: " "), today: nil,
       options: decision.options, decision: decision.summary,
       because: decision.alternatives.isEmpty
         ? "It follows from the spec, and the search priced no alternative."
         : "It ranks above each alternative, for the reasons given.",
+      benefits: benefits.isEmpty ? [decision.summary] : benefits,
       consequences: decision.consequences.isEmpty
-        ? "The proposal lists none." : decision.consequences.joined(separator: " "), evidence: nil,
+        ? "It is one more mechanism to build and to operate."
+        : decision.consequences.joined(separator: " "), evidence: nil,
       revisitWhen: nil, simpler: nil)
   }
 
@@ -71,13 +131,23 @@ struct DecisionRecords {
     _ group: DecisionGroup, findings: (([FindingGroup]) -> String)? = nil
   ) -> Review.Decision {
     let bindings = analysis.facts.bindings(group.decisions[0].subject)
+    let fixed = builder.numbering.findings(fixedWith: group)
+    let problems = fixed.prefix(3).map { prose.full($0.findings[0].message) }
+    let context =
+      situation(of: group.decisions.map(\.subject.name)).sentences + problems + [
+        prose.full(group.topic.asks, bindings)
+      ]
+    let closed = fixed.prefix(3).map { "It addresses *\(MarkdownText.fragment($0.rule.title))*." }
     let revisit = group.option.revisit.map { sections.condition($0, bindings) }
     return .init(
       id: builder.numbering.id(group), title: title(group),
-      status: status(group), context: prose.full(group.topic.asks, bindings),
+      status: status(group), context: context.joined(separator: " "),
       today: today(group), options: options(group),
       decision: prose.full(group.option.summary, bindings),
-      because: sections.why(group), consequences: consequences(group, bindings),
+      because: sections.why(group),
+      benefits: closed.isEmpty
+        ? [sections.mainReason(group) ?? "It is the simplest option that works."] : closed,
+      consequences: consequences(group, bindings),
       evidence: evidence(group, findings ?? ids),
       revisitWhen: revisit.isEmpty ? nil : revisit.joined(separator: "; or ") + ".",
       simpler: sections.simpler(group))
@@ -106,19 +176,13 @@ struct DecisionRecords {
 
   /// The options other than the chosen and the current one, closest alternatives first.
   private func options(_ group: DecisionGroup) -> [Review.Decision.Option] {
-    let (shown, others) = sections.reasons(against: group, limit: Self.optionLimit)
-    let rest =
-      others.isEmpty
-      ? []
-      : [
-        Review.Decision.Option(
-          title: "Other options considered", reason: "\(others.joined(separator: "; ")).")
-      ]
-    return shown.map { .init(title: $0.title, reason: $0.reason) } + rest
+    sections.reasons(against: group, limit: Self.optionLimit).shown.map {
+      .init(title: $0.title, reason: $0.reason)
+    }
   }
 
   /// The maximum number of rejected options that are shown with their reasons.
-  private static let optionLimit = 4
+  private static let optionLimit = 3
 
   private func consequences(_ group: DecisionGroup, _ bindings: [Value]) -> String {
     let costs = group.option.costs.map { prose.full($0, bindings) }

@@ -20,6 +20,7 @@ struct DesignDecision {
   /// The choice in a sentence or two.
   let summary: String
   var steps: [String] = []
+  var benefits: [String] = []
   var consequences: [String] = []
   var alternatives: [Alternative] = []
   /// The indices of the report's comparisons that are evidence for the choice.
@@ -111,10 +112,8 @@ struct DesignDecisions {
       topic: Self.storeTopic, option: "\(store.archetype)-\(store.layout)", subjects: [store.name],
       title: "Store \(store.purpose): \(store.title)", chosen: Phrasing.capitalized(store.title),
       context: "Which store should the system use \(store.purpose)?",
-      summary: Self.joined([
-        "Create \(MarkdownText.code(store.name)) as \(store.summary).", store.reason,
-      ]),
-      steps: keys + store.notes,
+      summary: "Create \(MarkdownText.code(store.name)) as \(store.summary).",
+      steps: keys + store.notes, benefits: [store.reason].filter { !$0.isEmpty },
       consequences: [price].compactMap(\.self) + own.flatMap(\.caveats) + Self.toConfirm(own),
       alternatives: alternatives(to: store),
       benchmarks: comparisons.indices.filter { comparisons[$0].subject == store.name },

@@ -2,6 +2,8 @@ extension Review {
   package struct Decisions: Sendable {
     /// Every decision that is not yet implemented, as a table row.
     package let proposals: [Proposal]
+    /// The closest alternatives to the main proposals, with the reason against each.
+    package let alternatives: [Alternative]
     /// A sentence that counts the choices that stay as they are; `nil` if there are none.
     package let kept: String?
     /// Changes and open questions, shown in full. Those that address the most severe findings come
@@ -11,6 +13,13 @@ extension Review {
     package let settled: [Settled]
     /// A note that says that some decisions are omitted, or `nil` if all are shown.
     package let furtherDecisions: String?
+  }
+
+  /// A row of the table of alternatives.
+  package struct Alternative: Sendable {
+    package let decision: String
+    package let option: String
+    package let reason: String
   }
 
   /// A decision that the review asks the team to make.
@@ -51,6 +60,8 @@ extension Review {
     package let decision: String
     /// The reasons, with rules, lines and sources.
     package let because: String
+    /// What the decision achieves.
+    package let benefits: [String]
     /// The costs and drawbacks.
     package let consequences: String
     /// The supporting evidence, which consists of estimates for this topology and a note on how

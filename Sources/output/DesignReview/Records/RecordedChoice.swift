@@ -49,11 +49,9 @@ struct RecordedChoice {
             topic: group.topic, choice: group.choice, current: group.current,
             decisions: group.decisions.filter { names.contains($0.subject.name) })
           guard report.isProposal, let design = builder.design else {
-            return RecordText(builder: builder.withSeparateFootnotes(), group: part).text
+            return RecordText(part, builder).text
           }
-          return DesignRecordText(
-            report: report, sections: design.sections, decision: design.decision(for: part)
-          ).text
+          return RecordText(design.decision(for: part), builder).text
         }
       }
   }
@@ -75,9 +73,7 @@ struct RecordedChoice {
         topic: whole.topic, option: whole.option, subjects: whole.subjects, isKey: rank != nil
       ) { names in
         let part = design.decision(for: uses.filter { names.contains($0.subject) })
-        return DesignRecordText(
-          report: builder.report, sections: design.sections, decision: part ?? whole
-        ).text
+        return RecordText(part ?? whole, builder).text
       }
       return (choice: choice, rank: rank ?? .max)
     }
