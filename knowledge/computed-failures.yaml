@@ -1,5 +1,5 @@
-# Failures computed from a spec: node, site and link failures, and failures of its dependencies, leases, messages
-# and changes. Their impact and detection are computed too; this file holds the parts common to all systems.
+# Ratings for node, site and link failures, and for failures of dependencies, leases, messages and changes. Only
+# clients of the library read them, through `KnowledgeBase.computedFailure`.
 # All other failures are in failure-modes.yaml.
 #
 # `topics` lists the decisions that affect a failure. `milestones` lists the milestones whose findings affect it;

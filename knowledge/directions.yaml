@@ -39,6 +39,9 @@ directions:
   - topic: consistency
     rules: [causal-order-missed]
     do: keep cause and effect in one ordered log
+    rollback: >-
+      Keep the old channels. To go back, stop the producers, drain the log, and only then switch, because the two share
+      no order.
     why: Separate copies lag by different amounts
   - topic: consistency
     categories: [session-guarantee-missed]
@@ -70,6 +73,9 @@ directions:
        full-memory-resets-counts, index-as-system-of-record, state-lost-on-restart, in-memory-queue-loses-messages,
        evicting-data-store]
     do: keep the data on durable storage
+    rollback: >-
+      Keep the old store up to date from the new one for a week. To go back, stop the writes, wait for that copy, and
+      switch.
     why: A restart or an eviction loses what is only in memory
   - topic: replication
     categories: [no-durable-flush]
@@ -93,12 +99,18 @@ directions:
   - topic: replication
     categories: [quorum-shared-domain, even-voters]
     do: spread the replicas over more failure domains
+    rollback: >-
+      Add each new node before you remove an old one, and keep the old disks for a week. To go back, rejoin the old node
+      and wait until it has caught up.
     why: One outage must leave a quorum
     drill: shut down the location with the most nodes of %, and check that writes continue
   - topic: replication
     rules: [too-few-validators]
     categories: [byzantine-outside-model]
     do: use Byzantine fault tolerance, with 3f + 1 validators for f faulty ones
+    rollback: >-
+      A change of validators or protocol needs the agreement of the parties, and so does its reversal. Agree on both in
+      advance, and keep a snapshot from before the change.
     why: Raft and Paxos assume that no node lies
   - topic: replication
     categories: [too-few-replicas]
@@ -110,25 +122,39 @@ directions:
     for: operation
     when: size(operation.effect_calls) > 0
     do: use a saga with compensations
+    rollback: >-
+      Select the flow for each request, and store that choice. To go back, send new requests to the old flow, and keep
+      the new one running until its requests have ended.
     why: No transaction spans separate services, and a saga is only eventually atomic
     drill: have the last step of % rejected, and check that the earlier ones are undone
   - topic: transactions
     rules: [refusal-without-way-back, saga-write-without-undo, saga-call-without-undo, half-done-operation-forgotten]
     do: use a saga with compensations
+    rollback: >-
+      Select the flow for each request, and store that choice. To go back, send new requests to the old flow, and keep
+      the new one running until its requests have ended.
     why: No transaction spans separate services, and a saga is only eventually atomic
     drill: have the last step of % rejected, and check that the earlier ones are undone
   - topic: transactions
     categories: [saga-no-compensation]
     do: change the steps so that the saga can always finish or be undone
+    rollback: >-
+      Select the flow for each request, and store that choice. To go back, send new requests to the old flow, and keep
+      the new one running until its requests have ended.
     why: A step can fail when there is no way back
   - topic: transactions
     rules: [event-beside-the-write, one-fact-written-to-two-stores, index-written-beside-its-source, outbox-not-offered]
     do: commit to one store, and derive the rest from that commit
+    rollback: >-
+      Keep the direct write behind a flag. To go back, drain the relay first, so that no change is lost or overtaken.
     why: No transaction spans two stores, or a store and a broker
     drill: kill % between its commit and its next write or event
   - topic: transactions
     categories: [dual-write]
     do: record the intent before the call
+    rollback: >-
+      Select the flow for each request, and store that choice. To go back, send new requests to the old flow, and keep
+      the new one running until its requests have ended.
     why: A call cannot be part of a commit
     drill: kill % between its call and its commit
   - topic: transactions
@@ -180,12 +206,18 @@ directions:
   - topic: election
     categories: [lock-without-fencing]
     do: fence the previous holder
+    rollback: >-
+      Once the resource checks tokens, a holder without one is rejected. To go back, turn the check off first, and never
+      reset the counter.
     why: A paused or partitioned holder does not know that it has been replaced
     drill: pause the holder of % beyond its lease, and check that its next write is rejected
   - topic: election
     rules: [lock-store-forgets-grants, lock-in-a-queue-or-cache, lock-not-shared]
     categories: [home-made-coordination]
     do: keep the lock in a durable store that all holders share
+    rollback: >-
+      Acquire both locks until every holder has switched. Go back the same way, because holders of different locks do
+      not exclude each other.
     why: A store that forgets a lock grants it twice
   - topic: election
     rules: [lock-never-expires]
@@ -210,6 +242,8 @@ directions:
   - topic: clocks
     categories: [wall-clock-ordering]
     do: do not rely on wall clocks for order or duration
+    rollback: >-
+      Store the new version next to the old timestamp, and keep writing both. To go back, order by the timestamp again.
     why: Clocks disagree, and can step backward
     drill: set the clock of one writer back, and check the order in %
   - topic: clocks
@@ -225,6 +259,9 @@ directions:
   - topic: conflicts
     categories: [lww-lost-update]
     do: keep or reject a concurrent write, instead of overwriting it
+    rollback: >-
+      Store the new form next to the old value, and keep writing both until every reader has switched. To go back, write
+      the merged result to the old value first.
     why: Last write wins discards one of them silently
     drill: change the same item of % in two places at once, and look for both changes
   - topic: conflicts
@@ -239,6 +276,9 @@ directions:
   - topic: conflicts
     categories: [invariant-not-mergeable]
     do: give each item or share one owner
+    rollback: >-
+      To go back, stop the writes, wait until replication has caught up, and remove the routing. Add up any shares
+      before you drop them.
     why: No merge preserves this invariant
     drill: cut the link, and use the last unit of % on both sides
 

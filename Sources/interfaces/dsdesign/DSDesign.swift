@@ -12,21 +12,20 @@ struct DSDesign: ParsableCommand {
     commandName: "dsdesign",
     abstract: "Designs and reviews distributed systems.",
     discussion: """
-      Reads a YAML spec. For a new system, it proposes an architecture: start with 'dsdesign init'. \
-      For an existing one, it reports how the design can fail and how to fix it: start with \
-      'dsdesign scan'.
+      'dsdesign analyze SPEC' checks each requirement of a YAML spec, and reports how the design can \
+      fail and how to fix it. If the spec has no stores, it proposes a design. 'dsdesign init' writes \
+      a first spec.
 
       Exit codes: 0 clean · 1 findings at or above --fail-on, or a check failed · 2 could not run.
       """,
     version: Session.version,
     groupedSubcommands: [
+      CommandGroup(
+        name: "Main", subcommands: [Analyze.self, ChecklistCommand.self, ReviewCommand.self]),
       CommandGroup(name: "Starting", subcommands: [Initialize.self, Scan.self, Validate.self]),
       CommandGroup(
-        name: "Design",
-        subcommands: [Analyze.self, DesignCommand.self, FixCommand.self, Diff.self]),
+        name: "Design", subcommands: [DesignCommand.self, FixCommand.self, Diff.self, Explain.self]),
       CommandGroup(name: "Evidence", subcommands: [TestCommand.self, Verify.self, Simulate.self]),
-      CommandGroup(
-        name: "Review", subcommands: [ReviewCommand.self, ChecklistCommand.self, Explain.self]),
       CommandGroup(
         name: ShortHelp.otherCommands,
         subcommands: [

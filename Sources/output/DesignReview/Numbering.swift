@@ -50,22 +50,6 @@ struct Numbering {
 
   static func findingID(_ index: Int) -> String { "F\(index + 1)" }
 
-  /// The indices of the entries that a plan step helps to fix.
-  func indices(fixedBy step: PlannedStep) -> [Int] {
-    guard step.severity != nil else { return [] }
-    let subjects = Set(step.subjects)
-    return Set(
-      step.because.flatMap { rule in
-        // A decision about an operation can also fix a finding about its data or service.
-        let own = indices { group in
-          group.rule.id == rule
-            && group.findings.contains { subjects.contains($0.subject.name) }
-        }
-        return own.isEmpty ? indices { $0.rule.id == rule } : own
-      }
-    ).sorted()
-  }
-
   /// Returns the findings that one of the decision's steps fixes.
   func findings(fixedWith group: DecisionGroup) -> [FindingGroup] {
     let covered = Set(group.option.steps.flatMap(\.covers))
@@ -88,12 +72,6 @@ struct Numbering {
 
   func id(_ group: DecisionGroup) -> String {
     decision(group.topic.id, about: group.decisions[0].subject.name) ?? ""
-  }
-
-  /// The IDs of the decisions that call for a plan step.
-  func decisions(behind step: PlannedStep) -> [String] {
-    step.because.flatMap { topic in step.subjects.compactMap { decision(topic, about: $0) } }
-      .uniqued(on: \.self)
   }
 
   /// Topic IDs are kebab-case, so a space is an unambiguous separator.

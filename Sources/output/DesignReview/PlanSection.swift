@@ -4,18 +4,22 @@ import Markup
 import Reporting
 import TextFormatting
 
-/// The implementation plan, by milestone. It refers to findings by ID, because the findings section
-/// already describes their fixes.
+/// The report's steps with their numbers, followed by the checklist's gaps.
 struct PlanSection {
   let builder: ReviewBuilder
+  let gaps: [Review.Checklist.Gap]
+
+  private var steps: [PresentedFinding] { builder.document.steps }
 
   private var analysis: Analysis { builder.analysis }
 
   var plan: Review.Plan {
     let sections = PlanSections(
       report: builder.report, prose: builder.prose, notes: builder.notes)
+    let first = builder.document.stepCount + 1
+    let work = gaps.enumerated().map { Review.Plan.Step(number: first + $0, text: $1.text) }
     return .init(
-      phases: PlanPhases(builder: builder).phases, milestones: milestones,
+      phases: phases(endingWith: work), checklistSteps: work, milestones: milestones,
       sagas: sections.sagaTexts.map { text in
         .init(
           title: titled(id(text.decision), text.title), steps: text.steps,
@@ -36,42 +40,51 @@ struct PlanSection {
     id.map { $0.isEmpty ? title : "\(title) (\($0))" } ?? title
   }
 
+  /// Divides the steps after the serious ones and their prerequisites.
+  private func phases(endingWith work: [Review.Plan.Step]) -> [Review.Plan.Phase] {
+    let last =
+      steps.indices.filter { steps[$0].severity >= .high }.flatMap { [$0] + steps[$0].earlierSteps }
+      .max() ?? -1
+    let all = steps.indices.map { Review.Plan.Step(number: $0 + 1, text: text($0)) }
+    let parts = [
+      ("Serious findings", Array(all.prefix(last + 1))),
+      ("Hardening", Array(all.dropFirst(last + 1))),
+    ].filter { !$0.1.isEmpty }
+    let phases = parts.enumerated().map { index, part in
+      Review.Plan.Phase(
+        number: index + 1, title: part.0, steps: part.1,
+        exit:
+          "\(Numbering.list("F", part.1.map { $0.number - 1 })) \(part.1.count == 1 ? "is" : "are") closed."
+      )
+    }
+    return phases
+      + (work.isEmpty
+        ? []
+        : [.init(number: phases.count + 1, title: "Failure checklist", steps: work, exit: nil)])
+  }
+
   private var milestones: [Review.Plan.Milestone] {
-    var stages: [[PlannedStep]] = []
-    for step in analysis.steps {
-      if stages.last?.first?.milestone.id != step.milestone.id { stages.append([]) }
-      stages[stages.count - 1].append(step)
-    }
-    return stages.enumerated().map { index, steps in
-      let fixes = Set(steps.filter(isOnlyAFix).flatMap(builder.numbering.indices(fixedBy:)))
+    steps.indices.groups { steps[$0].first.rule.milestone }.enumerated().map { index, own in
+      let milestone = analysis.knowledge.milestones.first {
+        $0.id == steps[own[0]].first.rule.milestone
+      }
       return .init(
-        id: "M\(index + 1)", title: MarkdownText.fragment(steps[0].milestone.title),
-        fixes: fixes.isEmpty ? nil : Phrasing.joined(fixes.sorted().map(finding)) + ".",
-        steps: steps.filter { !isOnlyAFix($0) }.map { .init(task($0)) },
-        exit: MarkdownText.sentence(steps[0].milestone.exit))
+        id: "M\(index + 1)", title: MarkdownText.fragment(milestone?.title ?? "Other steps"),
+        fixes: Numbering.list("F", own) + ".", steps: own.map { .init(text($0)) },
+        exit: MarkdownText.sentence(milestone?.exit ?? "The findings are closed"))
     }
   }
 
-  /// Whether the step would only repeat the fix that its finding describes.
-  private func isOnlyAFix(_ step: PlannedStep) -> Bool {
-    step.changes.isEmpty && builder.numbering.decisions(behind: step).isEmpty
-  }
-
-  /// A finding's ID, followed by its title in parentheses.
-  private func finding(_ index: Int) -> String {
-    let title = MarkdownText.fragment(builder.numbering.entries[index].group.rule.title)
-    return "\(Numbering.findingID(index)) (\(English.lowercasingFirst(title)))"
-  }
-
-  /// The text of a settings change, or of a step that comes from a decision.
-  private func task(_ step: PlannedStep) -> String {
-    let ids =
-      builder.numbering.decisions(behind: step)
-      + builder.numbering.indices(fixedBy: step).map(Numbering.findingID)
-    let references = ids.isEmpty ? "" : " (\(ids.joined(separator: ", ")))"
-    guard step.changes.isEmpty else { return RemedyText.sentence(step) + references }
-    let others = Array(step.subjects.dropFirst())
-    let also = others.isEmpty ? "" : " Do the same for \(builder.names(others, limit: 5))."
-    return builder.prose.full(step.words) + also + references
+  private func text(_ index: Int) -> String {
+    let step = steps[index]
+    let missing = step.places.map(\.subject).filter {
+      !step.mainChange.contains(MarkdownText.code($0))
+    }
+    let subjects = missing.isEmpty ? "" : ", for \(builder.names(missing))"
+    let input = step.needs.isEmpty ? "" : " This needs your input."
+    let condition =
+      step.isPresumed ? " Skip this step if the system already has this safeguard." : ""
+    return
+      "\(step.mainChange)\(input)\(condition) (\(Numbering.findingID(index))\(subjects))"
   }
 }

@@ -30,6 +30,8 @@ package struct Review: Sendable {
   package let recommendation: String?
   /// The values for the partials that describe the target design.
   package let target: TemplateValue?
+  /// The values for the partials with the report's sections.
+  package let report: TemplateValue
   /// The values for the partials of a proposal; `nil` unless `isProposal`.
   package let proposal: TemplateValue?
   /// The report's table of decisions, as Markdown blocks.
@@ -38,6 +40,10 @@ package struct Review: Sendable {
   package let failures: TemplateValue?
   /// A diagram of where each component runs.
   package let topology: Diagram
+  /// Whether there is a deployment to draw.
+  package let hasTopology: Bool
+  /// A table of the components that the target changes; `nil` if there are none.
+  package let topologyChanges: String?
   /// The reads, writes, calls and events of each operation.
   package let dataFlow: Diagram
   /// The data flow, marked with the IDs of the findings.
@@ -47,9 +53,9 @@ package struct Review: Sendable {
   package let decisions: Decisions
   /// The comparisons behind the design, as several Markdown blocks; `nil` if there are none.
   package let benchmarks: String?
-  /// The comparisons in `benchmarks` that decide the design, and the others.
+  /// The same as `benchmarks`, all of which decide the design.
   package let mainBenchmark: String?
-  package let furtherBenchmarks: String?
+  package let furtherBenchmarks: String? = nil
   package let failureModes: FailureModes
   /// The effect of each failure on each operation; `nil` if no component has a location.
   package let survival: Survival?
@@ -102,6 +108,7 @@ package struct Review: Sendable {
     /// The rule's title and ID, and the subject.
     package let risk: String
     package let severity: String
+    package let owner: String
     /// The team's reason for accepting the risk.
     package let because: String
     /// The expiry date, marked `**expired**` if it has passed; `further notice` if there is none.
@@ -241,7 +248,7 @@ extension Review {
     /// One column per failure.
     package let columns: [String]
     package let rows: [Row]
-    /// Failures that the table does not show: single nodes and pairs that cause an outage.
+    /// Notes on what the table leaves out.
     package let notes: [Line]
     /// A note that says that some operations or failures are omitted, or `nil` if all are shown.
     package let furtherLosses: String?
@@ -264,6 +271,14 @@ extension Review {
     package let answered: [Item]
     /// The number of items that the team has answered with no or partly, and that have no owner.
     var unownedGaps = 0
+    /// The items that need work.
+    var gaps: [Gap] = []
+
+    struct Gap: Sendable {
+      let text: String
+      /// Whether it has an owner, and a date that has not passed.
+      let isScheduled: Bool
+    }
 
     package init(state: String, items: [Item]) {
       answered = items.filter { !$0.answer.hasPrefix("–") }
@@ -341,7 +356,9 @@ extension Review {
     /// The steps that fix the findings, grouped by urgency. The array is empty if no changes are
     /// needed.
     package let phases: [Phase]
-    /// All steps, grouped by theme and listed in execution order.
+    /// The steps for the checklist's gaps. They are also the last phase.
+    package let checklistSteps: [Step]
+    /// The same steps, grouped by theme.
     package let milestones: [Milestone]
     /// The order of each saga's steps and compensations.
     package let sagas: [Saga]
@@ -368,7 +385,7 @@ extension Review {
       package let title: String
       /// The findings that the milestone fixes; `nil` if there are none.
       package let fixes: String?
-      /// The steps that decisions require.
+
       package let steps: [Line]
       /// The criteria to meet before the next milestone starts.
       package let exit: String

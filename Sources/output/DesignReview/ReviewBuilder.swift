@@ -21,20 +21,28 @@ extension Review {
     counts = analysis.sizeText
     date = analysis.options.today.map { MarkdownText.inline($0) }
     // Build the sections in document order, because footnotes are listed in order of first use.
-    summary = SummarySection(builder: builder, checklistGaps: checklist?.unownedGaps ?? 0).summary
+    let gaps = checklist?.gaps ?? []
+    summary = SummarySection(builder: builder, gaps: gaps).summary
+    let view = builder.view(isForReview: true)
+    self.report = view.templateValue
     context = ContextSection(builder: builder).context
     let sections = builder.design?.sections
     design = sections.map { TargetSummary($0) }
     isProposal = report.isProposal
-    recommendation = report.isProposal ? nil : PlanText(report).recommendation(builder.brief)
+    recommendation =
+      report.isProposal ? nil : PlanText(report).recommendation(builder.document.steps)
     target = sections?.view.templateValue
     decisionTable =
-      DecisionTable(report, steps: builder.presented, isFull: isFull) { Numbering.list("F", $0) }
-      .markdown
-    failures = FailureRows(report, isFull: isFull).view?.templateValue
-    (mainBenchmark, furtherBenchmarks) = builder.benchmarks
+      DecisionTable(report, steps: builder.document.steps, isFull: isFull).markdown
+    failures = view["failures"]?.templateValue
+
     proposal = builder.proposal?.templateValue
-    topology = TopologyDiagram(analysis: analysis).diagram
+    let layout = TopologyLayout(report)
+    hasTopology =
+      !layout.regions.isEmpty
+      && (!isProposal
+        || report.target?.obstacles.isEmpty == true && report.target?.undeployedReason == nil)
+    (topology, topologyChanges) = (layout.diagram, layout.changes)
     dataFlow = Diagram(dataFlow: .dataFlow(of: analysis))
     architecture = builder.architecture
     lifecycles = LifecycleDiagram.all(in: analysis).enumerated().map {
@@ -45,11 +53,12 @@ extension Review {
     guarantees = builder.guarantees
     decisions = DecisionRecords(builder: builder).decisions
     benchmarks = ComparisonSection(report).full(isForPage: isForPage)
-    failureModes = FailureModeSection(builder: builder).failureModes
+    mainBenchmark = benchmarks
     survival = builder.survival
+    failureModes = FailureModes(builder, survival: survival)
     self.checklist = checklist
     findings = FindingsSection(builder: builder).findings
-    plan = PlanSection(builder: builder).plan
+    plan = PlanSection(builder: builder, gaps: gaps).plan
     acceptedRisks = builder.acceptedRisks
     questions = QuestionsSection(builder: builder).questions
     signOff = SignOffSection(builder: builder).rows
@@ -68,6 +77,8 @@ extension Review {
 /// State shared by the sections of a review: the report, text formatters, footnotes and short IDs.
 final class ReviewBuilder {
   let report: Report
+  /// The report's sections and steps, which the review presents.
+  let document: MarkdownReport
   let prose: Prose
   let notes: Footnotes
   let numbers: NumbersSections
@@ -99,6 +110,7 @@ final class ReviewBuilder {
     self.report = report
     self.isForPage = isForPage
     prose = Prose(report.analysis)
+    document = MarkdownReport(report, isFull: isFull, isForPage: isForPage)
     notes = Footnotes(report.analysis.knowledge.citations)
     numbers = NumbersSections(analysis: report.analysis, isForPage: isForPage)
     decisionSections = DecisionSections(report: report, prose: prose, notes: notes)
@@ -118,7 +130,7 @@ final class ReviewBuilder {
   private init(_ other: ReviewBuilder, _ notes: Footnotes) {
     report = other.report
     isForPage = other.isForPage
-    prose = other.prose
+    (prose, document) = (other.prose, other.document)
     self.notes = notes
     numbers = other.numbers
     decisionSections = DecisionSections(report: report, prose: prose, notes: notes)
@@ -144,22 +156,23 @@ final class ReviewBuilder {
     all > shown ? "\(Phrasing.count(all - shown, "more \(noun)")) in the JSON report." : nil
   }
 
-  // MARK: Target design
+  // MARK: The report's sections
 
-  /// The comparisons that the body of the review shows, and those for its appendix.
-  var benchmarks: (main: String?, further: String?) {
-    (ComparisonSection(report).full(isForPage: isForPage), nil)
+  func view(isForReview: Bool) -> TemplateParts {
+    var document = document
+    document.isForReview = isForReview
+    var view = document.view
+    // The review's own figures include those of the report.
+    view.inherit("figure")
+    return view
   }
 
-  /// The sections of the proposal itself, with only the main comparisons.
   var proposal: TemplateParts? {
-    guard report.isProposal, let sections = design?.sections else { return nil }
-    var view = MarkdownReport(report, isFull: isFull, isForPage: isForPage).view
-    // The review's own figures include those of the proposal.
-    view.inherit("figure")
-    guard sections.target.obstacles.isEmpty else { return view }
-    view["comparisons"] = benchmarks.main
-    view["targets"] = ContextSection(builder: self).targets
+    guard report.isProposal else { return nil }
+    var view = view(isForReview: false)
+    if report.target?.obstacles.isEmpty == true {
+      view["targets"] = ContextSection(builder: self).targets
+    }
     return view
   }
 
@@ -176,7 +189,7 @@ final class ReviewBuilder {
         let index = indices[row.name] ?? 0
         return .init(
           operation: MarkdownText.tableCode(row.name), needs: row.needs, because: row.because,
-          gets: row.gets, verdict: verdict(row, analysis.operations[index]),
+          gets: row.gets, verdict: row.verdict,
           fresh: analysis.numbers.operations.indices.contains(index)
             ? numbers.row(index, alike: [index])["fresh"] ?? "–" : "–")
       },
@@ -185,58 +198,15 @@ final class ReviewBuilder {
       excess: gaps.excess.map { .init($0) })
   }
 
-  /// Returns an operation's unmet requirements together with the related findings. If there are
-  /// none, returns the row's verdict unchanged.
-  private func verdict(_ row: OperationRow, _ operation: OperationAnalysis) -> String {
-    let found = numbering.findings.filter { group in
-      group.rule.severity >= .medium && group.findings.contains { concerns($0, operation) }
-    }
-    let ids = Phrasing.joined(numbering.ids(found))
-    if !operation.missing.isEmpty {
-      return "**not met**: \(operation.missing.joined(separator: ", "))"
-        + (found.isEmpty ? "" : " (\(ids))")
-    }
-    guard let worst = found.map(\.rule.severity).max() else { return row.verdict }
-    if worst >= .high { return "**not met**: \(ids)" }
-    let isMet = row.verdict.hasPrefix("met") || row.verdict.hasPrefix("consistency met")
-    return isMet ? "met, but see \(ids)" : "\(row.verdict); see \(ids)"
-  }
-
-  /// Whether a finding affects an operation's requirements. It does if it is about the operation
-  /// itself, data that the operation writes, or the loss of writes that must be durable.
-  private func concerns(_ finding: Finding, _ operation: OperationAnalysis) -> Bool {
-    let subject = finding.subject
-    if subject.kind == .operation { return subject.name == operation.subject.name }
-    // Publishing counts as a write to the broker.
-    guard
-      operation.subject.record["is_write"]?.isTrue == true
-        || !OperationRows.brokers(operation).isEmpty,
-      AffectedOperations.names(subject).contains(operation.subject.name)
-    else { return false }
-    return switch subject.kind {
-    case .data: true
-    case .store: losesWrites(finding) && operation.needs.durability
-    default: false
-    }
-  }
-
-  /// Whether the finding is about lost or discarded acknowledged writes.
-  private func losesWrites(_ finding: Finding) -> Bool {
-    switch analysis.knowledge.category(of: finding.rule)?.harm {
-    case .lostWrites, .twoLeaders: true
-    default: false
-    }
-  }
-
-  // MARK: Survival
-
   var survival: Review.Survival? {
-    numbers.failureTable.map { matrix in
-      .init(
-        columns: matrix.columns,
-        rows: matrix.rows.map { .init(operations: $0.operations, cells: $0.cells) },
-        notes: matrix.notes.map { .init($0) }, furtherLosses: matrix.more)
-    }
+    let matrix = FailureRows(report, isFull: true).matrix(limit: Self.rowLimit)
+    guard !matrix.columns.isEmpty else { return nil }
+    return .init(
+      columns: matrix.columns,
+      rows: matrix.rows.map { .init(operations: $0.operations, cells: $0.cells) },
+      notes: numbers.unusedLocks.map { .init($0) },
+      furtherLosses: matrix.omitted == 0 ? nil : "The JSON report has more failures and operations."
+    )
   }
 
   // MARK: Architecture
@@ -250,21 +220,21 @@ final class ReviewBuilder {
   // MARK: Accepted risks
 
   var acceptedRisks: [Review.AcceptedRisk] {
-    let findings = analysis.findings.filter { $0.accepted != nil }
-    return findings.prefix(Self.rowLimit).enumerated().map { index, finding in
-      let accepted = finding.accepted
-      let day = accepted?.until.map { MarkdownText.cell(MarkdownText.inline($0)) }
+    func cell(_ text: String?) -> String? {
+      text.map { MarkdownText.cell(MarkdownText.inline($0)) }
+    }
+    return analysis.carriedRisks.enumerated().map { index, risk in
+      let entry = risk.acceptance
       return .init(
         id: "R\(index + 1)",
         risk:
-          "\(MarkdownText.cell(MarkdownText.fragment(Phrasing.capitalized(finding.rule.title)))) (`\(finding.rule.id)`): \(MarkdownText.tableCode(finding.subject.name))",
-        severity: finding.rule.severity.rawValue,
-        because: accepted?.because.map { MarkdownText.cell(MarkdownText.inline($0)) }
-          ?? "no reason given",
-        until: day.map {
-          accepted?.isExpired == true ? "\($0); **expired**, so the finding is open again" : $0
-        }
-          ?? "further notice")
+          "\(MarkdownText.cell(MarkdownText.fragment(Phrasing.capitalized(risk.title)))) (`\(risk.id)`): \(MarkdownText.tableCode(risk.subject))",
+        severity: risk.severity.rawValue,
+        owner: cell(entry?.owner) ?? (risk.lacksOwner ? "**none**" : "–"),
+        because: cell(entry?.because) ?? "no reason given",
+        until: cell(entry?.until).map {
+          entry?.isExpired == true ? "\($0); **expired**, so the risk is open again" : $0
+        } ?? "further notice")
     }
   }
 }

@@ -14,9 +14,39 @@ extension Review.Checklist {
     self.init(
       state: isWalked ? ChecklistLabels.summary(state) : Self.shown(state, plan),
       items: state.entries.map { Self.item($0, in: state, ids, plan) })
-    unownedGaps = state.entries.count {
-      ($0.answer == .no || $0.answer == .partly || $0.isContradicted) && $0.given?.owner == nil
+    let open = state.entries.filter { $0.isNegative || $0.isContradicted }
+    unownedGaps = open.count { $0.given?.owner == nil }
+    gaps = open.map { Self.gap($0, in: state, ids) }
+  }
+
+  private static func gap(
+    _ entry: ChecklistState.Entry, in state: ChecklistState, _ ids: [String: Int]
+  ) -> Gap {
+    let (given, exercise) = (entry.given, entry.prepared.exercises.first)
+    let own = steps(of: entry, ids)
+    let work =
+      entry.isContradicted
+      ? "The spec contradicts the answer, so correct one of them."
+      : "Goal: "
+        + MarkdownText.inline(
+          StepLine.firstSentence(exercise?.expects.sentence ?? entry.prepared.item.asks))
+    let parts = [
+      "**\(MarkdownText.fragment(entry.prepared.item.title))** (\(entry.answer?.rawValue ?? "")).",
+      work,
+      own.isEmpty ? nil : "See \(Phrasing.steps(own)).",
+      given?.note.map { "Note: \(MarkdownText.inline($0)) ·" },
+      "Owner: \(given?.owner.map { MarkdownText.inline($0) } ?? "**none**"), due: \(given?.due.map { "\($0)" } ?? "**no date**")\(state.isOverdue(entry) ? " (**overdue**)" : "").",
+    ]
+    return Gap(
+      text: parts.compactMap(\.self).joined(separator: " "),
+      isScheduled: given?.owner != nil && given?.due != nil && !state.isOverdue(entry))
+  }
+
+  private static func steps(of entry: ChecklistState.Entry, _ ids: [String: Int]) -> [Int] {
+    let keys = entry.prepared.evidence.flatMap { evidence in
+      evidence.subjects.map { "\(evidence.rule?.id ?? "") \($0)" }
     }
+    return Set(keys.compactMap { ids[$0] }).sorted()
   }
 
   /// The summary of a checklist that has no answers yet.
@@ -31,28 +61,30 @@ extension Review.Checklist {
       "The checklist has not been filled in. Run `dsdesign checklist` to answer its questions for this system and save the answers. Based on the \(plan == nil ? "spec" : "proposal") alone: \(parts.joined(separator: ", "))."
   }
 
-  /// The short IDs of open findings, keyed by rule.
-  private static func ids(_ report: Report) -> [String: String] {
-    let entries = FindingSummary(report: report, prose: Prose(report.analysis)).allEntries
+  /// The index of each finding's step, keyed by rule and subject. A proposal has steps of another kind.
+  private static func ids(_ report: Report) -> [String: Int] {
+    let entries =
+      report.isProposal
+      ? []
+      : FindingSummary(report: report, prose: Prose(report.analysis)).allEntries.prefix(
+        MarkdownReport.rowLimit)
     return Dictionary(
       entries.enumerated().flatMap { index, entry in
-        entry.groups.map { ($0.rule.id, Numbering.findingID(index)) }
-      },
-      uniquingKeysWith: { first, _ in first })
+        entry.groups.flatMap(\.findings).map { ("\($0.rule.id) \($0.subject.name)", index) }
+      }, uniquingKeysWith: min)
   }
 
   private static func item(
-    _ entry: ChecklistState.Entry, in state: ChecklistState, _ ids: [String: String],
+    _ entry: ChecklistState.Entry, in state: ChecklistState, _ ids: [String: Int],
     _ plan: ChecklistPlan?
   ) -> Item {
     let given = entry.given
     let marks = ChecklistLabels.marks(entry, in: state).filter { $0 != "no owner" }
     let answer = entry.answer.map { "**\($0.rawValue)**" } ?? "–"
-    let found = entry.prepared.evidence.compactMap { $0.rule.flatMap { ids[$0.id] } }
-      .uniqued(on: \.self)
+    let found = steps(of: entry, ids)
     let shown =
       ChecklistLabels.shown(entry.prepared, plan)
-      + (found.isEmpty ? "" : ": \(Phrasing.subjects(found, limit: 4) { $0 })")
+      + (found.isEmpty ? "" : ": \(Phrasing.steps(found))")
     let owner = [
       given?.owner.map { MarkdownText.inline($0) }, given?.due.map { "due \($0)" },
     ].compactMap(\.self).joined(separator: ", ")

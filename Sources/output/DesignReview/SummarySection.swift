@@ -7,8 +7,7 @@ import Reporting
 /// The half-page summary for decision makers.
 struct SummarySection {
   let builder: ReviewBuilder
-  /// The number of gaps that the team has found in the checklist, and that nobody owns.
-  let checklistGaps: Int
+  let gaps: [Review.Checklist.Gap]
 
   private static let riskLimit = 3
   private static let askLimit = 3
@@ -34,19 +33,39 @@ struct SummarySection {
       furtherAsks: more > 0 ? "\(Phrasing.count(more, "more decision"))." : nil, work: work)
   }
 
+  /// The decision that is asked for, followed by the report's verdict.
   private var verdict: String {
-    if let proposal { return proposal.verdict(withPrice: builder.isFull || proposal.isPriceWanted) }
-    let advice =
-      switch builder.report.verdict.status {
-      case .notReady: "**Do not approve as specified.**"
-      case .incomplete: "**Incomplete.** A requirement or a part of the system is undecided."
-      case .toVerify: "**Approve only after verification.**"
-      case .atRisk: "**Approve only if a named owner accepts what is at risk.**"
-      case .nothingSerious, .nothingFound:
-        conditions.isEmpty ? "**Approve.**" : "**Approve with conditions.**"
+    let own =
+      proposal.map { $0.verdict(withPrice: builder.isFull || $0.isPriceWanted) }
+      ?? FindingSummary.verdict(of: builder.report)
+    let work = gaps.isEmpty ? "" : " The checklist adds \(Phrasing.count(gaps.count, "step"))."
+    return "**\(decision).** \(own.replacing("**", with: "", maxReplacements: 2))\(work)"
+  }
+
+  private var decision: String {
+    if let proposal {
+      switch proposal.target.verdict?.status {
+      case .fallsShort, nil: return "Do not approve as proposed"
+      case .open, .incomplete: return "Do not approve yet"
+      case .complete: break
       }
-    return ([advice, builder.report.headlineCounts] + builder.report.verdict.reasons)
-      .joined(separator: " ")
+    } else {
+      switch builder.report.verdict.status {
+      case .notReady: return "Do not approve as specified"
+      case .incomplete: return "Do not approve yet"
+      case .toVerify: return "Approve only after verification"
+      case .atRisk: return "Approve only if a named owner accepts what is at risk"
+      case .nothingSerious, .nothingFound: break
+      }
+    }
+    let risks = analysis.carriedRisks
+    if risks.contains(where: \.lacksOwner) {
+      return "Approve only if a named owner accepts each risk"
+    }
+    let terms =
+      (conditions.isEmpty ? [] : ["conditions"])
+      + (risks.contains { $0.acceptance?.isExpired == false } ? ["accepted risks"] : [])
+    return terms.isEmpty ? "Approve" : "Approve with \(Phrasing.joined(terms))"
   }
 
   private func conditions(of proposal: TargetSections) -> [String] {
@@ -54,62 +73,81 @@ struct SummarySection {
     let shortfalls = DesignTradeOffs(builder.report, proposal).shortfalls.count
     let assumptions = proposal.assumptions.count
     let verdict = proposal.target.verdict
-    let (outlined, undesigned) = (verdict?.outlined ?? [], verdict?.count(.notDesigned) ?? 0)
+    let (outlined, undesigned) = (verdict?.undecided ?? [], verdict?.count(.notDesigned) ?? 0)
     return [
       verdict?.undecidedChecks ?? 0 == 0
         ? nil : "Complete the analysis: `dsdesign verify` on the target spec names each limit.",
       outlined.isEmpty
         ? nil
-        : "Make the decisions for \(builder.names(outlined, limit: 6)), and review the result.",
+        : "Make the decisions for \(builder.names(outlined, limit: 6)).",
       undesigned == 0
         ? nil
         : "Design the \(undesigned == 1 ? "need that is" : "\(undesigned) needs that are") not shown to be met, or drop \(undesigned == 1 ? "it" : "them").",
       shortfalls == 0
         ? nil
         : "Have a named owner accept \(shortfalls == 1 ? "the" : "each") shortfall, or change the requirement behind it.",
+      verdict?.status == .complete
+        ? nil
+        : "Write the open points into the spec that `dsdesign design` prints, and review that spec.",
       assumptions == 0
         ? nil
-        : "Confirm the \(assumptions == 1 ? "assumption" : "\(assumptions) assumptions") under *Next Steps*.",
+        : "Confirm the assumptions under *Next Steps*.",
     ].compactMap(\.self)
   }
 
   private var conditions: [String] {
-    let gaps =
-      "Close the \(Phrasing.count(checklistGaps, "gap")) in the failure checklist, or name an owner for each."
-    return (proposal.map(conditions(of:)) ?? findingConditions) + (checklistGaps > 0 ? [gaps] : [])
+    let risks = analysis.carriedRisks
+    let unowned = risks.indices.filter { risks[$0].lacksOwner }
+    let owners = unowned.first.map {
+      "Name an owner for \(Numbering.list("R", unowned)) under `accepted_risks`, as in \(MarkdownText.code("{rule: \(risks[$0].id), subject: \(risks[$0].subject), owner: NAME}"))."
+    }
+    let first = builder.document.stepCount
+    let unscheduled = gaps.indices.filter { !gaps[$0].isScheduled }.map { first + $0 }
+    let work =
+      "Close the checklist's gaps (\(Self.steps(gaps.indices.map { first + $0 })))."
+      + (unscheduled.isEmpty
+        ? ""
+        : " Set an owner and a future date for \(unscheduled.count == gaps.count ? "each" : Self.steps(unscheduled)).")
+    return (proposal.map(conditions(of:)) ?? findingConditions)
+      + [owners, gaps.isEmpty ? nil : work].compactMap(\.self)
+  }
+
+  private static func steps(_ indices: [Int]) -> String {
+    (indices.count == 1 ? "step " : "steps ") + Numbering.list("", indices)
   }
 
   private var findingConditions: [String] {
-    let groups = builder.numbering.entries
-    func condition(_ matches: (FindingSummary.Entry) -> Bool, _ text: (String, Bool) -> String)
-      -> String?
-    {
-      let all = groups.indices.filter { matches(groups[$0]) }
-      guard !all.isEmpty else { return nil }
-      let shown = all.filter { $0 < ReviewBuilder.rowLimit }
-      let more = all.count > shown.count ? ["the others of that kind in the JSON report"] : []
-      let ids = (shown.isEmpty ? [] : [Numbering.list("F", shown)]) + more
-      return text(ids.joined(separator: ", plus "), all.count == 1)
+    let steps = builder.document.steps
+    func condition(_ text: String, where matches: (PresentedFinding) -> Bool) -> String? {
+      let own = steps.indices.filter { steps[$0].severity >= .medium && matches(steps[$0]) }
+      return own.isEmpty ? nil : text.replacing("%", with: Self.steps(own))
     }
-    func isSerious(_ entry: FindingSummary.Entry) -> Bool {
-      entry.severity >= .high && !entry.first.rule.isAnalysisGap
+    let breaking = Set(
+      analysis.requirements.stated.filter { !$0.conclusion.holds }.compactMap(
+        \.finding?.fingerprint))
+    func blocks(_ step: PresentedFinding) -> Bool {
+      step.severity >= .high || step.first.rule.isAnalysisGap
+        || step.findings.contains { breaking.contains($0.fingerprint) }
     }
-    let fix = condition({ isSerious($0) && !$0.first.isPresumed }) { ids, isOne in
-      "Fix \(ids), or have a named owner accept \(isOne ? "the" : "each") risk."
+    let unshown = builder.report.verdict.undecided.map { MarkdownText.code($0.name) }.uniqued(
+      on: \.self)
+    let hasMore = builder.numbering.entries.dropFirst(steps.count).contains {
+      $0.severity >= .medium
     }
-    let verify = condition({ isSerious($0) && $0.first.isPresumed }) { ids, isOne in
-      isOne
-        ? "Check \(ids) against the code. If the safeguard exists, declare it in the spec; if not, implement it."
-        : "Check \(ids) against the code. If a safeguard exists, declare it in the spec; if not, implement it."
-    }
-    let complete = condition({ $0.first.rule.isAnalysisGap && $0.severity >= .medium }) { ids, _ in
-      "Resolve \(ids), so that the whole system can be analyzed, and repeat this review."
-    }
-    let schedule = condition({ $0.severity == .medium && !$0.first.rule.isAnalysisGap }) {
-      ids, isOne in
-      "Schedule the \(isOne ? "fix" : "fixes") for \(ids)."
-    }
-    return [fix, verify, complete, schedule].compactMap(\.self)
+    return [
+      analysis.choices.isEmpty
+        ? nil
+        : "Settle the \(analysis.choices.count == 1 ? "choice" : "choices") under *Context Assessment*.",
+      condition("Complete %, or accept the risk with an `owner`.") { blocks($0) && !$0.isPresumed },
+      condition(
+        "Check % against the code. If a safeguard exists, declare it in the spec; if not, implement it."
+      ) { blocks($0) && $0.isPresumed },
+      unshown.isEmpty
+        ? nil
+        : "Complete the spec for \(Phrasing.joined(unshown)), or accept that it is not shown.",
+      condition("Schedule %.") { !blocks($0) },
+      hasMore ? "Do the same for the further problems in the JSON report." : nil,
+    ].compactMap(\.self)
       + builder.report.blueprintMisses.map {
         "\($0) Have a named owner accept that, or change the requirement."
       }
@@ -157,24 +195,10 @@ struct SummarySection {
   }
 
   private var work: String {
-    let decisions = builder.proposalCount
-    if let proposal {
-      guard proposal.target.obstacles.isEmpty else { return "Decide what to relax." }
-      return decisions == 0
-        ? "Decide on the proposal."
-        : "Decide on \(Numbering.list("D", Array(0..<decisions))), under *Decisions*."
-    }
-    let phases = PlanPhases(builder: builder).phases
-    guard !phases.isEmpty else {
-      guard builder.report.blueprintMisses.isEmpty else { return "Decide on the missed needs." }
-      if builder.report.verdict.isClear { return "The design needs no changes." }
-      return builder.report.verdict.status == .incomplete
-        ? "Complete the analysis, and repeat this review." : "Decide on what the verdict names."
-    }
-    let steps = Phrasing.count(phases.reduce(0) { $0 + $1.steps.count }, "step")
-    let plan = "a plan of \(steps)" + (phases.count > 1 ? " in \(phases.count) phases" : "")
-    return decisions == 0
-      ? "Agree on \(plan)."
-      : "Decide on \(Phrasing.count(decisions, "proposal")), and agree on \(plan)."
+    guard proposal?.target.obstacles.isEmpty != false else { return "Decide what to relax." }
+    let count = builder.document.stepCount + gaps.count
+    guard count == 0 else { return "Agree on a plan of \(Phrasing.count(count, "step"))." }
+    return builder.report.verdict.isClear && conditions.isEmpty
+      ? "The design needs no changes." : "Decide on what the verdict names."
   }
 }

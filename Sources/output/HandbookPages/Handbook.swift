@@ -77,7 +77,7 @@ package struct Handbook {
 
     ```yaml
     accepted_risks:
-      - {rule: \(kind.riskID), because: REASON}
+      - {rule: \(kind.riskID), because: REASON, owner: NAME}
     ```
 
     Add `subject` to accept it for one operation or item, and `until` for an end date.

@@ -11,7 +11,9 @@ package final class Footnotes {
 
   /// Footnote references, such as ` [^raft14] [^ongaro14]`. Empty if there are no sources.
   package func marks(_ sources: [Source]) -> String {
-    sources.uniqued(on: \.cite).map { source in
+    // A text without citations has no place for footnotes.
+    guard !citations.isEmpty else { return "" }
+    return sources.uniqued(on: \.cite).map { source in
       if !used.contains(source.cite) { used.append(source.cite) }
       return " [^\(source.cite)]" + (source.at.map { " (\(MarkdownText.fragment($0)))" } ?? "")
     }.joined()

@@ -8,12 +8,15 @@ package struct MarkdownReport {
   let isFull: Bool
   /// Whether to add the anchors that the HTML page uses for charts and findings.
   let isForPage: Bool
+  /// Whether the sections are those of a review, which opens with the requirements and the risks,
+  /// and gives rollbacks.
+  package var isForReview = false
   let prose: Prose
   let notes: Footnotes
   /// The texts about the target design; `nil` if the spec is too large for one.
   let sections: TargetSections?
   /// The findings that are steps, in order. A proposal has steps of its own instead.
-  let steps: [PresentedFinding]
+  package let steps: [PresentedFinding]
 
   /// The maximum number of rows of one kind. The JSON report has no limit.
   package static let rowLimit = 40

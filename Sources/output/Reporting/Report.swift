@@ -189,13 +189,6 @@ package struct Report: Sendable {
       analysis.findings, suppressed: analysis.suppressed.count)
   }
 
-  /// The counts for a headline. It counts causes, and adds the number of findings if that is larger.
-  package var headlineCounts: String {
-    let missed = blueprintMisses.count
-    return counts.sentence(entries: steps.major + steps.minor)
-      + (missed == 0 ? "" : " Its blueprints miss \(Phrasing.count(missed, "need")).")
-  }
-
   /// What the blueprints of an existing system answer. A proposal has these in its table of needs.
   var blueprintNeeds: [ProposalVerdict.Row] {
     analysis.description.uses.isEmpty || target?.isProposal != false

@@ -5,7 +5,7 @@ import Testing
   @Test func `the review of a target design has only the hazard of its outline`() throws {
     let target = try Tool.run("design", "templates/systems/requirements.yaml").output
     let review = try Tool.run("review", "-", input: target).output
-    #expect(review.contains("1 finding to verify") && review.contains("`pay` can repeat the call"))
+    #expect(review.contains("1 step follows") && review.contains("`pay` can repeat the call"))
     #expect(!review.contains("Implement D"), "\(review)")
   }
 

@@ -69,7 +69,7 @@ import TestScale
     #expect(readme.contains("```yaml\n\(spec)```"))
     let report = try Tool.run("analyze", example, "--evidence", "quick").output
     let patterns = [
-      #/Analysis\n\n(.*)/#, #/(?s)\n(\*\*A\. .*?)\n\nThe rest/#, #/(?s)\n(\| decision.*?)\n\n/#,
+      #/Analysis\n\n(.*)/#, #/(?s)\n(\| requirement.*?)\n\n/#,
       #/(?s)\n(\*\*`db` loses .*?)\n\nThe figures/#,
     ]
     let excerpt = try patterns.map { try #require(report.firstMatch(of: $0)).output.1 }

@@ -4,7 +4,7 @@ import Testing
   @Test func `the main help describes at most 14 commands, and names the others`() throws {
     let help = try Tool.run("--help").output
     let described = help.matches(of: #/\n {2}([a-z]+) {2}/#).map(\.1)
-    #expect(described.count <= 14 && described.first == "init" && !described.contains("calc"))
+    #expect(described.count <= 14 && described.first == "analyze" && !described.contains("calc"))
     #expect(help.contains("Other commands: bench, calc,"))
     #expect(help.split(separator: "\n").allSatisfy { $0.count <= 80 })
   }

@@ -23,7 +23,7 @@ import Testing
     let prose = text.components(separatedBy: "```").enumerated().filter { $0.offset % 2 == 0 }
     let words = prose.flatMap { $0.element.split(whereSeparator: \.isWhitespace) }
     #expect((1000...4000).contains(words.count { $0.contains { $0.isLetter || $0.isNumber } }))
-    #expect(text.split(separator: "\n", omittingEmptySubsequences: false).count <= 300)
+    #expect(prose.flatMap { $0.element.split(separator: "\n") }.count <= 200)
   }
 
   @Test(arguments: [

@@ -83,7 +83,7 @@ import Testing
     let options = ["--template", "review.mustache", "--today", "2026-12-31"]
     let review = try Tool.run(["review", "--adr-dir", "adr"] + options, in: copy)
     #expect(
-      review.errors.hasPrefix("adr: 0 new records")
+      review.errors.contains("adr: 0 new records")
         && review.output.contains("**Failure checklist.**"))
     let proposal = try Tool.run(["review", "uses.yaml"] + options, in: copy).output
     #expect(proposal.contains("Recommended Approach") && !proposal.contains("Summary("))

@@ -12,10 +12,14 @@ struct TutorialTests {
     let lines: [Substring]
     /// The rule IDs listed between this block and the next.
     let rules: Set<String>
+    /// The quoted output that directly follows the block.
+    let quotes: [Substring]
   }
 
   private let folder: TemporaryFolder
   private var spec = ""
+  /// The output of the last command.
+  private var output = ""
   private var seenRules: Set<String> = []
   private var lastRules: Set<String>?
 
@@ -29,7 +33,10 @@ struct TutorialTests {
     return stride(from: 1, to: parts.count - 1, by: 2).map { index in
       let lines = parts[index].split(separator: "\n")
       let rules = parts[index + 1].matches(of: /\n- `([a-z-]+)`:/).map { String($0.output.1) }
-      return Block(language: lines[0], lines: Array(lines.dropFirst()), rules: Set(rules))
+      let quotes = parts[index + 1].split(separator: "\n").prefix { $0.hasPrefix(">") }
+      return Block(
+        language: lines[0], lines: Array(lines.dropFirst()), rules: Set(rules),
+        quotes: quotes.map { $0.dropFirst(2) }.filter { !$0.isEmpty })
     }
   }
 
@@ -39,9 +46,9 @@ struct TutorialTests {
     #expect(review.contains("Ticket shop"))
   }
 
-  @Test mutating func `the tutorial finds four flaws and fixes them`() throws {
+  @Test mutating func `the tutorial leads from four flaws to an approval`() throws {
     try follow("Review an existing system")
-    #expect(seenRules.count == 6)
+    #expect(seenRules.count == 4)
     #expect(lastRules == [])
   }
 
@@ -52,7 +59,9 @@ struct TutorialTests {
         _ = try folder.file("db.yaml", block.lines.joined(separator: "\n"))
       case "yaml": spec = block.lines.map { $0 + "\n" }.joined()
       case "diff": try apply(block.lines)
-      case "sh": for line in block.lines { try run(line, expecting: block.rules) }
+      case "sh":
+        for line in block.lines { try run(line, expecting: block.rules) }
+        #expect(block.quotes.filter { !output.contains($0) } == [], "\(output)")
       default: Issue.record("unsupported code block '\(block.language)'")
       }
     }
@@ -69,11 +78,15 @@ struct TutorialTests {
 
   private mutating func run(_ line: Substring, expecting rules: Set<String>) throws {
     if !spec.isEmpty { _ = try folder.file("system.yaml", spec) }
-    let words = line.prefix { $0 != "#" }.split(separator: " ").map(String.init)
+    let pipe = line.firstMatch(of: /^printf '(.*)' \| (.*)/)?.output
+    let words = (pipe?.2 ?? line).prefix { $0 != "#" }.split(separator: " ").map(String.init)
     // The lab runs this command, because it needs a server.
     if words.first == "psql" { return }
     try #require(words.first == "dsdesign")
-    let outcome = try Tool.run(Array(words.dropFirst()), in: folder.url)
+    let outcome = try Tool.run(
+      Array(words.dropFirst()), input: Data((pipe?.1.replacing("\\n", with: "\n") ?? "").utf8),
+      in: folder.url)
+    output = outcome.output
     let code = line.firstMatch(of: /# exits with (\d)/).flatMap { Int32($0.output.1) } ?? 0
     #expect(outcome.code == code, "\(line)\n\(outcome.errors)")
     if let text = line.firstMatch(of: /# prints "(.*)"/)?.output.1 {

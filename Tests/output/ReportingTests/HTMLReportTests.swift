@@ -104,8 +104,8 @@ import Testing
     #expect(page.components(of: "<title>Design review: Order platform</title>") == 1)
     #expect(page.contains("figure-topology-title"))
     #expect(page.components(of: "<pre tabindex=\"0\" aria-label=\"Code: mermaid\">") == 2)
-    #expect(page.contains(" class=\"heat lost\">"))
-    #expect(page.contains(#/<h3 id="[^"]+">F[0-9]\. .*<\/h3>\n<p><span class="badge critical">/#))
+    #expect(page.contains(" class=\"heat paused\">"))
+    #expect(page.contains(#/<h3 id="[^"]+">[0-9]\. .*<\/h3>\n<p><span class="badge critical">/#))
   }
 
   @Test func `text from the spec is escaped everywhere`() throws {
@@ -173,8 +173,7 @@ import Testing
   @Test func `each cell of the failure table has a class that matches its text`() throws {
     let page = try Rendered.reviewPage("order-platform")
     for (style, words) in [
-      ("good", "up|recovers"), ("aged", "stale reads"), ("lost", "<strong>data loss</strong>"),
-      ("partly", "<strong>down</strong> in"),
+      ("good", "up|recovers"), ("paused", "down for|paused"),
     ] {
       let cells = page.matches(of: try Regex("class=\"heat \(style)\">(.*?)</td>"))
       #expect(!cells.isEmpty, "\(style)")

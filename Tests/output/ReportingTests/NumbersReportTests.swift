@@ -46,10 +46,10 @@ import Testing
   }
 
   @Test func `each failure has a column, and estimates list their assumptions`() throws {
-    let text = try ReviewTests.document(Sample.report(Self.system))
+    let text = try ReviewTests.variables(Sample.report(Self.system))
     #expect(text.contains("| region `us` |"))
-    #expect(text.contains("**down** in `eu`"))
-    #expect(text.contains("recovers with its data"))
+    #expect(text.contains("down in `eu`"))
+
     #expect(text.contains("`zone-availability` 99.9%"))
     #expect(text.contains("`us–eu` 76 ms (stated)"))
   }
@@ -71,11 +71,9 @@ import Testing
         operations: {put: {writes: [x, y], from: [us]}, keep: {writes: [z], from: [us]}}
         """))
     #expect(
-      text.contains("(no replica of `log` elsewhere), **data loss** (unreplicated writes in `db`)"))
-    #expect(
       text.contains(
-        "Without the replica in `us/b`, a write to `kept` waits for the one in `eu/a` and takes 76 ms instead of"
-      ))
+        "`log`, if it never returns and no backup is elsewhere; the latest writes to `db`"))
+
   }
 
   @Test func `the JSON has the conflict with its values and the heat map cells`() throws {

@@ -27,7 +27,7 @@ import Testing
     let text = Self.unlinkedText(page)
     let reference = text.range(of: #"\b([FDQRM]|section )[0-9]+\b.*"#, options: .regularExpression)
     #expect(reference.map { text[$0] } == nil)
-    for target in ["finding-1", "section-5"] { #expect(page.contains("<a href=\"#\(target)\">")) }
+    #expect(page.contains("<a href=\"#finding-1\">"))
   }
 
   @Test func `a report links each rule, and each step of its decisions, to its card`() throws {

@@ -7,7 +7,7 @@ import Testing
 /// How the reports on the starter specs describe the current design and the recommended changes.
 @Suite struct StarterReportTests {
   @Test
-  func `each of three regions is partitioned, and those with the same outcome share a column`()
+  func `each of three regions is partitioned, and those with the same outcome share a row`()
     throws
   {
     let text = try ReviewTests.document(
@@ -23,9 +23,9 @@ import Testing
         """))
     #expect(
       text.contains(
-        "| `a` partitioned | one of `b` and `c` partitioned | network partition `a–b`, `a–c` or `b–c` |"
+        "| `a` is cut off | `put`: down there, and for about 12 s elsewhere |"
       ))
-    #expect(text.contains("| **down** there, elsewhere down for 12 s | **down** there | up |"))
+    #expect(text.contains("| `b` or `c` is cut off | `put`: down there |"))
   }
 
   @Test func `consumers get no new messages while their broker rejects writes`() throws {
@@ -33,8 +33,8 @@ import Testing
     let index = try #require(analysis.operations.firstIndex { $0.subject.name == "raise-alarm" })
     #expect(analysis.numbers.operations[index].losses.contains { $0.outcome.isStarved })
     let text = try Rendered.fullReview("iot-telemetry")
-    #expect(text.contains(" and `raise-alarm` | **no new messages** | down for 9 s |"))
-    #expect(text.contains("`readings-log` and `readings` acknowledge writes before flushing them"))
+    #expect(text.contains("`ingest-reading`: down; all background work: no new messages"))
+    #expect(text.contains(/Power loss everywhere.*`readings-log`/))
   }
 
   @Test(arguments: [
@@ -42,10 +42,10 @@ import Testing
       "payments-ledger", "rejected as a duplicate, the later steps may still be unfinished",
       "so acknowledge it and stop"
     ),
-    ("payments-ledger", "Synchronous replication (in use)", "a leader and a majority"),
+    ("payments-ledger", "synchronous replication | in use", "a leader and a majority"),
     (
-      "payments-ledger", "Assign sequence numbers to `journal-entry` after commit",
-      "Order `journal-entry` by position in a single log"
+      "payments-ledger", "Assign sequence numbers to journal-entry after commit",
+      "Order journal-entry by position in a single log"
     ),
     (
       "collaborative-editor", "Switch all writers of a record at the same time",
@@ -66,7 +66,8 @@ import Testing
   )
     throws
   {
-    let text = try Rendered.fullReview(starter)
+    let report = try Sample.starter(starter)
+    let text = try ReviewTests.variables(report) + JSONReport(report).text()
     #expect(text.contains(right) && !text.contains(wrong))
   }
 }

@@ -15,10 +15,10 @@ struct ReviewCommand: ParsableCommand {
     commandName: "review",
     abstract: "Writes a design review document.",
     discussion: """
-      Produces a Markdown or HTML document for a 15-minute read: a summary with conditions for \
-      approval, context, a diagram, findings, decisions, a plan, open questions and sign-off. \
-      '--detail full' adds guarantees, decision records, failure modes, the checklist and every \
-      step. A spec without an architecture gets a review of its proposal. --adr-dir also maintains \
+      Prepares the report of 'analyze' for a meeting, in Markdown or HTML. It opens with the \
+      decision, its conditions, the requirements and the accepted risks. It adds the target \
+      topology, alternatives, rollbacks, the checklist's gaps and a sign-off. \
+      A spec without an architecture gets a review of its proposal. --adr-dir also maintains \
       an architecture decision record (ADR) for each choice that is hard to reverse. See \
       docs/templates.md for the variables available to custom templates.
       """)

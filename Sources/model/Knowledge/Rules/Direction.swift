@@ -20,6 +20,8 @@ package struct Direction: Sendable {
   package let why: String
   /// An exercise that shows the problem, with `%` for the subjects.
   package let drill: String?
+  /// How to go back, if reverting the code or the setting is not enough.
+  package let rollback: String?
 }
 
 extension KnowledgeBase {
@@ -34,7 +36,7 @@ extension EntryReader {
   func direction(_ node: YAMLNode) -> Direction? {
     let fields = fields(
       node, of: "a direction",
-      known: ["topic", "rules", "categories", "for", "when", "do", "why", "drill"],
+      known: ["topic", "rules", "categories", "for", "when", "do", "why", "drill", "rollback"],
       required: ["topic", "do", "why"])
     func names(_ key: String) -> [(String, YAMLNode)] {
       texts(fields[key], key).compactMap { node in text(node, key).map { ($0, node) } }
@@ -51,6 +53,7 @@ extension EntryReader {
     }
     return Direction(
       topic: topic, findings: (rules + categories).map(\.0), subject: kind, when: when,
-      decision: decision, why: why, drill: text(fields["drill"], "drill"))
+      decision: decision, why: why, drill: text(fields["drill"], "drill"),
+      rollback: text(fields["rollback"], "rollback"))
   }
 }

@@ -16,16 +16,13 @@ package struct DecisionTable {
   private let facts: TopicFacts
   private let prose: Prose
   private let isFull: Bool
-  /// How a cell refers to some steps, given their indices.
-  private let label: ([Int]) -> String
 
   private var analysis: Analysis { report.analysis }
 
   package init(
-    _ report: Report, steps: [PresentedFinding], isFull: Bool = false,
-    label: @escaping ([Int]) -> String = Phrasing.steps
+    _ report: Report, steps: [PresentedFinding], isFull: Bool = false
   ) {
-    (self.report, self.isFull, self.label) = (report, isFull, label)
+    (self.report, self.isFull) = (report, isFull)
     self.steps = report.isProposal ? [] : steps.filter { $0.severity >= .medium }
     facts = TopicFacts(report, limit: isFull ? 12 : 3)
     prose = Prose(report.analysis)
@@ -114,7 +111,10 @@ package struct DecisionTable {
       }
     }
     guard others.isEmpty else {
-      return [topic.title, today, "See \(label(others))", asked.shortfall ?? steps[others[0]].name]
+      return [
+        topic.title, today, "See \(Phrasing.steps(others))",
+        asked.shortfall ?? steps[others[0]].name,
+      ]
     }
     guard let gap = asked.shortfall else {
       return description == nil ? nil : [topic.title, today, "Keep", why]
@@ -156,13 +156,14 @@ package struct DecisionTable {
         alike.filter { $0.finding.subject.kind != .system }.flatMap(\.finding.culprits))
       let condition = alike.allSatisfy(\.finding.isPresumed) ? ", to verify" : ""
       return (subjects.isEmpty ? "" : "\(facts.names(subjects)): ")
-        + "\(decision(alike[0])) (\(label(unique(alike.map(\.step))))\(condition))"
+        + "\(decision(alike[0])) (\(Phrasing.steps(unique(alike.map(\.step))))\(condition))"
     }
     let limit = isFull ? cells.count : 3
     let shown = groups.prefix(limit).joined().map(\.step)
     let rest = Set(groups.dropFirst(limit).joined().map(\.step)).subtracting(shown).sorted()
     return Phrasing.capitalized(
-      (cells.prefix(limit) + (rest.isEmpty ? [] : ["also \(label(rest))"])).joined(separator: "; "))
+      (cells.prefix(limit) + (rest.isEmpty ? [] : ["also \(Phrasing.steps(rest))"])).joined(
+        separator: "; "))
   }
 
   /// The topics of the user's own decision files.

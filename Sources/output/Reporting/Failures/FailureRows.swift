@@ -5,16 +5,25 @@ import SystemGraph
 import TextFormatting
 
 /// A failure, what the operations then do, and what is lost. The texts are Markdown.
-struct FailureRow {
-  let failure: String
-  let effect: String
-  var loss = "none"
+package struct FailureRow {
+  package enum Scope { case dependency, node, zone, network, site }
+
+  package let failure: String
+  package let effect: String
+  package var loss = "none"
+  package var scope = Scope.dependency
+  /// The worst state of an operation; `nil` for the failure of a dependency.
+  package var state: FailureOutcome.State?
 }
 
 /// The failure table of a report, a proposal and a review.
 package struct FailureRows {
   typealias Outcomes = [(operation: OperationNode, outcome: FailureOutcome)]
-  private typealias Located = (key: FailureColumn.Key, effect: String, loss: String)
+  private typealias Located = (
+    key: FailureColumn.Key, effect: String, loss: String, state: FailureOutcome.State?
+  )
+
+  package static let unaffected = "available"
 
   /// Stands for all zones, with the worst outcome of each operation.
   private static let anyZone = FailureColumn.Key(kind: .zone, name: "")
@@ -67,11 +76,11 @@ package struct FailureRows {
   }
 
   /// Failures with the same consequences share a row.
-  var rows: [FailureRow] {
+  package var rows: [FailureRow] {
     func located(_ key: FailureColumn.Key, _ outcomes: Outcomes) -> Located? {
       let (effect, loss) = (effect(of: key, outcomes), loss(by: key, outcomes))
       if loss == nil, effect == nil || key.kind == .power { return nil }
-      return (key, effect ?? "none", loss ?? "none")
+      return (key, effect ?? "none", loss ?? "none", outcomes.map(\.outcome.state).max())
     }
     let outcomes = outcomes.filter { isFull || !isTrueOfAnySystem($0.key) }
     var all = outcomes.compactMap(located)
@@ -89,10 +98,34 @@ package struct FailureRows {
       let titles = alike.map(\.key).groups {
         [$0.kind == .region && isSite($0.name) ? "site" : "\($0.kind)"]
       }.map(title)
+      let scopes: [FailureColumn.Kind: FailureRow.Scope] = [
+        .node: .node, .zone: .zone, .link: .network, .faultyLink: .network, .cutOff: .network,
+      ]
       return FailureRow(
-        failure: titles.joined(separator: ", or "), effect: alike[0].effect, loss: alike[0].loss)
+        failure: titles.joined(separator: ", or "), effect: alike[0].effect, loss: alike[0].loss,
+        scope: scopes[alike[0].key.kind] ?? .site, state: alike[0].state)
     }
     return merged + dependencies
+  }
+
+  /// The same effects by operation, with a column for each failure.
+  package func matrix(limit: Int) -> (
+    columns: [String], rows: [(operations: String, cells: [String])], omitted: Int
+  ) {
+    let all = outcomes
+    let rows = operations.prefix(limit).map { operation in
+      let cells = all.prefix(limit).map { key, outcomes in
+        let own = outcomes.filter { $0.operation === operation }
+        let state = worstInterruption(in: own, by: key) ?? Self.unaffected
+        return MarkdownText.cell(state + (loss(by: key, own).map { "; loses: \($0)" } ?? ""))
+      }
+      return (name: operation.name, cells: cells)
+    }
+    return (
+      all.prefix(limit).map { MarkdownText.cell(title([$0.key])) },
+      rows.groups(by: \.cells).map { (MarkdownText.cell(names($0.map(\.name))), $0[0].cells) },
+      max(0, all.count - limit) + analysis.operations.dropFirst(limit).count
+    )
   }
 
   func names(_ names: [String]) -> String {
@@ -172,16 +205,18 @@ package struct FailureRows {
     }
     let phrases = outcomes.groups { $0.operation.name }.compactMap {
       own -> (name: String, text: String)? in
-      let worst = own.max {
-        ($0.outcome.state, $0.outcome.pauseSeconds) < ($1.outcome.state, $1.outcome.pauseSeconds)
-      }
-      return worst.flatMap { worst in
-        interruption(of: worst.operation, worst.outcome, by: key).map { (worst.operation.name, $0) }
-      }
+      worstInterruption(in: own, by: key).map { (own[0].operation.name, $0) }
     }
     guard !phrases.isEmpty else { return nil }
     return phrases.groups(by: \.text).map { "\(title(of: $0.map(\.name))): \($0[0].text)" }
       .joined(separator: "; ") + excuse
+  }
+
+  private func worstInterruption(in own: Outcomes, by key: FailureColumn.Key) -> String? {
+    let worst = own.max {
+      ($0.outcome.state, $0.outcome.pauseSeconds) < ($1.outcome.state, $1.outcome.pauseSeconds)
+    }
+    return worst.flatMap { interruption(of: $0.operation, $0.outcome, by: key) }
   }
 
   /// The names of some operations, or of their whole kind.

@@ -39,26 +39,12 @@ package struct FindingCounts: Sendable, Equatable {
   /// The same sentence with each severity in bold, which a terminal shows in color.
   package var markdown: String { sentence { "**\($0)**" } }
 
-  /// The same sentence for the entries of a report, such as `2 causes (1 high, 1 medium). They
-  /// account for 7 findings.`
-  func sentence(entries: [FindingSummary.Entry]) -> String {
-    guard entries.count < stated + toVerify else { return sentence }
-    var counts = self
-    counts.toVerify = entries.count(where: \.first.isPresumed)
-    counts.bySeverity = Dictionary(
-      grouping: entries.filter { !$0.first.isPresumed }, by: \.severity
-    )
-    .mapValues(\.count)
-    return counts.sentence(noun: "cause") { $0 }
-      + " \(entries.count == 1 ? "It accounts" : "They account") for \(Phrasing.count(stated + toVerify, "finding"))."
-  }
-
-  private func sentence(noun: String = "finding", _ style: (String) -> String) -> String {
+  private func sentence(_ style: (String) -> String) -> String {
     func number(_ count: Int) -> String { ValueText.grouped(Int64(count)) }
     var others: [String] = []
     if toVerify > 0 {
       others.append(
-        "\(stated > 0 ? number(toVerify) : Phrasing.count(toVerify, noun)) to verify")
+        "\(stated > 0 ? number(toVerify) : Phrasing.count(toVerify, "finding")) to verify")
     }
     if accepted > 0 { others.append(Phrasing.count(accepted, "accepted risk")) }
     if suppressed > 0 { others.append(Phrasing.count(suppressed, "suppressed finding")) }
@@ -70,7 +56,7 @@ package struct FindingCounts: Sendable, Equatable {
     let severities = Severity.allCases.reversed().filter { self[$0] > 0 }.map {
       style("\(number(self[$0])) \($0.rawValue)")
     }
-    return "\(Phrasing.count(stated, noun)) (\(severities.joined(separator: ", ")))"
+    return "\(Phrasing.count(stated, "finding")) (\(severities.joined(separator: ", ")))"
       + (others.isEmpty ? "." : ", plus \(rest).")
   }
 }

@@ -33,9 +33,6 @@ struct FailureColumn: Comparable {
 
   init(cutOff region: String) { key = Key(kind: .cutOff, name: region) }
 
-  /// Whether this column is merged with others of its kind that have the same outcomes.
-  var isMergeable: Bool { [.zone, .cutOff, .link].contains(key.kind) }
-
   /// - Parameter columns: One or more columns of the same kind.
   static func heading(_ columns: [FailureColumn]) -> String {
     let names = columns.map(\.key.name)

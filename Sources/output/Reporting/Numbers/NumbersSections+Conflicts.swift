@@ -58,17 +58,6 @@ extension NumbersSections {
     }.map(\.name)
   }
 
-  /// A note on the data that can lose conflicting writes in a partition; `nil` if there is none.
-  package var conflictNote: String? {
-    let data = contendedData
-    guard !data.isEmpty, let (columns, rows) = outcomes else { return nil }
-    let affected = Set(columns.flatMap { conflicts(among: data, in: $0.key, rows: rows) })
-    let names = data.map(\.name).filter { affected.contains($0) }
-    guard !names.isEmpty else { return nil }
-    let listed = Phrasing.subjects(names, limit: 4, style: MarkdownText.code)
-    return
-      "During a network partition, both sides accept writes to \(listed). If two of these writes conflict, one is lost, because the last write wins."
-  }
 }
 
 extension FailureColumn.Key {

@@ -121,17 +121,6 @@ extension NumbersSections {
   /// that the model omits: changes, overload and human error.
   private static let availabilityCeiling = 0.9999
 
-  /// A note on operations whose availability is too complex to estimate.
-  var notEstimated: [String] {
-    let names = zip(analysis.operations, numbers.operations).filter(\.1.isAvailabilityLeftOut)
-      .map(\.0.subject.name)
-    guard !names.isEmpty else { return [] }
-    let subjects = Phrasing.subjects(names, limit: 4, style: MarkdownText.code)
-    return [
-      "Availability was not estimated for \(subjects), because too many components share zones, regions or other failure domains."
-    ]
-  }
-
   /// Returns the text of the freshness column for an operation that reads from a store with unknown
   /// guarantees.
   private func unknownFreshness(_ index: Int) -> String? {

@@ -23,15 +23,16 @@ extension MarkdownReport {
         : "The rest of this report follows the recommended \(choices.count == 1 ? "way" : "ways")."
           + (changesFlow ? " The patches are for today's flow, so carry them over." : "")
     let table = RequirementTable(report).markdown(isFull: isFull)
-    if report.isProposal { view["needs"] = table }
-    let paragraphs = (proposal.map(hardParts) ?? facts) + [table].compactMap(\.self)
+    view["needs"] = table
+    let paragraphs =
+      (proposal.map(hardParts) ?? facts) + [isForReview ? nil : table].compactMap(\.self)
     view["context"] = paragraphs + choices + (choices.isEmpty ? [] : [follows])
     view["shortfalls"] = sections.flatMap {
       TargetSections.list(
         report.isProposal ? DesignTradeOffs(report, $0).problems : [])
     }
+    view["guarantees"] = isFull ? guarantees : nil
     guard isFull else { return }
-    view["guarantees"] = guarantees
     view["numbers"] = NumbersSections(analysis: analysis, isForPage: isForPage).table
     view["capacity"] = BudgetSection(analysis: analysis, prose: prose).view
     view["assumed"] = TargetSections.list(analysis.assumptionLines(Self.rowLimit))

@@ -15,7 +15,7 @@ extension MarkdownReport {
     }
     let laidOut = steps.prefix(isFull ? steps.count : Self.sectionLimit)
     let others = steps.indices.dropFirst(laidOut.count).map {
-      "\($0 + 1). \(steps[$0].compactLine)"
+      "\($0 + 1). \(steps[$0].compactLine)" + rollback(steps[$0]).map { " \($0)" }.joined()
     }
     let parts = laidOut.indices.map(section)
     view["steps"] = numbered(parts)
@@ -23,10 +23,13 @@ extension MarkdownReport {
     if let remainder { blocks.append(remainder) }
     let empty =
       report.verdict.isClear
-      ? "No changes are needed." : "There is no finding, but that is not an all-clear."
+      ? isForReview ? "The analysis calls for no change." : "No changes are needed."
+      : "There is no finding, but that is not an all-clear."
     let note = blocks.joined(separator: "\n\n")
     view["stepsNote"] = !note.isEmpty ? note : parts.isEmpty ? empty : nil
   }
+
+  package var stepCount: Int { proposal.map { BuildSteps($0).all.count } ?? steps.count }
 
   private func numbered(_ parts: [(title: String, body: String)]) -> [TemplateParts] {
     parts.enumerated().map { ["number": "\($0 + 1)", "title": $1.title, "body": $1.body] }
@@ -76,10 +79,30 @@ extension MarkdownReport {
         placeLine(step), isExplained ? nil : step.problem, diagram, trace,
         isFull ? step.consequencesParagraph : step.briefConsequences,
       ].compactMap(\.self) + step.fixBlocks(isSelfContained: false).filter { !given.contains($0) }
-      + (isFull ? background(step) : [])
+      + rollback(step) + (isFull ? background(step) : [])
     let mark = isForPage ? PageAnchor.finding(index).mark : ""
     let subjects = step.first.subject.kind == .system ? "" : ": \(names(step.culprits))"
     return (step.name + subjects + mark, blocks.joined(separator: "\n\n"))
+  }
+
+  /// For a review, the paragraph on how to go back, if the step is hard to reverse.
+  private func rollback(_ step: PresentedFinding) -> [String] {
+    guard isForReview else { return [] }
+    let keys = step.changes.flatMap(\.fixes).flatMap(\.fix.edits).map(\.keys).filter {
+      $0.count == 3
+    }
+    let movesData = keys.contains {
+      [["stores", "product"], ["data", "store"], ["data", "key"]].contains([$0[0], $0[2]])
+    }
+    let changesInterface =
+      step.first.choice != nil && step.first.resolution.needs.contains { $0.pattern != nil }
+    let text =
+      movesData
+      ? "Replicate back to the old copy after the cutover. To go back, stop the writes, wait for that copy, and switch."
+      : changesInterface
+        ? "Clients will depend on the new responses, so offer them as a new API version. To go back, finish the open requests first."
+        : step.blamed.lazy.compactMap { analysis.direction(of: $0)?.rollback }.first
+    return text.map { ["**Rollback.** \($0)"] } ?? []
   }
 
   private func placeLine(_ step: PresentedFinding) -> String {

@@ -9,7 +9,9 @@ extension MarkdownReport {
     let isDeployed = sections?.target.undeployedReason == nil
     let lines =
       costsOfSteps + risks + minorFindings
-      + FindingSections(report: report, prose: prose, notes: notes).accepted(limit: limit(5))
+      + (isForReview
+        ? []
+        : FindingSections(report: report, prose: prose, notes: notes).accepted(limit: limit(5)))
     let comparisons = ComparisonSection(report).full(isForPage: isForPage)
     let failures = isDeployed ? FailureRows(report, isFull: isFull).view : nil
     view["risks"] = TargetSections.list(lines)

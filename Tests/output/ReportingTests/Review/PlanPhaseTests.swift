@@ -50,7 +50,7 @@ import Testing
         (Int(match.1)!...Int(match.2 ?? match.1)!).map { "F\($0)" }
       }
     }
-    let open = review.findings.items.filter { $0.severity != "note" }.map(\.id)
+    let open = review.findings.items.filter { !["note", "low"].contains($0.severity) }.map(\.id)
     #expect(closed.sorted() == open.sorted())
   }
 

@@ -46,8 +46,10 @@ import Testing
     let lines = proposal.split(separator: "\n").filter {
       !$0.hasPrefix("# ") && !$0.hasPrefix("## ")
     }
-    #expect(lines.count > 20 && lines.filter { !review.contains($0) } == [])
-    #expect(review.contains("## 1. Summary\n\n\(lines[0])\n"))
+    #expect(lines.count > 20 && lines.dropFirst().filter { !review.contains($0) } == [])
+    #expect(
+      review.components(separatedBy: "\n\n")[3].hasSuffix(
+        lines[0].replacing("**", with: "", maxReplacements: 2)))
     #expect(lines[0].contains("PostgreSQL"))
     #expect(!review.contains("\n\n\n"))
   }
@@ -85,8 +87,9 @@ import Testing
       #expect(record.text.contains("\n# \(decision.title)\n"))
     }
     let rival = try #require(report.target?.alternatives.first { $0.options.isEmpty })
-    #expect(records[0].text.contains("| \(dollarText(rival.score.cost.total)) |"))
+    #expect(records[0].text.contains("costs \(dollarText(rival.score.cost.total)) a month"))
     #expect(records[0].text.contains(rival.reason))
+    #expect(records.allSatisfy { $0.text.contains("* Good: ") && $0.text.contains("* Bad: ") })
     #expect(RecordTests.run(report, on: records).changes.isEmpty)
   }
 
@@ -120,13 +123,14 @@ import Testing
   }
 
   @Test(arguments: [nil, "Platform team"])
-  func `a gap in the checklist is a condition until it has an owner`(owner: String?) {
+  func `a gap in the checklist is a condition, and needs an owner`(owner: String?) {
     var given = GivenAnswer()
-    (given.answer, given.owner) = (.partly, owner)
+    (given.answer, given.owner, given.due) = (.partly, owner, .init("2030-01-01"))
     let state = ChecklistState(
       report.analysis.preparedChecklist(), answers: ["node-slow": given], today: nil)
     let summary = Review(report, checklist: .init(state, of: report)).summary
-    #expect(summary.recommendation.contains("1 gap in the failure checklist") == (owner == nil))
+    #expect(summary.recommendation.contains("Close the checklist's gaps"))
+    #expect(summary.recommendation.contains("Set an owner") == (owner == nil))
   }
 
   @Test func `every item with terms is on the checklist`() {

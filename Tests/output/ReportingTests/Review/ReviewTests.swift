@@ -9,6 +9,12 @@ import Testing
 @Suite struct ReviewTests {
   static func review(_ yaml: String) throws -> Review { Review(try Sample.report(yaml)) }
 
+  /// The review in the template of an earlier version, which prints most of the variables.
+  static func variables(_ report: Report) throws -> String {
+    try MarkdownReview(Review(report, isFull: true)).render(
+      template: Sample.file("Tests/Fixtures/stored/9d5fcc58/review.mustache"))
+  }
+
   static func document(_ report: Report, isFull: Bool = true) throws -> String {
     let template = try Sample.file("templates/report/review.mustache")
     return try MarkdownReview(Review(report, isFull: isFull)).render(template: template)
@@ -23,13 +29,13 @@ import Testing
     }
     #expect(
       headings(short) == [
-        "## 1. Summary", "## 2. Context and goals", "## 3. Architecture", "## 4. Findings",
-        "## 5. Decisions", "## 6. Plan", "## 7. Open questions", "## 8. Sign-off",
+        "## Decision", "## Context Assessment", "## Recommended Approach",
+        "## Implementation Steps", "## Trade-offs and Considerations", "## Next Steps",
+        "## Sign-off",
       ])
-    #expect(headings(full).starts(with: headings(short)) && headings(full).count == 16)
-    #expect(headings(full).dropLast().enumerated().allSatisfy { $1.hasPrefix("## \($0 + 1). ") })
+    #expect(headings(full) == headings(short) + ["## References"])
     #expect(!short.contains("\n\n\n") && !full.contains("\n\n\n"))
-    #expect(short.components(separatedBy: "```mermaid").count == 2, "one diagram")
+    #expect(short.components(separatedBy: "flowchart LR").count == 2, "one topology")
     #expect(!short.contains("[^"), "only the full review has footnotes")
   }
 
@@ -68,12 +74,12 @@ import Testing
   }
 
   @Test(arguments: Sample.starters)
-  func `the summary fits on half a page`(_ starter: String) throws {
-    let text = try Rendered.fullReview(starter)
-    let start = try #require(text.range(of: "## 1."))
-    let end = try #require(text.range(of: "## 2."))
+  func `the decision, its conditions and the requirements fit on a page`(_ starter: String) throws {
+    let text = try Self.document(Sample.starter(starter), isFull: false)
+    let start = try #require(text.range(of: "## Decision"))
+    let end = try #require(text.range(of: "## Context"))
     let words = text[start.lowerBound..<end.lowerBound].split { $0 == " " || $0 == "\n" }
-    #expect(words.filter { $0 != "|" }.count < 340)
+    #expect(words.filter { $0 != "|" }.count < 600)
   }
 
   @Test func `the recommendation depends on the most severe open finding`() throws {
@@ -85,9 +91,11 @@ import Testing
     #expect(try Self.review(sound).summary.recommendation.hasPrefix("**Approve.**"))
     let review = try Rendered.review("order-platform")
     #expect(review.summary.recommendation.hasPrefix("**Do not approve as specified.** "))
-    let counts = try Sample.starter("order-platform").headlineCounts
-    #expect(review.summary.verdict.hasSuffix(counts))
-    #expect(review.summary.conditions.map { $0.text.prefix(4) } == ["Fix ", "Chec", "Sche"])
+    #expect(review.summary.verdict.hasSuffix("1 choice and 12 steps follow."))
+    #expect(
+      review.summary.conditions.map { $0.text.prefix(4) } == [
+        "Sett", "Comp", "Chec", "Comp", "Sche",
+      ])
   }
 
   @Test func `an accepted risk is listed and needs the risk owner's sign-off`() throws {
@@ -117,7 +125,7 @@ import Testing
         .init(question: "Who leads?", answer: "yes", shown: "no: F1", owner: "Ann", note: "–")
       ])
     let text = try MarkdownReview(Review(report, checklist: checklist)).render(template: template)
-    #expect(text.contains("**Failure checklist.** 1 of 8 answered."))
+    #expect(text.contains("## Failure Checklist\n\n1 of 8 answered."))
     #expect(text.contains("| Who leads? | yes | no: F1 | Ann | – |"))
     #expect(!text.contains("has not been filled in"))
   }

@@ -1,0 +1,126 @@
+import Analysis
+import Checklist
+import DesignReview
+import GeneratedSpecs
+import Reporting
+import TestScale
+import Testing
+
+@testable import DSDesignKit
+
+/// The report, the review and the checklist agree in every count, result and remedy.
+@Suite struct DocumentLaws {
+  private func review(_ result: AnalysisResult, answering answers: [String: GivenAnswer] = [:])
+    throws -> (text: String, report: Report, state: ChecklistState)
+  {
+    let report = Report(result.analysis).describingTarget()
+    let state = ChecklistState(report.analysis.preparedChecklist(), answers: answers, today: nil)
+    let review = Review(report, checklist: .init(state, of: report, plan: ChecklistPlan(report)))
+    let template = SourceFile(name: "", text: BuiltIn.template("report/review.mustache"))
+    return (
+      try MarkdownReview(review).render(template: template, partials: BuiltIn.partials), report,
+      state
+    )
+  }
+
+  private func analyze(_ text: String) throws -> AnalysisResult {
+    try Session().analyze(
+      [SourceFile(name: "system.yaml", text: text)], options: .init(today: "2027-01-01"))
+  }
+
+  @Test(arguments: 0..<scaled(90, quick: 9))
+  func `the review has every line of the report, and the checklist every serious finding`(seed: Int)
+    throws
+  {
+    let result = try analyze(
+      [SpecGenerator.spec, RequirementsGenerator.spec, WorkflowGenerator.spec][seed % 3](seed))
+    let (text, report, state) = try review(result)
+    let own = try result.report(options: .init(evidence: .none))
+    let lines = own.split(separator: "\n").dropFirst().filter {
+      !$0.hasSuffix("`owner` under `accepted_risks`.") && !$0.hasPrefix("- **Accepted risk")
+        && $0 != "No changes are needed."
+    }
+    let plain = text.replacing("**", with: "")
+    #expect(lines.filter { !plain.contains($0.replacing("**", with: "")) } == [])
+    #expect(text.matches(of: /\n###\s\d+\./).count == own.matches(of: /\n###\s\d+\./).count)
+
+    let checklist = ChecklistMarkdown(state, of: report.analysis, plan: ChecklistPlan(report))
+      .document(inFull: false)
+    #expect(report.isProposal || checklist.contains("**\(report.verdict.headline)**"))
+    #expect(report.isProposal || report.verdict.isClear || !text.contains(/\*\*Approve(\.| with)/))
+    let serious = report.analysis.findings.filter {
+      $0.rule.severity >= .high && !$0.isPresumed && !$0.isAccepted
+    }
+    for item in state.entries.map(\.prepared)
+    where serious.contains(where: { item.item.isContradicted(by: $0.rule) }) {
+      #expect(item.answer == .no, "\(item.item.id)")
+    }
+  }
+
+  private static func ledger(_ operation: String = "", risks: String = "") -> String {
+    """
+    dsdesign: 1
+    system: {name: Ledger}
+    stores: {db: {product: dynamodb}}
+    data: {entry: {store: db, class: money}}
+    operations: {post: {writes: [entry], idempotency_key: id\(operation)}}
+    \(risks.isEmpty ? "" : "accepted_risks: [{rule: money-error-tolerated\(risks)}]")
+    """
+  }
+
+  @Test(
+    arguments: [", tolerates: duplicate", ", tolerates: loss"],
+    [
+      ("", "only if a named owner"), (", because: rare", "only if a named owner"),
+      (", owner: finance, until: 2026-01-01", "only if a named owner"),
+      (", owner: finance", "with accepted risks."),
+    ])
+  func `a tolerated error in money is approved only with an owner`(
+    tolerance: String, risk: (entry: String, decision: String)
+  ) throws {
+    let text = try review(analyze(Self.ledger(tolerance, risks: risk.entry))).text
+    #expect(text.contains("**Approve \(risk.decision)") && text.contains("- **R1.** A "))
+  }
+
+  @Test func `an answer of no becomes a step and a condition`() throws {
+    let result = try analyze(Self.ledger())
+    #expect(try review(result).text.contains("**Approve.**"))
+    var answer = GivenAnswer()
+    (answer.answer, answer.owner) = (.no, "platform")
+    let text = try review(result, answering: ["overload": answer]).text
+    #expect(
+      text.contains("**Approve with conditions.**")
+        && text.contains(/\n\d+\. \*\*Overload\*\* \(no\).*Owner: platform/))
+  }
+
+  @Test func `a write in an error step leaves no guarantee unknown`() throws {
+    let spec = """
+      dsdesign: 1
+      system: {name: Parcels}
+      services: {sms: {external: true}}
+      stores: {db: {product: postgresql}}
+      data: {parcel: {store: db}}
+      operations:
+        notify: {steps: [{do: send, calls: sms}, {do: flag, when: rejected, writes: [parcel]}]}
+      """
+    #expect(try Verdict(analyze(spec).analysis).unknownGuarantees == [])
+  }
+
+  @Test func `an unused store does not improve a rating, and overload applies without services`()
+    throws
+  {
+    let spec = """
+      dsdesign: 1
+      system: {name: Tickets}
+      topology: {regions: {us: {zones: [a, b, c]}}}
+      stores:
+        db: {product: postgresql, replicas: [us/a, us/b], failover: {mode: automatic, fencing: none}}
+        sessions: {product: redis, replicas: [us/a, us/b]}
+      data: {orders: {store: db, class: order}}
+      operations: {buy: {rate: 5k/s, writes: [orders], requirements: {data_loss: none}}}
+      """
+    let items = try analyze(spec).analysis.preparedChecklist()
+    #expect(items.first { $0.item.id == "leader-fails" }?.answer == .no)
+    #expect(items.first { $0.item.id == "overload" }?.isNotApplicable == false)
+  }
+}
