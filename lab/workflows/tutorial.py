@@ -19,7 +19,8 @@ def check(database: Database, dsdesign: str) -> list[str]:
     database.reset()
     server = {"PGHOST": machine.HOST, "PGPORT": str(database.port), "PGUSER": "lab", "PGDATABASE": "postgres"}
     with tempfile.TemporaryDirectory() as folder:
-        pathlib.Path(folder, "system.yaml").write_text(re.findall(r"(?s)```yaml\n(.*?)```", page)[0])
+        spec = re.findall(r"(?s)```yaml\n(.*?)```", page.partition(commands)[0])[-1]
+        pathlib.Path(folder, "system.yaml").write_text(spec)
         pathlib.Path(folder, "dsdesign").symlink_to(dsdesign)
         environment = server | {"PATH": f"{folder}:{os.environ['PATH']}"}
         done = subprocess.run(["sh", "-ec", commands], cwd=folder, env=environment, text=True, capture_output=True)
