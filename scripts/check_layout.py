@@ -81,7 +81,7 @@ def screen_problems(page: Page, height: int) -> Iterator[str]:
             reasons = [each.bounding_box() for each in page.locator(".verdict ~ :is(p, ul, ol):visible").all()]
             if box is None or any(reason and reason["y"] > box["y"] for reason in reasons):
                 yield "the topology comes before the reasons for the verdict"
-        elif page.locator("h2#decision").count() > 0:
+        elif page.get_by_role("heading", name="Decision", exact=True).count() > 0:
             table = page.locator("table", has=page.locator("th", has_text="result")).first.bounding_box()
             if table is None or table["y"] > screens * height:
                 yield "the review's requirements are not on the first screen"
