@@ -63,12 +63,14 @@ package struct AnalysisScope {
         }
     }.flatMap { operation in
       operation.plan.writes.filter {
-        $0.update.value == .append && $0.item.isBounded
+        let isUnindexed =
+          $0.item.value.invariants.values.contains(.unique) && $0.effectiveGuard.value == .rowLock
+        return $0.update.value == .append && ($0.item.isBounded || isUnindexed)
           && operation.reads.contains(identical: $0.item)
       }.map { (operation.name, $0.item.name) }
     }
     return clause(unique(pairs.map(\.0))) {
-      "which row \($0) locks. A row lock does not stop an insert, so the bound on \(Phrasing.subjects(unique(pairs.map(\.1)), limit: 3, style: MarkdownText.code)) holds only if all runs that share a bound lock the same row before they count"
+      "which row \($0) locks. A row lock does not stop an insert, so the invariant of \(Phrasing.subjects(unique(pairs.map(\.1)), limit: 3, style: MarkdownText.code)) holds only if all competing runs lock the same row before they check it"
     }
   }
 

@@ -1,3 +1,4 @@
+import TextFormatting
 import Knowledge
 import SystemModel
 
@@ -11,7 +12,9 @@ extension Candidates {
       else {
         return []
       }
-      return guards(for: write, of: operation, in: action)
+      return guards(for: write, of: operation, in: action).map {
+        indexingInserts($0, besides: write, of: operation, in: action)
+      }
     }
   }
 
@@ -128,6 +131,30 @@ extension Candidates {
         at: isNeeded ? 0 : candidates.count)
     }
     return candidates
+  }
+
+  /// Adds a unique index for each other item that the commit inserts after a check. Without one, a guard
+  /// on the whole step would only make the model read that insert as an update.
+  private func indexingInserts(
+    _ candidate: Candidate, besides guarded: Write, of operation: Int, in action: PlannedAction
+  ) -> Candidate {
+    let inserts = action.writes.filter { write in
+      let item = design.item(of: write.cell)
+      return write.cell != guarded.cell && write.kind == .insert && write.followsRead
+        && item.isUnique && !item.isBounded && !item.isEnforced
+        && design.store(of: write.cell).offersUniqueIndex
+    }
+    guard !inserts.isEmpty, candidate.edits.contains(where: { $0.key == "guard" }) else {
+      return candidate
+    }
+    let names = English.list(inserts.map { name(ofCell: $0.cell) })
+    return Candidate(
+      summary:
+        "\(candidate.summary) That does not stop an insert, so also add a unique index on \(names).",
+      edits: candidate.edits
+        + inserts.map {
+          design.edit($0, of: operation, "guard", to: .text(GuardKind.uniqueIndex.rawValue))
+        })
   }
 
   /// A sentence on the rival in the trace whose late write no guard on the operation stops.

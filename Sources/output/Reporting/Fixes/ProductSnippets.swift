@@ -22,7 +22,7 @@ struct ProductSnippets {
       guard let value = change.scalar, let store = store(for: change, among: changes, of: subject),
         let node = analysis.facts.graph.store(store.name)
       else { continue }
-      let safeguards = safeguards(for: change, of: subject, in: node)
+      let safeguards = safeguards(for: change, among: changes, of: subject, in: node)
       // A product's own snippet says what is special about it.
       guard let (snippet, key) = snippet(for: change, value, in: store) else {
         generated += safeguards.compactMap { $0.text(setting: change.keys, to: value) }
@@ -51,7 +51,9 @@ struct ProductSnippets {
   }
 
   /// The SQL for each item that a change protects. There is at least one entry.
-  private func safeguards(for change: SpecEdit, of subject: Subject, in store: StoreNode)
+  private func safeguards(
+    for change: SpecEdit, among changes: [SpecEdit], of subject: Subject, in store: StoreNode
+  )
     -> [SafeguardSQL]
   {
     let (graph, keys) = (analysis.facts.graph, change.keys)
@@ -62,8 +64,12 @@ struct ProductSnippets {
         ? graph.operations.first { $0.plan.lock.value?.name == keys[1] } : nil
     let steps = operation.map { $0.plan.steps + $0.plan.errorSteps } ?? []
     let edited = steps.filter { keys.count > 4 && $0.listed?.name.value == keys[3] }
+    // A key on one write overrides the same key on its step.
+    let overridden = changes.filter {
+      $0 != change && $0.key == change.key && $0.keys.starts(with: keys.dropLast())
+    }.map { $0.keys[$0.keys.count - 2] }
     let written = unique((edited.isEmpty ? steps : edited).flatMap(\.writes).map(\.item))
-      .filter { $0.stores.contains(identical: store) }
+      .filter { $0.stores.contains(identical: store) && !overridden.contains($0.name) }
     let name = keys.dropLast(2).last == "writes" ? keys[keys.count - 2] : subject.name
     let candidates: [[DataNode]] = [
       written.filter { $0.name == name },
@@ -79,7 +85,9 @@ struct ProductSnippets {
     let (spec, keys) = (analysis.description, change.keys)
     guard keys.count > 2, let operation = spec.operations[keys[1]]?.value else { return [] }
     let step = operation.steps.values.first { keys.count > 4 && $0.name.value == keys[3] }
-    let items = (step?.writes.items ?? operation.allWrites).compactMap {
+    let items = (step?.writes.items ?? operation.allWrites).filter {
+      keys.dropLast(2).last != "writes" || $0.value.text == keys[keys.count - 2]
+    }.compactMap {
       spec.data[$0.value.text]?.value
     }
     let stated = Set(items.flatMap(\.invariants.values).map(\.rawValue))

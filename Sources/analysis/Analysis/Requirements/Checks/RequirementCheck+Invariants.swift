@@ -297,6 +297,17 @@ extension RequirementCheck {
       return .notShown(
         "\(writer.label) lists no read or constraint that checks it (`guard`)", at: writer)
     }
+    // The model reads a locked write as an update, but the lock may be meant for another item.
+    if kind == .rowLock, invariant == .unique, writer.writes.count > 1, write.update.stated == nil,
+      write.fields.isEmpty, write.newState == nil,
+      !item.writers.flatMap(\.plan.writes).contains(where: {
+        $0.item === item && invariant.isEnforcedByStore(in: $0)
+      })
+    {
+      return .notShown(
+        "a row lock does not stop an insert; give the write in \(writer.label) `guard: unique-index`, or `update: overwrite` if the row exists",
+        at: writer)
+    }
     return .met("`guard: \(kind.rawValue)` protects the check, in a bounded search").with(
       basis: .boundedSearch)
   }
