@@ -105,7 +105,10 @@ extension FailureRows {
       operation.value.optionalDependencies.values.contains { $0.text == service.name }
         || operation.ignoredComponents.contains { $0 === service }
         ? "continues without it"
-        : operation.plan.errorSteps.isEmpty ? "fails" : "runs its error steps"
+        : operation.plan.errorSteps.contains {
+          [.error, .timeout, .exhausted].contains($0.listed?.when?.value)
+        }
+          ? "runs its error steps" : "fails"
     }
   }
 }
