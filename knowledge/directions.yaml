@@ -73,8 +73,9 @@ directions:
        full-memory-resets-counts, index-as-system-of-record, state-lost-on-restart, in-memory-queue-loses-messages,
        evicting-data-store]
     do: keep the data on durable storage
+    sets: [stores.product, data.store]
     rollback: >-
-      Keep the old store up to date from the new one for a week. To go back, stop the writes, wait for that copy, and
+      If the data moves, keep the old store up to date for a week. To go back, stop the writes, wait for that copy, and
       switch.
     why: A restart or an eviction loses what is only in memory
   - topic: replication
@@ -105,6 +106,10 @@ directions:
     why: One outage must leave a quorum
     drill: shut down the location with the most nodes of %, and check that writes continue
   - topic: replication
+    rules: [one-party-settles-for-all, one-party-signs-alone, peers-believe-damaged-state]
+    do: verify each claim before acting on it
+    why: Replicas can agree on an input that is false
+  - topic: replication
     rules: [too-few-validators]
     categories: [byzantine-outside-model]
     do: use Byzantine fault tolerance, with 3f + 1 validators for f faulty ones
@@ -122,29 +127,28 @@ directions:
     for: operation
     when: size(operation.effect_calls) > 0
     do: use a saga with compensations
-    rollback: >-
+    rollback: &two_flows >-
       Select the flow for each request, and store that choice. To go back, send new requests to the old flow, and keep
       the new one running until its requests have ended.
     why: No transaction spans separate services, and a saga is only eventually atomic
     drill: have the last step of % rejected, and check that the earlier ones are undone
   - topic: transactions
-    rules: [refusal-without-way-back, saga-write-without-undo, saga-call-without-undo, half-done-operation-forgotten]
+    rules:
+      [refusal-without-way-back, saga-write-without-undo, saga-call-without-undo, half-done-operation-forgotten,
+       two-phase-commit-with-outsider]
     do: use a saga with compensations
-    rollback: >-
-      Select the flow for each request, and store that choice. To go back, send new requests to the old flow, and keep
-      the new one running until its requests have ended.
+    rollback: *two_flows
     why: No transaction spans separate services, and a saga is only eventually atomic
     drill: have the last step of % rejected, and check that the earlier ones are undone
   - topic: transactions
     categories: [saga-no-compensation]
     do: change the steps so that the saga can always finish or be undone
-    rollback: >-
-      Select the flow for each request, and store that choice. To go back, send new requests to the old flow, and keep
-      the new one running until its requests have ended.
+    rollback: *two_flows
     why: A step can fail when there is no way back
   - topic: transactions
     rules: [event-beside-the-write, one-fact-written-to-two-stores, index-written-beside-its-source, outbox-not-offered]
     do: commit to one store, and derive the rest from that commit
+    sets: ["operations.via: outbox", "operations.via: cdc", data.derived_from]
     rollback: >-
       Keep the direct write behind a flag. To go back, drain the relay first, so that no change is lost or overtaken.
     why: No transaction spans two stores, or a store and a broker
@@ -152,9 +156,7 @@ directions:
   - topic: transactions
     categories: [dual-write]
     do: record the intent before the call
-    rollback: >-
-      Select the flow for each request, and store that choice. To go back, send new requests to the old flow, and keep
-      the new one running until its requests have ended.
+    rollback: *two_flows
     why: A call cannot be part of a commit
     drill: kill % between its call and its commit
   - topic: transactions
@@ -206,15 +208,23 @@ directions:
   - topic: election
     categories: [lock-without-fencing]
     do: fence the previous holder
+    sets: ["coordination.fencing: token"]
     rollback: >-
       Once the resource checks tokens, a holder without one is rejected. To go back, turn the check off first, and never
       reset the counter.
     why: A paused or partitioned holder does not know that it has been replaced
     drill: pause the holder of % beyond its lease, and check that its next write is rejected
   - topic: election
+    categories: [lock-without-fencing]
+    do: make the writes safe even if two holders overlap
+    sets: [operations.guard, operations.isolation, operations.idempotency_key]
+    why: A paused or partitioned holder does not know that it has been replaced
+    drill: pause the holder of % beyond its lease, and check that no change is lost or repeated
+  - topic: election
     rules: [lock-store-forgets-grants, lock-in-a-queue-or-cache, lock-not-shared]
     categories: [home-made-coordination]
     do: keep the lock in a durable store that all holders share
+    sets: [coordination.store]
     rollback: >-
       Acquire both locks until every holder has switched. Go back the same way, because holders of different locks do
       not exclude each other.
@@ -240,8 +250,13 @@ directions:
     why: Work that outlasts its lease runs twice
 
   - topic: clocks
+    rules: [timers-on-a-stepping-clock]
+    do: measure durations with a monotonic clock
+    why: A wall clock can step in either direction
+  - topic: clocks
     categories: [wall-clock-ordering]
     do: do not rely on wall clocks for order or duration
+    sets: [data.timestamps, operations.ordering_by]
     rollback: >-
       Store the new version next to the old timestamp, and keep writing both. To go back, order by the timestamp again.
     why: Clocks disagree, and can step backward
@@ -259,6 +274,7 @@ directions:
   - topic: conflicts
     categories: [lww-lost-update]
     do: keep or reject a concurrent write, instead of overwriting it
+    sets: [data.conflict]
     rollback: >-
       Store the new form next to the old value, and keep writing both until every reader has switched. To go back, write
       the merged result to the old value first.
@@ -276,6 +292,7 @@ directions:
   - topic: conflicts
     categories: [invariant-not-mergeable]
     do: give each item or share one owner
+    sets: [data.home, data.escrow]
     rollback: >-
       To go back, stop the writes, wait until replication has caught up, and remove the routing. Add up any shares
       before you drop them.

@@ -1,3 +1,4 @@
+import SystemModel
 import Algorithms
 import Analysis
 import Expressions
@@ -10,11 +11,21 @@ package struct DecisionSections {
   package let report: Report
   package let prose: Prose
   package let notes: Footnotes
+  /// The paths of the requirements that a recommended choice gives up. They rule out no alternative.
+  private let relaxedFacts: Set<String>
 
   package init(report: Report, prose: Prose, notes: Footnotes) {
     self.report = report
     self.prose = prose
     self.notes = notes
+    relaxedFacts = Set(
+      report.analysis.findings.filter { !$0.isAccepted }.flatMap { finding in
+        let kinds = finding.choice?.way.gives ?? []
+        let fields =
+          kinds.map { "requirements.\($0.rawValue)" }
+          + (kinds.contains(.onPartition) ? ["needs.partition"] : [])
+        return fields.map { "\(finding.subject.path).\($0)" }
+      })
   }
 
   private var analysis: Analysis { report.analysis }
@@ -132,8 +143,13 @@ package struct DecisionSections {
   ) -> [String] {
     let decisions = group.decisions.prefix(8)
     var holders: [(key: Int, members: [Decision])] = []
+    let relaxed = option == group.choice ? [] : relaxedFacts
     for decision in decisions {
       for index in decision.verdicts[option][keyPath: held] {
+        let condition = group.topic.options[option][keyPath: arguments][index].when
+        let premises =
+          relaxed.isEmpty ? [] : condition.trace(analysis.facts.bindings(decision.subject)).1
+        guard !premises.contains(where: { relaxed.contains($0.fact.path) }) else { continue }
         holders.add([decision], to: index)
       }
     }

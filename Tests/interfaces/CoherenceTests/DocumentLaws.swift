@@ -82,6 +82,54 @@ import Testing
     #expect(text.contains("**Approve \(risk.decision)") && text.contains("- **R1.** A "))
   }
 
+  @Test(
+    arguments: [
+      ("collaborative-editor", "Multi-leader write conflict", "remove the routing"),
+      ("collaborative-editor", "Lock without a fencing token", nil),
+      ("order-platform", "Lock without a fencing token", "checks tokens"),
+      ("settlement-network", "Two-phase commit includes", "the old flow"),
+      ("settlement-network", "Oracle problem", nil),
+    ] as [(String, String, String?)])
+  func `a rollback undoes the change that its step makes`(
+    starter: String, title: String, rollback: String?
+  ) throws {
+    let text = try review(analyze(BuiltIn.template("systems/\(starter).yaml"))).text
+    let step = try #require(
+      text.split(separator: "\n##").first { $0.prefix(60).contains(". \(title)") })
+    let line = step.split(separator: "\n").first { $0.hasPrefix("**Rollback.**") }
+    #expect(rollback.map { line?.contains($0) == true } ?? (line == nil))
+  }
+
+  @Test func `a requirement that the recommended choice gives up rules out no alternative`() throws
+  {
+    let text = try review(
+      analyze(
+        """
+        dsdesign: 1
+        system: {name: Tickets}
+        topology:
+          regions: {us: {zones: [a, b, c]}, eu: {}}
+          links: [{between: [us, eu], rtt: 80ms}]
+        stores:
+          db:
+            product: postgresql:16
+            replicas: [us/a, us/b, us/c]
+            failover: {mode: automatic, timeout: 30s, fencing: stonith}
+        data:
+          seats: {store: db, class: inventory, invariants: [unique]}
+        operations:
+          book:
+            from: [us, eu]
+            writes: [seats]
+            guard: constraint
+            requirements: {on_partition: continue, data_loss: none, latency: {p99: 500ms}}
+        """)
+    ).text
+    #expect(
+      text.contains("| Semi-synchronous replication |")
+        && !text.contains("must stay available there"))
+  }
+
   @Test func `an answer of no becomes a step and a condition`() throws {
     let result = try analyze(Self.ledger())
     #expect(try review(result).text.contains("**Approve.**"))

@@ -52,7 +52,7 @@ import Testing
       "`invite-member` requests to the new path"
     ),
     (
-      "collaborative-editor", "fence the previous holder",
+      "collaborative-editor", "safe even if two holders overlap",
       "Enable pre-vote"
     ),
     ("social-feed", "LWW-element set", "Shorten the expiry"),

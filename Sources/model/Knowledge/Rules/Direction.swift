@@ -1,3 +1,4 @@
+import SystemModel
 import Expressions
 import Parallel
 import YAMLDocument
@@ -22,6 +23,17 @@ package struct Direction: Sendable {
   package let drill: String?
   /// How to go back, if reverting the code or the setting is not enough.
   package let rollback: String?
+  /// The edits that take this direction, each as `SECTION.KEY` or `SECTION.KEY: VALUE`.
+  fileprivate let sets: [String]
+
+  /// Whether a patch takes this direction; `nil` if there is no patch, or the direction lists no edits.
+  package func isTaken(by edits: [SpecEdit]) -> Bool? {
+    guard !sets.isEmpty, !edits.isEmpty else { return nil }
+    return edits.contains { edit in
+      let key = "\(edit.keys[0]).\(edit.key)"
+      return edit.value.map { sets.contains(key) || sets.contains("\(key): \($0)") } == true
+    }
+  }
 }
 
 extension KnowledgeBase {
@@ -36,7 +48,9 @@ extension EntryReader {
   func direction(_ node: YAMLNode) -> Direction? {
     let fields = fields(
       node, of: "a direction",
-      known: ["topic", "rules", "categories", "for", "when", "do", "why", "drill", "rollback"],
+      known: [
+        "topic", "rules", "categories", "for", "when", "do", "why", "drill", "rollback", "sets",
+      ],
       required: ["topic", "do", "why"])
     func names(_ key: String) -> [(String, YAMLNode)] {
       texts(fields[key], key).compactMap { node in text(node, key).map { ($0, node) } }
@@ -54,6 +68,6 @@ extension EntryReader {
     return Direction(
       topic: topic, findings: (rules + categories).map(\.0), subject: kind, when: when,
       decision: decision, why: why, drill: text(fields["drill"], "drill"),
-      rollback: text(fields["rollback"], "rollback"))
+      rollback: text(fields["rollback"], "rollback"), sets: names("sets").map(\.0))
   }
 }

@@ -1,3 +1,4 @@
+import SystemModel
 import Analysis
 import Knowledge
 import Markup
@@ -59,7 +60,7 @@ package struct DecisionTable {
       let all: [Change] = (steps[index].blamed + sharingFix(steps[index])).filter {
         $0 === steps[index].first || $0.rule.severity >= .medium
       }.prefix(MarkdownReport.rowLimit).compactMap { finding in
-        analysis.direction(of: finding).map { (index, finding, $0) }
+        analysis.direction(of: finding, patch: steps[index].edits).map { (index, finding, $0) }
       }
       // A step makes one decision about a topic.
       return all.groups(by: \.direction.topic).flatMap { alike in
@@ -71,7 +72,7 @@ package struct DecisionTable {
 
   /// The consequences whose own fix is the step's patch, which therefore decides their topic too.
   private func sharingFix(_ step: PresentedFinding) -> [Finding] {
-    let edits = Set(step.changes.flatMap(\.fixes).flatMap(\.fix.edits))
+    let edits = Set(step.edits)
     return step.findings.prefix(MarkdownReport.rowLimit).filter { finding in
       report.cause(of: finding) != nil && finding.rule.severity >= .medium
         && report.checkedFix(for: finding).map { !edits.isDisjoint(with: $0.fix.edits) } == true
@@ -200,15 +201,16 @@ extension DesignTopic {
 
 extension Analysis {
   /// What the fix of a finding decides; `nil` if it concerns no topic of the table.
-  package func direction(of finding: Finding) -> Direction? {
+  package func direction(of finding: Finding, patch: [SpecEdit] = []) -> Direction? {
     // Whatever rule reports it, a choice between CP and AP is about partitions.
     if finding.choice?.ways.contains(where: { $0.stance != nil }) == true {
       return knowledge.allDirections.first { $0.topic == .partitions }
     }
-    return knowledge.directions(for: finding.rule).first { direction in
+    let all = knowledge.directions(for: finding.rule).filter { direction in
       [nil, finding.subject.kind].contains(direction.subject)
         && direction.when?.value.evaluate(facts.bindings(finding.subject)).isTrue != false
     }
+    return all.first { $0.isTaken(by: patch) == true } ?? all.first
   }
 }
 

@@ -1,3 +1,4 @@
+import SystemModel
 import Analysis
 import Diagnostics
 import Knowledge
@@ -100,6 +101,9 @@ package struct PresentedFinding: Sendable {
   package var first: Finding { groups[0].findings[0] }
   package var findings: [Finding] { groups.flatMap(\.findings) }
   package var isPresumed: Bool { groups[0].isPresumed }
+
+  /// The edits of its patch.
+  var edits: [SpecEdit] { changes.flatMap(\.fixes).flatMap(\.fix.edits) }
 
   /// The subjects at fault.
   var culprits: [String] { unique(groups[0].findings.prefix(200).flatMap(\.culprits)) }

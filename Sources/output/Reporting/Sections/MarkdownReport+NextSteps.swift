@@ -144,7 +144,7 @@ extension MarkdownReport {
   private var drill: String? {
     let own = steps.filter { $0.severity >= .medium }.compactMap {
       step -> (text: String, subject: String)? in
-      analysis.direction(of: step.first)?.drill.map { ($0, drilled(in: step)) }
+      analysis.direction(of: step.first, patch: step.edits)?.drill.map { ($0, drilled(in: step)) }
     }.groups(by: \.text).prefix(limit(1)).map {
       $0[0].text.replacing("%", with: MarkdownText.code($0[0].subject))
     }

@@ -88,9 +88,13 @@ extension MarkdownReport {
   /// For a review, the paragraph on how to go back, if the step is hard to reverse.
   private func rollback(_ step: PresentedFinding) -> [String] {
     guard isForReview else { return [] }
-    let keys = step.changes.flatMap(\.fixes).flatMap(\.fix.edits).map(\.keys).filter {
-      $0.count == 3
-    }
+    let edits = step.edits
+    let keys = edits.map(\.keys).filter { $0.count == 3 }
+    // A patch can take another direction than its finding usually does.
+    let directions =
+      step.blamed.prefix(Self.rowLimit).compactMap { analysis.direction(of: $0, patch: edits) }
+      .filter { $0.isTaken(by: edits) != false }
+      + analysis.knowledge.allDirections.filter { $0.isTaken(by: edits) == true }
     let movesData = keys.contains {
       [["stores", "product"], ["data", "store"], ["data", "key"]].contains([$0[0], $0[2]])
     }
@@ -101,7 +105,7 @@ extension MarkdownReport {
       ? "Replicate back to the old copy after the cutover. To go back, stop the writes, wait for that copy, and switch."
       : changesInterface
         ? "Clients will depend on the new responses, so offer them as a new API version. To go back, finish the open requests first."
-        : step.blamed.lazy.compactMap { analysis.direction(of: $0)?.rollback }.first
+        : directions.compactMap(\.rollback).first
     return text.map { ["**Rollback.** \($0)"] } ?? []
   }
 
