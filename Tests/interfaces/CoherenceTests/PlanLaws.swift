@@ -41,7 +41,7 @@ struct PlanLaws {
       cases.expectSame(Set(plan.result.findings.map(Sample.Claim.init)), typed.claims)
       for finding in typed.result.findings where finding.rule.severity >= .medium {
         cases.expect(
-          plan.step(of: finding).map { steps[$0].needs.isEmpty } == false,
+          plan.stepIndices()[finding.fingerprint].map { steps[$0].needs.isEmpty } == false,
           "no step says what closes \(finding.shortName)")
       }
       let missed = sample.result.analysis.requirements.stated.filter { $0.status == .notMet }.map(

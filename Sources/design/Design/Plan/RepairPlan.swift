@@ -64,12 +64,13 @@ package struct RepairPlan: Sendable {
       ? open(steps[index].consequences).filter { $0.rule.severity >= .medium } : own
   }
 
-  /// The index of the step that has a finding of the original or the patched spec.
-  package func step(of finding: Finding) -> Int? {
-    let fingerprint = finding.fingerprint
-    return steps.firstIndex {
-      ($0.findings + $0.consequences).contains { $0.fingerprint == fingerprint }
-    }
+  /// The index of the step that has each finding of the original or the patched spec, by its fingerprint.
+  package func stepIndices() -> [String: Int] {
+    Dictionary(
+      steps.enumerated().flatMap { index, step in
+        (step.findings + step.consequences).map { ($0.fingerprint, index) }
+      },
+      uniquingKeysWith: min)
   }
 
   /// The steps whose patches close or uncover a finding, or else touch its subject.
@@ -135,8 +136,8 @@ package struct RepairPlan: Sendable {
     plan.result = Analyzer(following: result).analyze(spec, in: file, options: source.options)
     if !patches.contains(where: \.isChoice) { plan.unconditional = plan.result }
     plan.remaining = Self.openFindings(of: plan.result)
-    let listed = steps.flatMap { $0.findings + $0.consequences } + source.majorFindings
-    let known = Set(listed.map(\.fingerprint))
+    let listed = stepIndices()
+    let known = Set(listed.keys).union(source.majorFindings.map(\.fingerprint))
     for finding in plan.result.majorFindings where !known.contains(finding.fingerprint) {
       // If it explains a result that fell short before, it belongs to the step about that result.
       let explained = plan.result.requirements.all.filter {
@@ -145,7 +146,9 @@ package struct RepairPlan: Sendable {
       let earlier = explained.flatMap { new in
         source.requirements[path: new.subject.path].filter { $0.kind == new.kind }
       }.compactMap(\.finding)
-      let related = (source.conflict(explaining: finding) ?? earlier.first).flatMap(step(of:))
+      let related = (source.conflict(explaining: finding) ?? earlier.first).flatMap {
+        listed[$0.fingerprint]
+      }
       guard let index = related ?? steps(affecting: finding).first else { continue }
       plan.steps[index].findings.append(finding)
       plan.steps[index].uncovered.insert(finding.fingerprint)

@@ -21,7 +21,7 @@ extension FailureRows {
       alike[0].text.replacing(
         "%", with: names(alike.flatMap { keptData(in: $0.store) }), maxReplacements: 1)
     }
-    let conflicting = NumbersSections(analysis: analysis).contendedData.filter { item in
+    let conflicting = contendedData.filter { item in
       key.separates(item.regions)
         && outcomes.contains {
           $0.outcome.state != .refuses && item.writers.contains($0.operation.name)
@@ -65,9 +65,9 @@ extension FailureRows {
     {
       return "its changes to % that were not yet sent"
     }
-    let harms = analysis.findings.filter {
-      $0.subject.kind == .store && $0.subject.name == store.name && $0.rule.severity >= .medium
-    }.map { analysis.knowledge.category(of: $0.rule)?.harm }
+    let harms = storeFindings[store.name, default: []].map {
+      analysis.knowledge.category(of: $0.rule)?.harm
+    }
     if key.separates(store.allRegions), harms.contains(.twoLeaders) {
       return "the writes to % on one side of a split brain"
     }

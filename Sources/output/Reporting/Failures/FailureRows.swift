@@ -35,6 +35,9 @@ package struct FailureRows {
   let operations: [OperationNode]
   private let indices: [Int]
   private let isFull: Bool
+  /// The findings of medium or higher severity about each store, by its name.
+  let storeFindings: [String: [Finding]]
+  let contendedData: [NumbersSections.ContendedData]
 
   /// The most operations that are considered, and the most rows of the default report.
   private static let limits = (operations: 500, rows: 10)
@@ -48,6 +51,11 @@ package struct FailureRows {
       proposal?.isUsers(analysis.operations[$0].subject) != false
     }
     operations = indices.map { analysis.facts.graph.operations[$0] }
+    storeFindings = Dictionary(
+      grouping: analysis.findings.filter {
+        $0.subject.kind == .store && $0.rule.severity >= .medium
+      }, by: \.subject.name)
+    contendedData = NumbersSections(analysis: analysis).contendedData
   }
 
   /// The values of the `failures` partial; `nil` if no failure has an effect.

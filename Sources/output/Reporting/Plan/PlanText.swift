@@ -39,7 +39,7 @@ package struct PlanText {
     let isConcrete =
       step.changes.count == 1 && !step.changes[0].fixes.isEmpty && !instruction.hasPrefix("First")
       && instruction.contains("`") && instruction.count < 160
-    let direction = isConcrete ? nil : report.analysis.direction(of: step.first)
+    let direction = isConcrete ? nil : report.analysis.direction(of: step.first, patch: step.edits)
     let subject = Phrasing.subjects(step.culprits, limit: 3, style: MarkdownText.code)
     let action =
       step.first.choice.map { Prose(report.analysis).full($0.way.summary) }
@@ -160,6 +160,7 @@ package struct PlanText {
     }
     let (chosen, unconditional) = (byPath(plan.result), byPath(plan.unconditional))
     let ways = plan.patches.filter(\.isChoice).map(\.fix)
+    let indices = plan.stepIndices()
     func letters(_ ways: [SpecFix]) -> String {
       Phrasing.joined(
         unique(ways.compactMap { ChoiceSection.letter(of: $0.finding, in: report.analysis) }))
@@ -172,7 +173,7 @@ package struct PlanText {
       guard after.conclusion.holds else {
         let findings = after.results.filter { !$0.conclusion.holds }.prefix(MarkdownReport.rowLimit)
           .compactMap(\.finding)
-        let steps = Set(findings.compactMap(plan.step(of:))).sorted()
+        let steps = Set(findings.compactMap { indices[$0.fingerprint] }).sorted()
         return [steps.isEmpty ? label : "open: \(Phrasing.steps(steps))", relaxed].compactMap(
           \.self
         ).joined(separator: "; ")

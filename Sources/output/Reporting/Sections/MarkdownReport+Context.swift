@@ -12,7 +12,7 @@ extension MarkdownReport {
     let choices = ChoiceSection.all(in: report, prose: prose).map(\.markdown)
     let taken =
       report.isProposal ? report.target?.settled?.ways.indices.map(choiceLetter) ?? [] : []
-    let changesFlow = analysis.choices.contains {
+    let changesFlow = analysis.choices.prefix(choices.count).contains {
       $0[0].resolution.needs.contains { $0.pattern != nil }
     }
     let follows =
