@@ -106,14 +106,21 @@ package struct DelaySampler: Sendable {
       Part(end: 0, share: share, shift: shift, table: values.count, samples: samples))
   }
 
-  /// Returns a table of the quantile at each cell's lowest tail probability, in ascending order of
-  /// that probability. The last entry is for a tail probability of 1.
-  private static func table(of model: DelayModel) -> [Double] {
+  /// Each cell's lowest tail probability, in ascending order. The last one is 1.
+  private static let tails: [Double] = {
     let first = (Double(sign: .plus, exponent: -doublings, significand: 1)).bitPattern >> cellBits
-    return (0...doublings * cellsPerDoubling).map { cell in
-      let tail = Double(bitPattern: (first + UInt64(cell)) << cellBits)
-      return model.quantileMilliseconds(1 - tail, tail: tail) ?? 0
+    return (0...doublings * cellsPerDoubling).map {
+      Double(bitPattern: (first + UInt64($0)) << cellBits)
     }
+  }()
+
+  /// The z-scores of `tails`, which take longer to compute than a short simulation takes to run.
+  private static let scores: [Double] = tails.map { DelayModel.normalQuantile(1 - $0, tail: $0) }
+
+  /// Returns the quantile at each of `tails`.
+  private static func table(of model: DelayModel) -> [Double] {
+    model.valueAtScore.map { scores.map($0) }
+      ?? tails.map { model.quantileMilliseconds(1 - $0, tail: $0) ?? 0 }
   }
 
   /// Returns the delay in milliseconds for a sampled component and tail probability.
