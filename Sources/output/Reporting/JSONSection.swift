@@ -8,7 +8,7 @@ enum JSONSection: Sendable {
   case list(count: Int, item: @Sendable (Int) -> JSONValue)
   case object([(key: String, section: JSONSection)])
 
-  private static let itemsPerBatch = 1024
+  private static let itemsPerBatch = 256
 
   init<Item: Sendable>(_ items: [Item], _ convert: @escaping @Sendable (Item) -> JSONValue) {
     self = .list(count: items.count) { convert(items[$0]) }

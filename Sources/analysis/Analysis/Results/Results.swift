@@ -115,15 +115,15 @@ public final class Finding: Sendable {
   public let location: SourceLocation
   public let derivation: Derivation
   /// The matching entry under `accepted_risks`, if any.
-  public let accepted: AcceptedRisk?
+  public var accepted: AcceptedRisk? { boxedAcceptance?.wrappedValue }
   /// The unspecified safeguard that is assumed to be missing; `nil` if the finding depends only on
   /// specified facts.
-  public let presumption: Presumption?
+  public var presumption: Presumption? { boxedPresumption?.wrappedValue }
   /// Whether the spec shows that the failure can occur without a rare event.
   public let isPressing: Bool
   /// The smallest settings change or the replacement product that would resolve the finding, or
   /// `nil` if none is known.
-  public let remedy: Remedy?
+  public var remedy: Remedy? { boxedRemedy?.wrappedValue }
   /// The model checker's trace and verified fix, if the model checker found the same problem.
   package var violation: ModelViolation? { boxedViolation?.wrappedValue }
   /// The stated requirement that the finding shows to be broken.
@@ -133,6 +133,9 @@ public final class Finding: Sendable {
   /// The choice that it leaves to the user, if it shows that requirements conflict.
   package var choice: RequirementChoice? { boxedChoice?.wrappedValue }
   // These are large, and few findings have them.
+  private let boxedAcceptance: Indirect<AcceptedRisk>?
+  private let boxedPresumption: Indirect<Presumption>?
+  private let boxedRemedy: Indirect<Remedy>?
   private let boxedViolation: Indirect<ModelViolation>?
   private let boxedChoice: Indirect<RequirementChoice>?
 
@@ -151,10 +154,10 @@ public final class Finding: Sendable {
     self.instead = instead
     self.location = location
     self.derivation = derivation
-    self.accepted = accepted
-    self.presumption = presumption
+    boxedAcceptance = accepted.map(Indirect.init)
+    boxedPresumption = presumption.map(Indirect.init)
     self.isPressing = isPressing
-    self.remedy = remedy
+    boxedRemedy = remedy.map(Indirect.init)
     boxedViolation = violation.map(Indirect.init)
     self.broken = broken
     self.advice = advice
