@@ -22,7 +22,18 @@ struct FixLaws {
         $0.isPresumed ? $0.severity > worst : $0.severity >= worst
       }.filter { claim in
         // A requirement that was not met before gets a finding of its own once no other one explains it.
-        let kinds = fixed.result.findings.first { $0.rule.id == claim.rule }?.rule.reports ?? []
+        let finding = fixed.result.findings.first {
+          $0.rule.id == claim.rule && $0.subject.name == claim.subject
+        }
+        let kinds = finding?.rule.reports ?? []
+        // That can also be a finding which was there before, and whose severity rises.
+        if sample.result.findings.contains(where: { $0.fingerprint == finding?.fingerprint }),
+          sample.result.analysis.requirements.stated.contains(where: {
+            $0.kind == finding?.broken && $0.status == .notMet
+          })
+        {
+          return false
+        }
         return !sample.result.analysis.requirements.all.contains {
           kinds.contains($0.kind) && $0.subject.name == claim.subject
             && $0.conclusion.status == .notMet
