@@ -134,7 +134,7 @@ let testTargets: [Target] = [
     tests("Checklist"),
     tests("Verification", ["Analysis"]),
     tests("ProtocolTesting", ["ProtocolReports", "SystemIO"]),
-    tests("Evidence")),
+    tests("Evidence", ["SimulationHarness"])),
   folder(
     "Tests/design",
     module("GeneratedSpecs", ["Quantities"]),

@@ -15,8 +15,6 @@ public struct ProductNotes: Sendable {
   public let support: ProductSupport?
   /// The pitfalls that apply to this store, worst first.
   public let pitfalls: [(text: String, sources: [Source])]
-  /// The texts of the pitfalls that apply because of how this store is set up or used.
-  package let setupPitfalls: [String]
   /// The relevant settings that are left at their defaults. A setting is relevant if a pitfall
   /// reads it, if it appears in a guarantee, or if it is an enumerated setting that selects the
   /// guarantees. Numeric settings in conditions are omitted because another setting may override
@@ -54,7 +52,6 @@ public struct ProductNotes: Sendable {
     pitfalls = held.map {
       (product.naming($0.say.render(bindings, format: ValueText.plain), asIn: version), $0.sources)
     }
-    setupPitfalls = zip(held, pitfalls).filter { $0.0.when != nil }.map(\.1.text)
     let isStated = Self.statedSettings(of: product, at: node)
     defaults = zip(product.settings, node.settings).compactMap { setting, own in
       let name = own.name[...]

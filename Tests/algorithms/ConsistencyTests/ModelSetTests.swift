@@ -71,48 +71,13 @@ import Testing
   }
 
   @Test func `the four session guarantees do not prove causal consistency`() {
-    let four = ModelSet(SessionGuarantees.all.models)
-    #expect(!four.implies(.causal))
-    #expect(!four.implies(.pram))
-    #expect(SessionGuarantees(impliedBy: ModelSet([.causal])) == .all)
-    #expect(
-      SessionGuarantees(impliedBy: ModelSet([.pram]))
-        == [.readYourWrites, .monotonicReads, .monotonicWrites])
-    #expect(SessionGuarantees(impliedBy: ModelSet([.serializable])) == [])
-    #expect(SessionGuarantees("monotonic-reads") == .monotonicReads)
-    #expect(SessionGuarantees("causal") == nil)
-  }
-}
-
-@Suite struct StalenessTests {
-  static let twoSeconds = ModelSet([], staleness: StalenessBound(time: .seconds(2)))
-
-  @Test func `a linearizable store meets every bound, and a sequential one meets none`() {
-    for bound in [StalenessBound.fresh, StalenessBound(time: .seconds(2)), .unspecified] {
-      let required = ModelSet([.boundedStaleness], staleness: bound)
-      #expect(ModelSet([.linearizable]).implies(required))
-      #expect(ModelSet([.strictSerializable]).implies(required))
-      #expect(!ModelSet([.sequential]).implies(required))
-      #expect(!ModelSet([.causal]).implies(required))
-    }
-  }
-
-  @Test func `a tighter bound meets a looser one`() {
-    let one = ModelSet([], staleness: StalenessBound(time: .seconds(1)))
-    #expect(one.implies(Self.twoSeconds))
-    #expect(!Self.twoSeconds.implies(one))
-    #expect(!ModelSet([], staleness: StalenessBound(versions: 1)).implies(Self.twoSeconds))
-    #expect(!ModelSet([.boundedStaleness]).implies(Self.twoSeconds), "an unstated bound")
-    #expect(Self.twoSeconds.missing(from: one) == [.boundedStaleness])
-  }
-
-  @Test func `only a time bound implies eventual consistency`() {
-    #expect(Self.twoSeconds.implies(.eventual))
-    #expect(!ModelSet([], staleness: StalenessBound(versions: 1)).implies(.eventual))
-    #expect(!ModelSet([.boundedStaleness]).implies(.eventual))
-  }
-
-  @Test func `negative bounds count as zero`() {
-    #expect(StalenessBound(time: .seconds(-1), versions: -1) == .fresh)
+    let four: [ConsistencyModel] = [
+      .readYourWrites, .monotonicReads, .monotonicWrites, .writesFollowReads,
+    ]
+    #expect(!ModelSet(four).implies(.causal))
+    #expect(!ModelSet(four).implies(.pram))
+    #expect(four.allSatisfy { ModelSet([.causal]).implies($0) })
+    #expect(four.filter { !ModelSet([.pram]).implies($0) } == [.writesFollowReads])
+    #expect(!four.contains { ModelSet([.serializable]).implies($0) })
   }
 }

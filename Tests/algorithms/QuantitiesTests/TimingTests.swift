@@ -68,13 +68,6 @@ private func near(_ value: Double, _ expected: Double, _ tolerance: Double = 1e-
       ttlMilliseconds: 15_000, renewEveryMilliseconds: 5_000, takeoverMilliseconds: 100)
     #expect(outage.meanMilliseconds == 12_600)
     #expect(outage.worstMilliseconds == 15_100)
-    #expect(near(outage.minutesPerYear(crashesPerYear: 10), 2.1))
-    #expect(
-      near(
-        LeaderFailover.minutesPerYear(
-          crashesPerYear: 10, outage: outage, falseFailoversPerYear: 12, handOverMilliseconds: 5_000
-        ),
-        3.1))
   }
 
   @Test func `out-of-range values are rejected`() {
@@ -226,8 +219,6 @@ private func near(_ value: Double, _ expected: Double, _ tolerance: Double = 1e-
       offsetMilliseconds: -0.1, rootDispersionMilliseconds: 0.2, rootDelayMilliseconds: 1)
     #expect(near(chrony.boundMilliseconds(afterSeconds: 10), 1.3))
     #expect(ClockUncertainty.commitWaitMilliseconds(boundMilliseconds: 4) == 8)
-    #expect(ClockUncertainty.orders(apartMilliseconds: 9, boundMilliseconds: 4))
-    #expect(!ClockUncertainty.orders(apartMilliseconds: 8, boundMilliseconds: 4))
   }
 
   @Test func `last-writer-wins loses more with rate, skew and distance`() throws {

@@ -1,3 +1,4 @@
+import SimulationHarness
 import ReferenceAlgorithms
 import Simulation
 

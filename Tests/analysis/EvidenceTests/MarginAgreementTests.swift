@@ -1,5 +1,6 @@
 import ReferenceAlgorithms
 import Simulation
+import SimulationHarness
 import Testing
 
 @testable import Analysis

@@ -41,9 +41,4 @@ package struct ClockUncertainty: Sendable, Hashable {
     2 * max(0, boundMilliseconds)
   }
 
-  /// Returns whether clocks with the given error bound can order two events that are
-  /// `apartMilliseconds` apart.
-  package static func orders(apartMilliseconds: Double, boundMilliseconds: Double) -> Bool {
-    apartMilliseconds > 2 * boundMilliseconds
-  }
 }

@@ -5,10 +5,6 @@ package struct LeaderFailover: Sendable, Hashable {
     package var meanMilliseconds: Double
     package var worstMilliseconds: Double
 
-    /// Minutes per year without a leader, at the given crash rate.
-    package func minutesPerYear(crashesPerYear: Double) -> Double {
-      crashesPerYear * meanMilliseconds / 60_000
-    }
   }
 
   /// Returns the duration of the outage if failover waits for a lease to expire.
@@ -32,15 +28,4 @@ package struct LeaderFailover: Sendable, Hashable {
       worstMilliseconds: ttlMilliseconds + takeoverMilliseconds)
   }
 
-  /// The yearly downtime from real crashes and spurious failovers.
-  ///
-  /// - Parameter handOverMilliseconds: The duration of a spurious failover.
-  /// - Source: derived: crashes times outage, plus spurious failovers times handover.
-  package static func minutesPerYear(
-    crashesPerYear: Double, outage: Outage, falseFailoversPerYear: Double,
-    handOverMilliseconds: Double
-  ) -> Double {
-    outage.minutesPerYear(crashesPerYear: crashesPerYear)
-      + falseFailoversPerYear * handOverMilliseconds / 60_000
-  }
 }

@@ -1,7 +1,5 @@
 extension PrimaryBackup {
   struct CoordinatorState: Sendable {
-    /// The last primary that the coordinator appointed.
-    var appointed: NodeID = 0
     /// For each replica, the time of its last heartbeat and its log position at that time.
     var seen: [(at: LocalTime, last: Position)?]
     /// When the appointed primary last reported that it was the primary.
@@ -71,7 +69,6 @@ extension PrimaryBackup {
   private mutating func promote(
     _ replica: NodeID, at now: LocalTime, _ effects: inout Effects<Self>
   ) {
-    monitor.appointed = replica
     monitor.sealed = nil
     monitor.lastPrimaryReport = now
     effects.send(.promote(epoch: epoch), to: replica)
@@ -86,7 +83,6 @@ extension PrimaryBackup {
       monitor.seen[sender] = (now, last)
       guard leads, epoch >= self.epoch, monitor.sealed == nil else { return }
       self.epoch = epoch
-      monitor.appointed = sender
       monitor.lastPrimaryReport = now
       if fencing == .lease || settings.shrinkNeedsCoordinator {
         effects.send(.lease(epoch: epoch, sent: sent), to: sender)

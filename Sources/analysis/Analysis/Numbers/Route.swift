@@ -41,9 +41,6 @@ struct Route: Hashable, Sendable {
   var refilled: [Int] = []
   /// Whether the operation uses only process memory, so that it is a lookup within its caller's request.
   var isInProcess = false
-  /// Whether the spec omits the operation's publishing pattern. If so, the lower bound on latency
-  /// excludes publishing.
-  var isPublishingAssumed = false
   /// The stores in which the operation acquires a lock.
   var locks: [Int] = []
   /// The entries of `locks` that each run waits for, and whether that takes a commit.

@@ -172,7 +172,6 @@ struct ShapeTable: Sendable {
     {
       !written.contains($0)
     }
-    route.isPublishingAssumed = !assumed.isEmpty
     route.locks = operation.neededLockStore.map { [local($0)] } ?? []
     route.acquired = operation.acquiredLockStore.map { [local($0)] } ?? []
     route.commitsLock = !route.acquired.isEmpty && operation.commitsLock

@@ -75,8 +75,6 @@ struct AbstractDesign: Sendable {
     /// Whether a transaction is serializable only with respect to others at that level.
     var hasSerializableSnapshots = false
     var offersTokens = false
-    /// Whether a client can ask a replica to wait until it has applied a given write.
-    var offersPositions = false
     var poolsTransactions = false
     var invalidation: Invalidation?
     var timeToLive: Duration?

@@ -75,7 +75,6 @@ extension DesignReader {
       store.hasSerializableSnapshots = product?.has(.serializableSnapshots) == true
 
       store.offersTokens = record.flag("tokens") != false
-      store.offersPositions = record.flag("positions") == true
       store.poolsTransactions = stated.pooler?.value.mode?.value == .transaction
       store.invalidation = stated.cache?.value.invalidation?.value
       store.timeToLive = stated.cache?.value.timeToLive?.value

@@ -94,7 +94,6 @@ package struct StoreShape: Hashable, Sendable {
   package var startsEmpty: Bool
   package var cacheSeconds: Double?
   package var invalidation: Invalidation?
-  package var hasBackup: Bool
 
   /// - Parameters:
   ///   - store: The store, with any per-request settings applied.
@@ -184,7 +183,6 @@ package struct StoreShape: Hashable, Sendable {
     if role == .cache { scheme.copies = nil }
     cacheSeconds = value.cache?.timeToLive?.value.inSeconds
     invalidation = value.cache?.invalidation?.value
-    hasBackup = value.backups?.areTaken?.value ?? false
   }
 
   /// Returns the nodes. A large cluster is scaled down in every location, to bound the cost of the

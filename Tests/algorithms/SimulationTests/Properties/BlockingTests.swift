@@ -1,3 +1,4 @@
+import SimulationHarness
 import Quantities
 import ReferenceAlgorithms
 import Simulation

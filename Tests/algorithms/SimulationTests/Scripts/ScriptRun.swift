@@ -1,3 +1,4 @@
+import SimulationHarness
 import Checkers
 
 @testable import ReferenceAlgorithms

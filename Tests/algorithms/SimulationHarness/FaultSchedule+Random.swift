@@ -1,5 +1,6 @@
 import Quantities
 import ReferenceAlgorithms
+import Simulation
 
 extension FaultSchedule {
   /// The kinds of faults that a random schedule can include.
