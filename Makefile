@@ -21,10 +21,8 @@ API_CHECKS := api-a42f787c api-4963f449 api-ee7e495f api-4594b5ab api-8207c9f4 a
 SWIFT_FILES := Sources Tests Plugins $(wildcard Examples/*/Sources Examples/*/Package.swift) Package.swift
 
 export SWIFT DEBUG_FLAGS
-# Package.swift lists the modules that this optimizes in a debug build, and those that it leaves
-# unoptimized in a release build.
+# Package.swift lists the modules that this optimizes in a debug build.
 debug test test-integration golden: export DSDESIGN_OPTIMIZE_HOT_MODULES = $(if $(DEBUG_FLAGS),1)
-build bench-search seeds fuzzer speed: export DSDESIGN_OPTIMIZE_HOT_MODULES = 1
 
 .PHONY: bench-search demo debug build test test-integration test-module test-all test-optimized \
   test-optimized-designer test-search test-mutations test-plans test-packages api dependencies \

@@ -203,19 +203,8 @@ let hotModules: Set = [
   "Quantities", "ModelChecking", "Simulation", "SystemModel", "Knowledge", "SystemGraph",
   "FactDefinitions", "Verification", "Analysis", "Postgres", "ProtocolModel", "ProtocolTesting",
 ]
-/// These have few tight loops, so release builds optimize them for size, which takes less time.
-let warmModules: Set = [
-  "Markup", "Checkers", "ProtocolModel", "Blueprints", "FactDefinitions", "Budgets",
-  "ProtocolTesting", "Evidence", "Design", "Reporting",
-]
-/// These only arrange the results of other modules, so release builds do not optimize them.
-let coldModules: Set = [
-  "Checklist", "StoreSchemas", "ReportDiff", "DesignReview", "HTMLPages", "HandbookPages",
-  "CIFormats", "ProtocolReports", "SystemIO", "DSDesignKit", "Calculators", "AgentServer",
-  "dsdesign",
-]
 
-// Optimizing a module takes five times as long as compiling it, so the Makefile optimizes only where
+// Optimizing a module takes five times as long as compiling it, so a debug build optimizes only where
 // the time is spent. This is opt-in, because it makes the hot modules hard to debug and because
 // SwiftPM can reject a dependency that sets compiler flags.
 if Context.environment["DSDESIGN_OPTIMIZE_HOT_MODULES"] == "1" {
@@ -223,16 +212,12 @@ if Context.environment["DSDESIGN_OPTIMIZE_HOT_MODULES"] == "1" {
   let withoutLLVM = ["-Xfrontend", "-disable-llvm-optzns"]
   let asWhole = ["-whole-module-optimization", "-disable-batch-mode", "-num-threads", "2"]
   for target in package.targets {
-    func add(_ flags: [String], in configuration: BuildConfiguration) {
-      target.swiftSettings?.append(.unsafeFlags(flags, .when(configuration: configuration)))
-    }
     // Each edit of a tested module recompiles it and its dependents.
     let isEdited = ([target.name] + target.dependencies.compactMap(\.targetName))
       .contains(where: tested.contains)
     if hotModules.contains(target.name), !isEdited {
-      add(["-O"] + withoutLLVM + asWhole, in: .debug)
+      target.swiftSettings?.append(
+        .unsafeFlags(["-O"] + withoutLLVM + asWhole, .when(configuration: .debug)))
     }
-    if warmModules.contains(target.name) { add(["-Osize"] + withoutLLVM, in: .release) }
-    if coldModules.contains(target.name) { add(["-Onone"], in: .release) }
   }
 }
