@@ -214,6 +214,9 @@ operation:
     is: >-
       size(operation.written_stores) > 0 && operation.written_stores.all(s,
       known(s.is_moved_by_practised_people) && s.is_moved_by_practised_people)
+  tolerates_any_order:
+    means: It restores the order of its writes, and has no read, call or event that a late message could affect.
+    is: operation.restores_order && size(operation.reads) + size(operation.calls) + size(operation.publishes) == 0
   must_keep_order:
     means: Its requirements specify an ordering of effects.
     is:

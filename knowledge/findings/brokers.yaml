@@ -270,6 +270,7 @@
     # If the spec declares unordered delivery, consumers-without-order covers it.
     - "unordered.exists(c, known(c.ordering) && c.ordering != 'none' || !known(c.ordering) && requires_order)"
     - none: known(operation.ordering_by)
+    - "!operation.tolerates_any_order"
   message: >-
     {operation.name} depends on the order of {names(unordered.map(c, c.event))}, but {unordered[0].from.name} delivers
     messages in any order.
@@ -309,6 +310,9 @@
       - stores: {q: {product: sqs}}
         operations: {send: &in_order {publishes: {Changed: q}, requirements: {ordering: per-key}}, apply: {consumes: {Changed: q}}}
     allowed:
+      - stores: {q: {product: sqs}, db: {product: dynamodb}}
+        data: {status: {store: db}}
+        operations: {apply: {consumes: {Changed: q}, writes: [status], commutative: true, requirements: {ordering: per-key}}}
       - stores: {q: {product: sqs}}
         operations: {send: *in_order, mail: {consumes: {Changed: q}, requirements: {ordering: none}}}
       - stores: {q: {product: sqs, settings: {FifoQueue: true}}}

@@ -19,6 +19,7 @@
     senders: system.operations.filter(o, o.publishes.exists(p, p.event == unkeyed[0]))
   when:
     - operation.must_keep_order
+    - "!operation.tolerates_any_order"
     - size(shared) > 0 || operation.consumes.exists(c, c.ordering == 'none')
   message: >-
     {operation.name} requires {operation.requirements.ordering} order but consumes {names(events)} in any order.
@@ -51,6 +52,12 @@
   milestone: consistency
   examples:
     caught:
+      - stores: {q: {product: sqs}, db: {product: dynamodb}}
+        data: {status: {store: db}}
+        operations: {apply: {consumes: {Changed: {from: q, ordering: none}}, writes: [status], guard: version, requirements: {ordering: total}}}
+      - stores: {q: {product: sqs}, db: {product: dynamodb}}
+        data: {status: {store: db}}
+        operations: {apply: {consumes: {Changed: {from: q, ordering: none}}, writes: [status], reads: [status], guard: version, requirements: {ordering: per-key}}}
       - stores: {bus: {product: custom, role: broker}}
         operations: {apply: {consumes: {Changed: {from: bus, delivery: at-least-once, ordering: none}}, requirements: {ordering: per-key}}}
       - stores: {bus: {product: custom, role: broker}}
@@ -61,6 +68,9 @@
           accept: {publishes: {Seen: {to: bus, key: none}}}
           process: &in_key_order {consumes: {Seen: bus}, requirements: {ordering: per-key}}
     allowed:
+      - stores: {q: {product: sqs}, db: {product: dynamodb}}
+        data: {status: {store: db}}
+        operations: {apply: {consumes: {Changed: {from: q, ordering: none}}, writes: [status], guard: version, requirements: {ordering: per-key}}}
       - stores: {bus: {product: custom, role: broker}}
         operations: {apply: {consumes: {Changed: {from: bus, delivery: at-least-once, ordering: per-key}}, requirements: {ordering: per-key}}}
       - stores: {bus: {product: custom, role: broker}}

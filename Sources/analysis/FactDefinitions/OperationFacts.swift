@@ -140,6 +140,9 @@ package enum OperationFacts {
       "declares_unique_index", .bool,
       "One of its writes has `guard: unique-index`, as opposed to only inserting if absent."
     ) { .bool($0.node.plan.writes.contains { $0.guardKind.value == .uniqueIndex }) },
+    .init(
+      "restores_order", .bool, "Its writes do not depend on the order in which its messages arrive."
+    ) { .bool($0.node.restoredOrder($0.node.plan.requirements.ordering?.value ?? .perKey) != nil) },
     .init("lacks_guard_in", .list(.string), "The stores that do not offer that guard.") {
       .texts($0.node.unsupportedGuard?.stores.map(\.name) ?? [])
     },

@@ -14,7 +14,7 @@ extension RequirementCheck {
       ],
       path(of: node).map { orderOfWrites(by: $0, level) },
       path(of: node).flatMap { flow.edges(outOf: .operation($0)) }.filter { edge in
-        edge.to.operation.map { !$0.writes.isEmpty && restoredOrder(by: $0, level) == nil } == true
+        edge.to.operation.map { !$0.writes.isEmpty && $0.restoredOrder(level) == nil } == true
       }.map { order(on: $0, level) })
   }
 
@@ -49,7 +49,7 @@ extension RequirementCheck {
         "\(node.label) orders by clocks that can disagree", at: node,
         fix: "Order by a sequence number or a logical clock (`ordering_by`).")
     }
-    if let own = restoredOrder(by: node, level) { return own }
+    if let own = node.restoredOrder(level) { return own }
     if case .webhook(let sender) = node.plan.trigger {
       return .notShown(
         "\(sender.label) can send its calls in any order; declare `guard: version`", at: node)
@@ -59,7 +59,7 @@ extension RequirementCheck {
       edge.to.operation.map {
         $0 === node
           || $0.writes.allSatisfy { !$0.value.derivedFrom.isEmpty }
-            && restoredOrder(by: $0, level) == nil
+            && $0.restoredOrder(level) == nil
       } != false
     }
     guard let routes else { return .notShown("\(node.label) has too many sources to follow") }
@@ -96,19 +96,6 @@ extension RequirementCheck {
           "the events of \(node.label) have different keys, and so no common order", at: node))
     }
     return worst(all)
-  }
-
-  /// The mechanism by which an operation does not depend on the order of arrival.
-  private func restoredOrder(by node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
-    if node.value.commutative?.value == true { return .met("the runs of \(node.label) commute") }
-    let writes = node.plan.writes
-    if level == .perKey, !writes.isEmpty, writes.allSatisfy({ $0.guardKind.value == .version }) {
-      return .met("\(node.label) rejects older versions")
-    }
-    guard let clock = node.value.orderingBy?.value,
-      [.lamport, .hlc, .truetime, .sequence].contains(clock) || clock == .vector && level != .total
-    else { return nil }
-    return .met("\(node.label) orders its events itself (`ordering_by: \(clock.rawValue)`)")
   }
 
   private func order(on edge: FlowEdge, _ level: RequiredOrdering) -> Conclusion? {
@@ -225,7 +212,7 @@ extension RequirementCheck {
   }
 
   private func orderOfWrites(by node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
-    guard restoredOrder(by: node, level) == nil else { return nil }
+    guard node.restoredOrder(level) == nil else { return nil }
     if node.isRequest, !node.worksBeforeResponding {
       return .notShown(
         "\(node.label) responds before it works, so a later request may overtake; declare `guard: version`",
