@@ -312,6 +312,10 @@
     move: {reads: user, writes: {user: {fields: address, update: overwrite}}, guard: none, idempotent: true}
 
 # Failover between regions
+- topology: {regions: {eu: {zones: [a]}, us: {zones: [a]}}}
+  stores: {db: {product: postgresql, replicas: [eu/a, us/a], failover: {mode: automatic, region_mode: never}}}
+  data: {orders: {store: db}}
+  operations: {order: {writes: [orders]}}
 - topology: {regions: {eu: {zones: [a, b]}, us: {zones: [a]}}}
   stores:
     db: {product: postgresql, replicas: [eu/a, eu/b, us/a], failover: {mode: automatic, region_mode: manual, cross_region: true}}

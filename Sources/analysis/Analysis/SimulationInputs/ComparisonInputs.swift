@@ -24,13 +24,10 @@ extension StoreInputs {
   }
 
   /// Whether the spec allows a failover to another region.
-  package var failsOverAcrossRegions: Bool { node.value.failover?.crossRegion?.value == true }
+  package var failsOverAcrossRegions: Bool { node.value.failover?.value.crossesRegions == true }
 
   /// Whether the spec rules out a failover to another region.
-  package var staysInRegion: Bool {
-    node.value.failover?.crossRegion?.value == false
-      || node.value.failover?.regionMode?.value == .never
-  }
+  package var staysInRegion: Bool { node.value.failover?.value.crossesRegions == false }
 
   /// The time to promote a replica in another region, or `nil` if that is an ordinary failover. A
   /// product's own failover time does not apply to a standby region.

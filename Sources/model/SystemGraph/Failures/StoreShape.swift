@@ -132,7 +132,7 @@ package struct StoreShape: Hashable, Sendable {
       // Leaders are in the region of the first node listed.
       let isNear = isHomed || isRotating || node.place.region == leader?.region
       let votes = node.votes && (isHomed || per != nil || store.scheme.votes(at: node.place))
-      let isStandby = node.votes && value.failover?.crossRegion?.value == true
+      let isStandby = node.votes && value.failover?.value.crossesRegions == true
       return Node(
         place: node.place, votes: votes, holdsData: node.holdsData,
         isPromotable: votes || isStandby, leads: leads,
@@ -157,7 +157,7 @@ package struct StoreShape: Hashable, Sendable {
     loses = provided[.losesAcknowledged]
     failoverSeconds = store.failoverTimeout?.inSeconds
     standbySeconds = provided[.standbyWait].flatMap { SettingType.duration($0) }?.inSeconds
-    crossesRegions = value.failover?.crossRegion?.value
+    crossesRegions = value.failover?.value.crossesRegions
     hasUnplacedObservers =
       provided[.failsOver] == "any-replica" && !isManagedService
       && !store.dependsOn.contains { ($0 as? StoreNode)?.role == .coordination }
@@ -298,4 +298,9 @@ package struct StoreShape: Hashable, Sendable {
 
 extension StoreNode {
   package var isObjectStore: Bool { role == .blob || product?.family == .object }
+}
+
+extension Failover {
+  /// Whether a failover may move to another region; `nil` if the spec does not say.
+  package var crossesRegions: Bool? { regionMode?.value == .never ? false : crossRegion?.value }
 }

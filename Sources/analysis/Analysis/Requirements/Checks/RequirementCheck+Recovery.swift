@@ -172,8 +172,7 @@ extension RequirementCheck {
     }
     guard let failover = (part as? ServiceNode)?.value.failover?.value,
       failover.mode?.value == .never
-        || level == .region
-          && (failover.crossRegion?.value == false || failover.regionMode?.value == .never)
+        || level == .region && failover.crossesRegions == false
     else { return nil }
     return .notMet(
       "no failover replaces the active instance of \(part.label) after the loss of its \(level.rawValue)",
@@ -385,7 +384,7 @@ extension StoreNode {
     guard !isDeployedPerSite,
       !scheme.isConsensus || scheme.home != nil || nodes.voters.count < nodes.nodes.count,
       failover?.mode?.value != .never,
-      loss.kind != .region || failover?.crossRegion?.value != false
+      loss.kind != .region || failover?.crossesRegions != false
         || failover?.regionMode?.value == .manual
     else { return false }
     return loss.component == nil

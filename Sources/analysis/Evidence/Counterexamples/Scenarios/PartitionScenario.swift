@@ -64,7 +64,7 @@ struct PartitionScenario: FailureScenario {
         : watcher.runsIn.values.contains { place in !replicas.places.contains { place.meets($0) } }
     }
     if hasThirdVote { found.insert(.thirdVote) }
-    if store.stated.failover?.value.crossRegion?.value == false { found.insert(.staysInRegion) }
+    if store.stated.failover?.value.crossesRegions == false { found.insert(.staysInRegion) }
     if store.isAutomatic == false { found.insert(.manualFailover) }
     return found
   }
