@@ -52,7 +52,8 @@ extension RequirementCheck {
     return worst(
       counted, parts.map { part in deploymentLimit(of: part).map { conclusion($0, part) } },
       [
-        mayLie ? byzantineTolerance(of: node) : nil,
+        mayLie
+          ? byzantineTolerance(of: node).map { exemptingCallees($0, .byzantine, of: node) } : nil,
         (node.reads + node.writes).first(where: \.stores.isEmpty).map { .omitted("store", of: $0) },
       ])
   }

@@ -146,23 +146,30 @@ final class RequirementCheck: Sendable {
       return conclusion
     }
     let path = path(of: node)
-    // A requirement stops at a callee that states its own value, so a miss there is the user's decision.
-    if let conclusion, conclusion.status == .notMet,
-      let callee = path.dropFirst().first(where: { callee in
-        callee.overrides(kind)
-          && callee.plan.requirements.statement(of: kind)?.value
-            != node.plan.requirements.statement(of: kind)?.value
-          && callee.neededParts.contains { conclusion.causes.contains($0.name) }
-      })
-    {
-      return .notShown(
-        "\(callee.label) states its own `\(kind.rawValue)`, and \(conclusion.reason)", at: callee)
+    if let conclusion, conclusion.status == .notMet {
+      return exemptingCallees(conclusion, kind, of: node)
     }
     let ambiguous = path.first { !$0.plan.ambiguousCallees.isEmpty }
     if conclusion == nil, ambiguous == nil, node.states(kind) {
       return .notShown("the spec does not describe what \(node.calls.labels) does for it")
     }
     return worst([conclusion, ambiguous.map { .omitted("invokes", of: $0) }])
+  }
+
+  /// A requirement stops at a callee that states its own value, so a miss there is the user's decision.
+  func exemptingCallees(_ conclusion: Conclusion, _ kind: RequirementKind, of node: OperationNode)
+    -> Conclusion
+  {
+    guard conclusion.status == .notMet,
+      let callee = path(of: node).dropFirst().first(where: { callee in
+        callee.overrides(kind)
+          && callee.plan.requirements.statement(of: kind)?.value
+            != node.plan.requirements.statement(of: kind)?.value
+          && callee.neededParts.contains { conclusion.causes.contains($0.name) }
+      })
+    else { return conclusion }
+    return .notShown(
+      "\(callee.label) states its own `\(kind.rawValue)`, and \(conclusion.reason)", at: callee)
   }
 
   func origin(of kind: RequirementKind, for node: OperationNode) -> RequirementResult.Origin? {
