@@ -170,7 +170,12 @@ package final class JSONReport: Sendable {
     }
     consistency["scope"] = text(needs.scope?.rawValue)
     consistency["provided"] = operation.provided.map(texts) ?? .null
-    consistency["satisfied"] = operation.provided == nil ? .null : .bool(operation.missing.isEmpty)
+    // The stores can provide a model that the operation's steps do not keep.
+    let isMissed = analysis.requirements[path: operation.subject.path].contains {
+      $0.kind == .consistency && $0.isStated && $0.checked.status == .notMet
+    }
+    consistency["satisfied"] =
+      operation.provided == nil ? .null : .bool(operation.missing.isEmpty && !isMissed)
     consistency["missing"] = texts(operation.missing)
     if let violation = operation.violation {
       consistency["violation"] = [
