@@ -173,26 +173,25 @@ import Testing
     let text = try #require(BuiltIn.starters.first { $0.name == name }).text
     let refused = [
       // An ordered read of the ledger would miss a latency SLO.
-      "settlement-network": ["current-read-from-unconfirmed-copy@operations.show-balance"],
-      // A fencing token is useless while the lock's store can lose it.
-      "collaborative-editor": [
-        "lock-without-fencing@coordination.compaction-leader",
-        "lease-shorter-than-a-pause@coordination.compaction-leader",
-        "check-then-act-unguarded@operations.compact-document",
-      ],
+      "settlement-network": ["current-read-from-unconfirmed-copy@operations.show-balance"]
     ]
     expectSound(try fixEverything(text), of: text, refusing: refused[name] ?? [], "\(name)")
   }
 
-  @Test(arguments: UInt64(0)..<(runsFullTests ? 60 : 3))
+  @Test(arguments: runsFullTests ? Array(UInt64(0)..<60) : [0, 1, 2, 29])
   func `all fixes of a generated spec resolve their findings`(seed: UInt64) throws {
     let spec = GeneratedSpec.text(seed: seed)
     let result = try fixEverything(spec)
-    // A conditional write cannot share a Cassandra batch with an outbox row.
-    let isExcluded = spec.contains("product: cassandra") && text(result).contains("outbox")
+    // A conditional write cannot share a Cassandra batch with an outbox row, so only the first applies.
+    let excluded =
+      text(result).contains("outbox")
+      ? "no-lost-update@data.item"
+      : text(result).contains("compare-and-set") ? "caller-sends-again@operations.change" : nil
     let refused = result.unfixed.map(\.fingerprint).filter {
-      isExcluded && $0 == "no-lost-update@data.item"
+      spec.contains("product: cassandra") && $0 == excluded
     }
+    #expect(
+      Set(result.applied.flatMap(\.resolved)).isDisjoint(with: result.unfixed.map(\.shortName)))
     expectSound(result, of: spec, refusing: refused, "seed \(seed)")
     let breaks = Set(text(result).filter(\.isNewline))
     #expect(breaks == Set(spec.filter(\.isNewline)) && text(result).first == spec.first)

@@ -8,6 +8,8 @@ import Verification
 struct FixEffect {
   let closed: [Finding]
   let added: [Finding]
+  /// The violations that remain, but have a finding only once no serious problem is left.
+  let doubts: Set<FindingKey>
   let losses: [FixSideEffect]
   /// The results of stated requirements that are worse, by the path of their subject.
   let worsened: [(path: String, name: String, conclusion: Conclusion)]
@@ -21,6 +23,7 @@ struct FixEffect {
     ) { first, _ in first }
     // These have a finding only because no serious problem is left, which is no fault of the fix.
     let doubts = Set(edited.verification.doubts.map(\.key))
+    self.doubts = doubts
     let missed = Set(analysis.requirements.stated.filter { $0.status == .notMet }.map(\.kind))
     // If a requirement is still not met, another finding explains that, and so becomes more severe.
     func reportsOldMiss(_ new: Finding) -> Bool {
