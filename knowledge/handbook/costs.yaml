@@ -55,19 +55,19 @@ commit:
   rows:
     - ["2pc", "near-order", "18", "4", "7", "12 ms"]
     - ["2pc", "far-order", "18", "4", "7", "213 ms"]
-    - ["saga-orchestration", "near-order", "6", "3", "8", "26 ms"]
+    - ["saga-orchestration", "near-order", "6", "3", "8", "27 ms"]
     - ["saga-orchestration", "far-order", "6", "3", "8", "159 ms"]
 outbox:
   note: "Simulated in one region. First row: `dsdesign simulate playground.yaml --operation publish --protocol outbox --fault leader-crash --seeds 1..3`"
   columns: ["protocol", "operation", "messages", "flushes", "median"]
   rows:
-    - ["outbox", "publish", "4.1", "3.7", "7.5 ms"]
-    - ["dual-write", "publish", "4", "3", "7.6 ms"]
+    - ["outbox", "publish", "4.1", "3.7", "7.9 ms"]
+    - ["dual-write", "publish", "4", "3", "8.0 ms"]
 lease:
   note: "Simulated: the holder of a 15 s lease crashes. The lease is renewed every 4 s. First row: `dsdesign simulate playground.yaml --coordination lock --protocol lease-with-token --fault leader-crash --seeds 1..3`"
   columns: ["protocol", "coordination", "pause"]
   rows:
-    - ["lease-with-token", "lock", "15.1 s"]
+    - ["lease-with-token", "lock", "15.0 s"]
 detectors:
   note: "Simulated: one of five members crashes; the interval is 1 s. First row: `dsdesign simulate playground.yaml --failure-detection watch --protocol heartbeat --fault leader-crash --seeds 1..3`"
   columns: ["protocol", "failure-detection", "messages a second from each", "a majority notices after"]

@@ -28,7 +28,7 @@ extension Handbook {
   func specs(of article: Article) -> String {
     knowledge.patternSpecs.filter { $0.pages.contains(article.id) }.map { spec in
       "\n## Spec: \(spec.title)\n\n```yaml\n\(spec.text.trimmingSuffix("\n"))\n```\n\n"
-        + "dsdesign approves this spec, and reports a finding if you remove a safeguard:\n\n"
+        + "This spec is approved, and has a finding if you remove a safeguard:\n\n"
         + spec.safeguards.map(listItem).joined()
     }.joined()
   }
