@@ -128,9 +128,14 @@ struct ReportLaws {
         // A duplicate event counts against its consumer.
         let publishes = sample.spec[at: "operations"][at: claim.subject][at: "publishes"].exists
         if publishes, names == ["at-most-once"] { continue }
+        // The checker proves that a saga ends, which is weaker than `atomicity: all-or-nothing`.
+        let flow = sample.spec[at: "operations"][at: claim.subject][at: "coordinated_by"].word
+        if claim.rule == "atomicity-not-met", flow.hasPrefix("saga") { continue }
+        // Without a lost update, an invariant can still be broken.
+        let proofs = claim.rule == "invariant-not-met" ? ["invariant"] : names
         let subjects = sample.components(of: claim.subject)
         let results = checks.filter {
-          names.contains($0[at: "property"].word) && subjects.contains($0[at: "subject"].word)
+          proofs.contains($0[at: "property"].word) && subjects.contains($0[at: "subject"].word)
         }.map { $0[at: "result"].word }
         if !results.isEmpty {
           cases.expect(Set(results) != ["holds"], "\(names) holds despite \(claim)")

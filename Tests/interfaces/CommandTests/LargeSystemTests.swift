@@ -45,8 +45,8 @@ import TestScale
   @Test(
     .enabled(if: runsFullTests, "runs in make test-all"),
     arguments: [
-      (["--detail", "full"], "the availability of `a` (too many"),
-      ([], "the availability of `a` (too many"),
+      (["--detail", "full"], "| not shown | Too many of its components"),
+      ([], "| not shown | Too many of its components"),
       (["--format", "json"], #""left_out":["availability"]"#),
     ])
   func `an availability estimate that is too complex is reported as skipped`(

@@ -50,7 +50,8 @@ struct ProposalLaws {
     let (report, needs) = (proposal.markdown, json[at: "needs"].list)
     let missed = needs.count { $0[at: "status"].word == "missed" }
     #expect(report.contains(/\*\*It misses `|That relaxes `/) == (missed > 0))
-    #expect(report.contains("| **not met** |") == report.contains("**It misses `"))
+    #expect(
+      report.contains(/\| \*\*not met\*\* \| (?!Relaxed if)/) == report.contains("**It misses `"))
     // Without a deployment, the headline gives only that reason.
     let isDeployed = proposal.design.undeployedReason == nil
     let isOutlined = !json[at: "verdict"][at: "outlined"].list.isEmpty
