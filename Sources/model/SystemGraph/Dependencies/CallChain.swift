@@ -2,11 +2,24 @@
 package struct CallChain {
   /// The operations that are waiting for a call, outermost first.
   private var callers: [OperationNode] = []
-  /// The remaining number of operations that the traversal may visit. This limit keeps the cost of
-  /// the estimates linear in the size of the spec.
-  private var budget = 12
+  /// The most operations that a traversal of calls visits, which keeps the analysis linear in the size
+  /// of the spec.
+  static let limit = 32
+  private var budget = limit
+  private var isTruncated = false
 
   package init() {}
+
+  /// Not shown, if the calls of an operation lead to more operations than a traversal visits.
+  package static func truncation(from operation: OperationNode) -> Conclusion? {
+    func walk(_ caller: OperationNode, _ chain: inout CallChain) {
+      for service in caller.calls { _ = chain.follow(caller, to: service, walk) }
+    }
+    var chain = CallChain()
+    walk(operation, &chain)
+    return chain.isTruncated
+      ? .notShown("it waits for more than the \(limit) calls that are followed") : nil
+  }
 
   /// Applies `work` to each operation in `service` that `caller` waits for.
   ///
@@ -42,6 +55,7 @@ package struct CallChain {
     var found: [Found] = []
     for handler in handlers {
       guard budget > 0, !callers.contains(where: { $0 === handler }) else {
+        if budget == 0 { isTruncated = true }
         isComplete = false
         continue
       }

@@ -99,7 +99,9 @@ extension OperationNode {
   /// The operations that finish their work before this one responds, nearest first.
   package var awaitedOperations: [OperationNode] {
     guard !calls.isEmpty else { return [] }
-    return reach(from: self, limit: closureLimit) { $0.requiredCalls.flatMap(\.handlers.awaited) }
+    return reach(from: self, limit: CallChain.limit) {
+      $0.requiredCalls.flatMap(\.handlers.awaited)
+    }
   }
 
   /// The data, locks, stores and services that the operation or an awaited one uses, and what those
@@ -131,7 +133,7 @@ extension OperationPlan.Call {
     handlers.alternatives.map { handlers in
       let direct = handlers.filter(isFollowed)
       let indirect = direct.filter { !$0.calls.isEmpty }.flatMap { handler in
-        reach(from: handler, limit: closureLimit) {
+        reach(from: handler, limit: CallChain.limit) {
           $0.plan.calls.flatMap(\.handlers.always).filter(isFollowed)
         }
       }
@@ -139,9 +141,6 @@ extension OperationPlan.Call {
     }
   }
 }
-
-/// The most operations that a closure follows, so that a long chain of calls takes linear time.
-private let closureLimit = 32
 
 extension ComponentNode {
   /// Its `depends_on`, followed transitively.

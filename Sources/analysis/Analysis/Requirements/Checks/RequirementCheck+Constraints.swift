@@ -118,7 +118,7 @@ extension RequirementCheck {
     // The spec does not say what an operation passes on of the data that it has seen.
     let users = unique(
       item.copies(in: graph).flatMap { $0.readers + $0.writers } + carriers.flatMap(\.operations))
-    let onward = users.prefix(100).flatMap { user in
+    let onward = users.flatMap { user in
       (user.service.map { [$0] } ?? []) + (user.calls + user.writtenStores as [ComponentNode])
         + user.publishes.compactMap(\.store) + user.awaitedOperations.flatMap(\.writtenStores)
     }
@@ -133,7 +133,7 @@ extension RequirementCheck {
         item.stores.isEmpty ? .omitted("store", of: item) : nil,
       ],
       unique(item.stores + carriers.flatMap(\.edges).flatMap(\.stores)).map { unplaced($0, homes) },
-      doubts, carriers.map(\.truncation))
+      doubts, carriers.map(\.truncation), users.map(CallChain.truncation))
   }
 
   private func residency(in allowed: [String]) -> Conclusion? {

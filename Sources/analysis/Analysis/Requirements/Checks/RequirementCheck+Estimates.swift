@@ -139,21 +139,14 @@ extension RequirementCheck {
   private func lockWait(of node: OperationNode, within limit: Double, share: Double) -> Conclusion?
   {
     guard let store = node.acquiredLockStore, let lock = node.plan.lock.value else { return nil }
-    for holder in holders[lock.name, default: []].prefix(100) {
-      let calls = holder.calls.compactMap {
-        $0.value.latency?.value.entries.first?.duration.value.inSeconds
-      }
-      let time =
-        holder.value.duration?.value.percentiles.entries.first?.duration.value.inSeconds
-        ?? calls.reduce(0, +)
-      let processes = store.isLocal ? Double(holder.service?.value.instances?.value ?? 1) : 1
-      let rate = (facts.budgets.rates[holder.name]?.runs ?? 0) / processes
+    for hold in holds[lock.name, default: []] {
+      let (holder, time) = (hold.holder, hold.seconds)
+      let rate = store.isLocal ? hold.rate / hold.instances : hold.rate
       guard rate * time >= 1 || rate * (time - limit) > share else { continue }
       let reason =
         "\(holder.label) holds \(lock.label) for \(durationText(time)) at \(Unit.perSecond.text(rate))"
       // The spec does not say whether a lock in a store is taken for each row.
       guard store.isLocal else {
-        if holder.writes.contains(where: { $0.value.key != nil }) { continue }
         return .notShown(
           "\(reason), which fits only with a lock for each row; give its items a `key`", at: lock)
       }
@@ -327,5 +320,30 @@ extension RequirementCheck {
     }
     return .met("its waits and work take an estimated \(Unit.seconds.text(known))").with(
       ratio: known / limit, basis: .estimate)
+  }
+}
+
+/// How long and how often an operation holds a lock.
+struct LockHold: Sendable {
+  let lock: String
+  let holder: OperationNode
+  let seconds: Double
+  let rate: Double
+  let instances: Double
+
+  /// Returns `nil` if the spec gives no reason for another request to wait for the operation.
+  init?(_ holder: OperationNode, _ facts: FactBase) {
+    guard let lock = holder.plan.lock.stated?.value else { return nil }
+    let isPerRow = lock.store?.isLocal != true && holder.writes.contains { $0.value.key != nil }
+    let calls = holder.calls.compactMap {
+      $0.value.latency?.value.entries.first?.duration.value.inSeconds
+    }
+    (self.lock, self.holder) = (lock.name, holder)
+    seconds =
+      holder.value.duration?.value.percentiles.entries.first?.duration.value.inSeconds
+      ?? calls.reduce(0, +)
+    rate = facts.budgets.rates[holder.name]?.runs ?? 0
+    instances = Double(holder.service?.value.instances?.value ?? 1)
+    guard !isPerRow, rate * seconds > 0 else { return nil }
   }
 }

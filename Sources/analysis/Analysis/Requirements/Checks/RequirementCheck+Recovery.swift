@@ -6,6 +6,8 @@ import TextFormatting
 
 /// `survive` and `recovery_time`.
 extension RequirementCheck {
+  /// The most components that a cold start follows, which bounds the recursion.
+  private static let startLimit = 100
   private typealias Outcome = (loss: FailureCase, outcome: FailureOutcome)
 
   /// The seconds in which an operator can be paged, decide and fail over.
@@ -216,7 +218,11 @@ extension RequirementCheck {
     guard level != .powerLoss else {
       return worst(
         parts.map { part in
-          let waits = start(of: part)
+          guard let waits = start(of: part) else {
+            return .notShown(
+              "\(part.label) recovers with more than the \(Self.startLimit) components that are followed",
+              at: part)
+          }
           return worst([
             downtime(waits, "\(part.label) starts in", within: limit),
             waits.last?.owner == part.name ? nil : .omitted("capacity.cold_start", of: part),
@@ -262,12 +268,24 @@ extension RequirementCheck {
   }
 
   /// The cold start of a component, after the slowest one among those that it needs in order to start.
-  private func start(of part: ComponentNode, depth: Int = 3) -> [Wait] {
-    let earlier =
-      depth == 0 ? [] : part.recoversWith.prefix(10).map { start(of: $0, depth: depth - 1) }
-    return (earlier.max { $0.seconds < $1.seconds } ?? [])
-      + [Wait(part.run.capacity?.value.coldStart, "capacity.cold_start", of: part)].compactMap(
-        \.self)
+  ///
+  /// - Returns: `nil` if it needs more than `startLimit` components.
+  private func start(of part: ComponentNode) -> [Wait]? {
+    guard reach(from: part, limit: Self.startLimit + 1, \.recoversWith).count <= Self.startLimit
+    else { return nil }
+    var known: [ObjectIdentifier: [Wait]] = [:]
+    func waits(for part: ComponentNode) -> [Wait] {
+      let id = ObjectIdentifier(part)
+      if let found = known[id] { return found }
+      // This ends a cycle, which has a finding of its own.
+      known[id] = []
+      let earlier = part.recoversWith.map(waits).max { $0.seconds < $1.seconds } ?? []
+      let own = Wait(part.run.capacity?.value.coldStart, "capacity.cold_start", of: part)
+      let all = earlier + [own].compactMap(\.self)
+      known[id] = all
+      return all
+    }
+    return waits(for: part)
   }
 
   private func failover(_ failure: Outcome, of node: OperationNode, within limit: Double)

@@ -17,8 +17,8 @@ final class RequirementCheck: Sendable {
   let assumed: AssumedValues
   let practices: [String: Bool]
   let coordinators: [OperationNode]
-  /// The operations that run under each lock.
-  let holders: [String?: [OperationNode]]
+  /// The work of known duration that runs under each lock.
+  let holds: [String: [LockHold]]
   let checks: ModelChecks
   let configuration: ConfigurationDoubts
   private let budgets: [ObjectIdentifier: [Budget]]
@@ -38,7 +38,8 @@ final class RequirementCheck: Sendable {
     assumed = AssumedValues(knowledge)
     practices = facts.graph.description.practices?.value.stated ?? [:]
     coordinators = facts.graph.coordinators
-    holders = Dictionary(grouping: facts.graph.operations) { $0.plan.lock.stated?.value.name }
+    holds = Dictionary(
+      grouping: facts.graph.operations.compactMap { LockHold($0, facts) }, by: \.lock)
     checks = ModelChecks(verification)
     configuration = ConfigurationDoubts(facts)
     systemWide = RequirementKind.allCases.reduce(into: [:]) { all, kind in
@@ -138,7 +139,7 @@ final class RequirementCheck: Sendable {
   {
     let conclusion = conclusion.flatMap {
       worst(
-        [$0], unmodeledKeys(for: kind, of: node),
+        [CallChain.truncation(from: node), $0], unmodeledKeys(for: kind, of: node),
         configuration.conclusions(for: kind, on: self.path(of: node)))
     }
     guard !node.calls.isEmpty, ![.onPartition, .deadline, .latency, .availability].contains(kind)
