@@ -65,8 +65,24 @@ package struct Handbook {
     }
     if let product = knowledge.product(named: id) { return page(product) }
     if let category = knowledge.categories.first(where: { $0.id == id }) { return page(category) }
+    if id == CarriedRisk.moneyID { return Self.moneyPage }
     return RequirementKind.allCases.first { $0.riskID == id }.map(page) ?? referencePage(id)
   }
+
+  private static let moneyPage = """
+    # A duplicate or loss of money is tolerated
+
+    An operation writes money, and has `tolerates` or a `data_loss` above zero. The review lists that as a risk, which \
+    needs an owner. Remove the tolerance, or accept the risk:
+
+    ```yaml
+    accepted_risks:
+      - {rule: \(CarriedRisk.moneyID), because: REASON, owner: NAME}
+    ```
+
+    Add `subject` to accept it for one operation, and `until` for an end date.
+
+    """
 
   private func page(_ kind: RequirementKind) -> String {
     """

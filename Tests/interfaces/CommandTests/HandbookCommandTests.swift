@@ -13,6 +13,11 @@ import Testing
     #expect(try Tool.run("explain", "raft", "--format", "html").code == 2)
   }
 
+  @Test(arguments: ["money-error-tolerated", "survive-not-shown"])
+  func `a risk that is not a rule has a page`(id: String) throws {
+    #expect(try Tool.run(["explain", id]).output.contains("{rule: \(id), because:"))
+  }
+
   @Test func `the HTML handbook is a single self-contained page`() throws {
     let folder = try TemporaryFolder()
     #expect(try Tool.run(["explain", "--all", "-o", "book.html"], in: folder.url).code == 0)
