@@ -77,7 +77,8 @@
     Make one of the two services able to start without the other, by giving it a protected, up-to-date local copy of the
     data it needs. Practice a cold start of both.
   decision: which of the two services starts first
-  record: ".depends_on: [{service.depends_on.filter(d, !partners.exists(p, p.name == d))}]"
+  # The outer `map` evaluates `partners` once, and not for each dependency.
+  record: ".depends_on: [{[partners.map(p, p.name)].map(names, service.depends_on.filter(d, !(d in names)))[0]}]"
   points: [service.depends_on]
   sources: [{cite: awsstatic}, {cite: sre16}]
   milestone: recovery
