@@ -16,7 +16,7 @@ package struct ContextParagraph {
 
   /// The stores and the locations, which decide most of the design.
   var short: String {
-    let stores = analysis.facts.graph.stores.filter { !$0.isInProcess }.prefix(100).map { store in
+    let stores = analysis.facts.graph.stores.filter { !$0.isInProcess }.map { store in
       MarkdownText.code(store.name)
         + (store.product.map { " (\(MarkdownText.inline($0.name)))" } ?? "")
     }
