@@ -7,6 +7,34 @@ import TestScale
 @Suite struct LargeSystemTests {
   private static let head = "dsdesign: 1\nsystem: Large\nrequirements: {availability: 99.9%}\n"
 
+  /// The report for one operation that writes `count` stores, each with asynchronous replication.
+  private func report(stores count: Int) throws -> String {
+    let stores = (0..<count).map {
+      "  s\($0): {product: postgresql, replicas: [r/a, r/b, q/a], failover: {mode: automatic}}\n"
+    }
+    let text = """
+      dsdesign: 1
+      system: Large
+      requirements: {data_loss: none}
+      topology: {regions: {r: [a, b], q: [a]}}
+      stores:
+      \(stores.joined())
+      data: {\((0..<count).map { "d\($0): {store: s\($0), class: order}" }.joined(separator: ", "))}
+      operations: {a: {writes: \((0..<count).map { "d\($0)" })}}
+      """
+    return try Tool.run(["analyze", "-", "--evidence", "none"], input: Data(text.utf8)).output
+  }
+
+  @Test(.enabled(if: runsFullTests, "runs in make test-all"))
+  func `the context counts every store`() throws {
+    #expect(try report(stores: 110).contains("`s3` (PostgreSQL) and 106 more."))
+  }
+
+  @Test(.enabled(if: runsFullTests, "runs in make test-all"))
+  func `a large search that the patches leave alone does not shorten the plan`() throws {
+    #expect(try report(stores: 66).contains("failover: {mode: automatic, fencing: stonith}"))
+  }
+
   /// CPU time to analyze `count` operations that all modify one item.
   private func seconds(operations count: Int) throws -> Double {
     let text =

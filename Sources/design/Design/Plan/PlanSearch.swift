@@ -9,7 +9,7 @@ package struct PlanSearch {
   /// Checks the fixes that may be applied to some findings, and returns them by fingerprint.
   typealias Check = (FixChecker, [Finding]) -> [String: CheckedFix]
 
-  /// The limits on the size of the spec, and on the model checker's states, times the number of patched specs.
+  /// The limits on the bytes of all patched specs, and on the states that the model checker searches in them.
   private static let (workLimit, stateLimit) = (120_000, 600_000)
   private static let analysisLimit = 10
 
@@ -22,12 +22,11 @@ package struct PlanSearch {
   private var round = 0
   /// How many more patched specs may be analyzed.
   private var budget: Int
+  private var states = stateLimit
 
   init(_ plan: RepairPlan, check: @escaping Check = { $0.checkFixes(of: $1) }) {
     (self.plan, self.check) = (plan, check)
-    let states = plan.source.verification.checks.reduce(1) { $0 + $1.states }
-    let affordable = min(
-      Self.workLimit / max(plan.source.facts.file.bytes.count, 1), Self.stateLimit / states)
+    let affordable = Self.workLimit / max(plan.source.facts.file.bytes.count, 1)
     budget = min(Self.analysisLimit, max(1, affordable))
   }
 
@@ -134,10 +133,25 @@ package struct PlanSearch {
       next.steps[step].patches.append(.init(checked: checked, round: round))
     }
     patched.formUnion(fixes.map(\.checked.fix.finding.fingerprint))
-    (round, budget) = (round + 1, budget - 1)
-    guard let analyzed = next.analyzed() else { return false }
+    round += 1
+    guard let analyzed = analyze(next) else { return false }
     plan = analyzed
     return true
+  }
+
+  /// Spends one analysis of the budget, and all of it if another such search is not affordable.
+  private mutating func analyze(_ next: RepairPlan) -> RepairPlan? {
+    budget -= 1
+    guard let analyzed = next.analyzed() else { return nil }
+    // A check that the patches leave alone comes from the cache.
+    let before = Dictionary(
+      plan.result.verification.checks.map { ($0.id, $0.states) }, uniquingKeysWith: max)
+    let searched = analyzed.result.verification.checks.filter { before[$0.id] != $0.states }.reduce(
+      0
+    ) { $0 + $1.states }
+    states -= searched
+    if states < searched { budget = 0 }
+    return analyzed
   }
 
   /// Tries a fix that only trades its finding for another, together with the fix of that one.
@@ -157,7 +171,7 @@ package struct PlanSearch {
           self = trial
           return true
         }
-        budget = trial.budget
+        (budget, states) = (trial.budget, trial.states)
         patched.insert(finding.fingerprint)
       }
     }
@@ -182,8 +196,7 @@ package struct PlanSearch {
         guard later.contains(where: { elements.contains($0.keys.prefix(2)) }) else { continue }
         var next = plan
         next.steps[step].patches.remove(at: index)
-        budget -= 1
-        guard let analyzed = next.analyzed(),
+        guard let analyzed = analyze(next),
           case let effect = FixChecker(plan.result).effect(in: analyzed.result),
           effect.added.isEmpty, effect.losses.isEmpty, effect.worsened.isEmpty
         else { continue }
