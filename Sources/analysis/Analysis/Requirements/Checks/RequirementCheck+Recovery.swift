@@ -277,7 +277,7 @@ extension RequirementCheck {
     func waits(for part: ComponentNode) -> [Wait] {
       let id = ObjectIdentifier(part)
       if let found = known[id] { return found }
-      // This ends a cycle, which has a finding of its own.
+      // The placeholder ends the recursion in a cycle.
       known[id] = []
       let earlier = part.recoversWith.map(waits).max { $0.seconds < $1.seconds } ?? []
       let own = Wait(part.run.capacity?.value.coldStart, "capacity.cold_start", of: part)
