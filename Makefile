@@ -17,7 +17,8 @@ DEBUG_FLAGS ?= $(LEAN_FLAGS) -Xswiftc -index-ignore-system-modules -Xswiftc -no-
 RELEASE_FLAGS ?= $(LEAN_FLAGS) $(if $(filter Linux,$(shell uname)),--static-swift-stdlib -Xlinker -s)
 BUILD_RELEASE := $(SWIFT) build -c release $(RELEASE_FLAGS)
 # The commits whose public API must keep working. DSDesignKit did not exist at the first one.
-API_CHECKS := api-a42f787c api-4963f449 api-ee7e495f api-4594b5ab api-8207c9f4 api-9d5fcc58
+API_CHECKS := api-a42f787c api-4963f449 api-ee7e495f api-4594b5ab api-8207c9f4 api-9d5fcc58 \
+  api-9c934eae
 SWIFT_FILES := Sources Tests Plugins $(wildcard Examples/*/Sources Examples/*/Package.swift) Package.swift
 
 export SWIFT DEBUG_FLAGS

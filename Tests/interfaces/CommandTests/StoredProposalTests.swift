@@ -24,6 +24,26 @@ import Testing
     #expect(baseline["gone"] as? [String] == [] && baseline["new"] as? [String] == [])
   }
 
+  @Test func `the answers and records of a proposal outlast its move to vendor-free stores`() throws
+  {
+    let folder = try TemporaryFolder()
+    let copy = folder.url.appending(path: "project")
+    try FileManager.default.copyItem(
+      at: Tool.root.appending(path: "Tests/Fixtures/stored/9c934eae"), to: copy)
+    let list = try Tool.run(
+      ["checklist", "requirements.yaml", "--list", "--format", "json", "--today", "2027-01-02"],
+      in: copy)
+    let root = try JSONSerialization.jsonObject(with: Data(list.output.utf8)) as? [String: Any]
+    let counts = try #require(root?["counts"] as? [String: Int], "\(list.errors)")
+    #expect(counts["yes"] == 1 && counts["no"] == 1)
+    let records = copy.appending(path: "adr").path
+    let before = try FileManager.default.contentsOfDirectory(atPath: records)
+    let review = try Tool.run(["review", "requirements.yaml", "--adr-dir", "adr"], in: copy)
+    #expect(review.code == 0 && !before.isEmpty, "\(review.errors)")
+    #expect(
+      try Set(FileManager.default.contentsOfDirectory(atPath: records)).isSuperset(of: before))
+  }
+
   /// That proposal had an operation which today's lacks, so the answers that relied on it are stale.
   @Test func `saved answers are kept`() throws {
     let counts = try section("counts", of: "checklist", "--list")

@@ -50,6 +50,11 @@ import Testing
     StoredReport(
       spec: "9d5fcc58/system.yaml", report: "9d5fcc58/baseline.json",
       covers: [recommended, harm, trace, reason, "findings.fix: object"]),
+    StoredReport(
+      spec: "9c934eae/system.yaml", report: "9c934eae/baseline.json",
+      covers: [recommended, harm, trace, reason, "findings.fix: object"]),
+    StoredReport(
+      spec: "9c934eae/requirements.yaml", report: "9c934eae/proposal.json", covers: [recommended]),
   ]
 
   @Test(arguments: reports)
