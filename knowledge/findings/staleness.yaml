@@ -131,7 +131,10 @@
   severity: high
   for: operation
   let:
-    changed: operation.written_back.filter(d, size(d.invariants) > 0 || !(d in operation.blind_writes))
+    # An appended entry overwrites nothing, and a merge keeps the writes that the read has missed.
+    changed: >-
+      operation.written_back.filter(d, size(d.invariants) > 0 || !(d in operation.blind_writes) && !d.only_appended &&
+      !(known(d.conflict) && d.conflict in ['merge', 'application'] && known(d.concurrent_writes) && d.concurrent_writes))
     # Set on the store, so it applies to all its readers.
     is_sent_to_replicas: >-
       !known(operation.reads_from) && operation.read_stores.exists(s, 'readPreference' in s.settings &&

@@ -48,6 +48,13 @@ package enum DataFacts {
         !node.writers.isEmpty && node.value.type?.value != .log && node.value.type?.value != .blob)
     },
     .init(
+      "only_appended", .bool,
+      "Every write adds a row, as its `update`, or else the data's type or class, says."
+    ) {
+      let node = $0.node
+      return .bool(!node.writers.isEmpty && node.writers.allSatisfy { $0.appends(to: node) })
+    },
+    .init(
       "writing_regions", .list(.string),
       "The regions whose replicas accept writes to the data without contacting another region; empty if a single leader orders the writes.",
       from: .requirements

@@ -40,6 +40,10 @@ public struct BoundText: Sendable {
     self.literal = literal
   }
 
+  package init(_ template: TextTemplate, about subject: Subject, in facts: FactBase) {
+    self.init(template, of: subject, in: facts)
+  }
+
   /// The text with its expressions evaluated.
   public var text: String { text(format: ValueText.plain) }
 

@@ -106,12 +106,7 @@ package struct DataInputs: Sendable {
   package var isBounded: Bool {
     node.value.invariants.values.contains { $0 == .nonNegative || $0 == .upperBound }
   }
-  /// Whether the item's writers only add to it.
-  package var onlyGrows: Bool {
-    type == .log
-      || type == .counter && !node.writers.isEmpty
-        && node.writers.allSatisfy { $0.plan.update.value == .increment }
-  }
+  package var onlyGrows: Bool { node.onlyGrows }
 
   /// How concurrent writes are resolved, or `nil` if the spec does not say and its stores have one
   /// writer per item.

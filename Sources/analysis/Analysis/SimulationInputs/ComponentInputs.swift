@@ -110,6 +110,10 @@ public struct OperationInputs: Sendable {
     }
     if node.plan.listedSteps.isEmpty {
       for store in node.writtenStores { add(Participant(store, canBeUndone: true)) }
+      for service in node.plan.steps.flatMap(\.effectCalls) {
+        let canBeUndone = service.value.reversible?.value != false
+        add(Participant(service, canBeUndone: canBeUndone, inputs: inputs))
+      }
     }
     return found
   }

@@ -2,20 +2,39 @@ import Knowledge
 import Parallel
 
 extension FactBase {
+  /// Weighs the options of a topic; `nil` if it does not apply to the subject.
+  package func decision(of topic: DecisionTopic, for subject: Subject) -> Decision? {
+    var stage = DecisionStage(facts: self, topics: [topic])
+    return stage.run(0, on: subject, bindings(subject))
+  }
+
   /// The options of a topic that no argument excludes, with their scores. The best supported option
   /// comes first. The result is empty if the topic does not apply to the subject, or if the subject
   /// uses such an option already.
   package func options(of topic: DecisionTopic, for subject: Subject)
     -> [(option: DecisionOption, score: Int)]
   {
-    var stage = DecisionStage(facts: self, topics: [topic])
-    guard let decision = stage.run(0, on: subject, bindings(subject)) else { return [] }
+    guard let decision = decision(of: topic, for: subject) else { return [] }
     let viable = decision.verdicts.filter {
       $0.excluded.isEmpty && !topic.options[$0.option].isFlaw
     }
     // Some topics count an omitted key as an option, such as a missing backup.
     if decision.isKept, viable.contains(where: { $0.option == decision.current }) { return [] }
     return viable.sorted { $0.score > $1.score }.map { (topic.options[$0.option], $0.score) }
+  }
+}
+
+extension Decision {
+  /// The option that the spec uses; `nil` if that is unknown, or if an argument rules it out.
+  package var optionInUse: Int? {
+    current.flatMap { verdicts[$0].excluded.isEmpty && !topic.options[$0].isFlaw ? $0 : nil }
+  }
+
+  /// The arguments that support an option, strongest first.
+  package func arguments(for option: Int) -> [Consideration] {
+    verdicts[option].supported.map { topic.options[option].supported[$0] }.sorted {
+      $0.strength.rawValue > $1.strength.rawValue
+    }
   }
 }
 

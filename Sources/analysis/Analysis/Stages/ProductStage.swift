@@ -197,6 +197,10 @@ struct ProductStage: @unchecked Sendable {
       if let writes = store.models(.writes) {
         assume(.multiWriter, writes.implies(.linearizable) ? "false" : "true")
       }
+      // A side of a partition accepts writes if it has a quorum of its own.
+      if store.product == nil, store.provided.has(.multiWriter) {
+        assume(.minorityWrites, "accept")
+      }
     case "async" where hasSeveralLeaders(store):
       assume(.multiWriter, "true")
       assume(.minorityWrites, "accept")

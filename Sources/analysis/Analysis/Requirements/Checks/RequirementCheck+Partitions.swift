@@ -16,8 +16,14 @@ extension RequirementCheck {
         let rejecting = Conclusion.met(
           "a request that cannot reach the leader or a quorum of \(user.stores.labels) fails")
         guard user.writes.isEmpty else {
-          return user.plan.writes.filter { $0.primary?.isSourceOfTruth != false }.map {
-            divergence(of: $0, by: user) ?? rejecting
+          return user.plan.writes.filter { $0.primary?.isSourceOfTruth != false }.map { write in
+            // A download stops with its source, and adds nothing that the source lacks.
+            if case .poll(let source, _) = user.plan.trigger,
+              write.item.value.derivedFrom.values == [source.name], !source.isStoredPerSite
+            {
+              return rejecting
+            }
+            return divergence(of: write, by: user) ?? rejecting
           }
         }
         guard !user.reads.isEmpty else {

@@ -88,7 +88,7 @@ extension RequirementCheck {
         $0.value == .unguarded ? nil : "`guard: \($0.value.rawValue)`"
       },
       model == .causal ? user.value.orderingBy.map { "`ordering_by: \($0.value.rawValue)`" } : nil,
-      "\(user.stores.labels), whose settings give \(codes(provided.models.map(\.id)) ?? "it")",
+      "\(user.stores.labels), which \(user.stores.count > 1 ? "provide" : "provides") \(codes(provided.models.map(\.id)) ?? "it")",
     ]
     return .met("by \(English.list(means.compactMap(\.self)))")
   }

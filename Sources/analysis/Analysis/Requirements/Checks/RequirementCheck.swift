@@ -21,6 +21,7 @@ final class RequirementCheck: Sendable {
   let holds: [String: [LockHold]]
   let checks: ModelChecks
   let configuration: ConfigurationDoubts
+  private let hasRequests: Bool
   private let budgets: [ObjectIdentifier: [Budget]]
   private let systemWide: [RequirementKind: (span: SourceSpan, path: [String])]
 
@@ -40,6 +41,7 @@ final class RequirementCheck: Sendable {
     coordinators = facts.graph.coordinators
     holds = Dictionary(
       grouping: facts.graph.operations.compactMap { LockHold($0, facts) }, by: \.lock)
+    hasRequests = facts.graph.operations.contains(where: \.isRequest)
     checks = ModelChecks(verification)
     configuration = ConfigurationDoubts(facts)
     systemWide = RequirementKind.allCases.reduce(into: [:]) { all, kind in
@@ -181,9 +183,10 @@ final class RequirementCheck: Sendable {
     guard let shared = systemWide[kind], shared.span == statement.span else {
       return .passedOn
     }
-    // The system's uptime targets are about requests, because background work catches up.
-    return !node.isRequest && [.availability, .recoveryTime].contains(kind)
-      ? .inferred : .stated(shared.path)
+    // The system's uptime targets are about its requests, if it has any, because background work
+    // catches up.
+    let isUptime = [.availability, .recoveryTime].contains(kind)
+    return isUptime && !node.isRequest && hasRequests ? .inferred : .stated(shared.path)
   }
 
   // MARK: Shared evidence
