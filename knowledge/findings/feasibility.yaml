@@ -1612,14 +1612,24 @@
   category: requirements-conflict
   severity: medium
   for: operation
+  let:
+    is_outlasted: >-
+      known(operation.requirements.survive) && known(operation.requirements.data_loss) &&
+      operation.requirements.survive == 'region' && operation.requirements.data_loss > duration('0s') &&
+      topology.links.exists(l, known(l.outage) &&
+      l.outage > operation.requirements.data_loss && size(distinct(l.regions)) > 1 && l.regions.all(r, r in operation.client_regions))
   when:
     - operation.is_write
-    - operation.needs.durability
     - operation.must_go_on
-    - operation.must_outlive_region
-  message: >-
-    {operation.name} must stay available in a partitioned region, and lose no data if that region is lost. No system can
-    do both.
+    - operation.needs.durability && operation.must_outlive_region || is_outlasted
+  message:
+    - if: operation.must_outlive_region
+      say: >-
+        {operation.name} must stay available in a partitioned region, and lose no data if that region is lost. No system
+        can do both.
+    - say: >-
+        {operation.name} must stay available in a partition of up to {topology.longest_outage}, and lose at most
+        {operation.requirements.data_loss} of data if the isolated region is lost. No system can do both.
   why: >-
     Writes that a region accepts during a partition exist nowhere else until the partition heals. If the region never
     recovers, those writes are lost even though they were acknowledged.
@@ -1634,7 +1644,14 @@
     title: "{operation.name} cannot continue in an isolated region without risking its writes"
     between: [operation.requirements.data_loss, operation.requirements.on_partition]
     relaxations:
+      - to: Reject {operation.name} requests in a region that has been isolated for {operation.requirements.data_loss}.
+        if: is_outlasted
+        favours: durability
+        gives: [on_partition]
+        decision: whether a long partition may stop the writes
+        record: .requirements.on_partition
       - to: Reject {operation.name} requests while no other region is reachable.
+        if: "!is_outlasted"
         favours: durability
         stance: cp
         gives: [on_partition]
@@ -1655,6 +1672,9 @@
       - requirements: {data_loss: none, survive: region}
         data: {note: {class: content}}
         operations: {save: {writes: [note], requirements: {on_partition: continue}}}
+      - topology: {regions: [a, b], links: [{between: [a, b], rtt: 80ms, outage: 2h}]}
+        data: {cart: {class: cart}}
+        operations: {add: {from: [a, b], writes: [cart], requirements: {on_partition: continue, survive: region, data_loss: 1m}}}
     allowed:
       - data: {cart: {class: cart}}
         operations: {add: {writes: [cart], requirements: {on_partition: continue, survive: zone, data_loss: none}}}

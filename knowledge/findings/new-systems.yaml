@@ -295,3 +295,197 @@
     allowed:
       - {services: *notaries, requirements: {atomicity: eventual}, data: *deeds, operations: *notarize}
       - {requirements: *atomic, data: *deeds, operations: *record}
+
+- id: agreement-while-cut-off
+  title: "Availability conflict: a commit needs votes from across the partition"
+  category: requirements-conflict
+  severity: high
+  threatens: [on_partition]
+  for: operation
+  let:
+    is_open: *is_open
+    spans_services: &spans_services >-
+      known(operation.requirements.atomicity) && operation.requirements.atomicity == 'all-or-nothing' && operation.is_short_form &&
+      size(operation.effect_calls.filter(c, !(c.name in operation.optional))) > (operation.is_write ? 0 : 1) &&
+      !operation.effect_calls.exists(c, known(c.external) && c.external)
+    needs_votes: &needs_votes >-
+      spans_services || operation.has_effects && (known(operation.requirements.byzantine) && operation.requirements.byzantine ||
+      known(topology.fault_model) && topology.fault_model == 'byzantine')
+  when:
+    - known(operation.requirements.on_partition) && operation.requirements.on_partition == 'continue'
+    - is_open && needs_votes && (!operation.is_write || !operation.needs.coordination)
+  message:
+    - if: spans_services
+      say: "{operation.name} must stay available in a partition, but commits only if {names(operation.effect_calls)} all agree."
+    - say: "{operation.name} must stay available in a partition, but commits only if more than two thirds of the validators agree."
+  why: At most one side of a partition can collect those votes.
+  instead: Reject the requests that cannot reach enough voters.
+  points: [operation.requirements.on_partition]
+  sources: [{cite: gl02}]
+  milestone: transactions
+  conflict:
+    title: "{operation.name} cannot commit on both sides of a partition"
+    between: [operation.requirements.on_partition]
+    relaxations:
+      - to: Reject the requests that cannot reach enough voters.
+        favours: correctness
+        stance: cp
+        gives: [on_partition]
+        edit: ".requirements.on_partition: refuse"
+      - to: Queue each request as `pending`, and commit it when the partition heals.
+        favours: availability
+        decision: whether clients can handle a pending response
+        record: ".requirements.on_partition: refuse"
+  examples:
+    caught:
+      - services: &owners {left: {}, right: {}}
+        data: *deeds
+        operations: {record: {calls: [left, right], requirements: {atomicity: all-or-nothing, on_partition: continue}}}
+      - {requirements: {byzantine: true, on_partition: continue}, data: {notes: {}}, operations: &note {note: {writes: [notes]}}}
+    allowed:
+      - services: *owners
+        data: *deeds
+        operations: {record: {calls: [left, right], requirements: {atomicity: eventual, on_partition: continue}}}
+      - {requirements: {byzantine: true, on_partition: refuse}, data: {notes: {}}, operations: *note}
+
+- id: agreement-too-slow
+  title: "Latency conflict: a commit needs votes from another region"
+  category: requirements-conflict
+  severity: high
+  threatens: [latency]
+  for: operation
+  let:
+    is_new: &is_new system.data.all(d, size(d.stores) == 0) || known(system.stage) && system.stage == 'greenfield'
+    spans_services: *spans_services
+    needs_votes: *needs_votes
+    target: operation.requirements.latency[operation.latency_percentile]
+    trips: topology.links.filter(l, known(l.rtt) && size(distinct(l.regions)) > 1 && l.regions.all(r, r in operation.client_regions))
+  when:
+    - known(operation.requirements.latency) && is_new && needs_votes && (!operation.is_write || !operation.needs.coordination)
+    - trips.exists(l, l.rtt > target)
+  message: >-
+    {operation.name} must respond within {target} in {names(operation.client_regions)}, which are up to {system.largest_rtt}
+    apart, and needs the votes of the same nodes from each of them.
+  why: Those nodes cannot be near every client, so some requests wait for a round trip between regions.
+  instead: Relax the latency SLO, or serve the operation in one region.
+  points: [operation.requirements.latency]
+  sources: [{cite: abadi12}]
+  milestone: transactions
+  conflict:
+    title: "{operation.name} cannot collect its votes within its latency SLO"
+    between: [operation.requirements.latency]
+    relaxations:
+      - to: Relax the SLO to allow for the round trips.
+        favours: correctness
+        gives: [latency]
+        edit: ".requirements.latency.{operation.latency_percentile}: {target + times(system.largest_rtt, 6.0)}"
+      - to: Serve {operation.name} in one region.
+        favours: latency
+        decision: which region that is
+        record: .from
+  examples:
+    caught:
+      - topology: &apart {regions: [a, b], links: [{between: [a, b], rtt: 100ms}]}
+        requirements: {byzantine: true, latency: {p99: 50ms}}
+        data: {notes: {}}
+        operations: &note-anywhere {note: {from: [a, b], writes: [notes]}}
+      - topology: *apart
+        services: *owners
+        data: *deeds
+        operations: {record: {from: [a, b], calls: [left, right], requirements: {atomicity: all-or-nothing, latency: {p99: 50ms}}}}
+    allowed:
+      - {topology: *apart, requirements: {byzantine: true, latency: {p99: 1s}}, data: {notes: {}}, operations: *note-anywhere}
+      - {topology: *apart, requirements: {latency: {p99: 50ms}}, data: {notes: {}}, operations: *note-anywhere}
+
+- id: validators-share-a-domain
+  title: "Too few failure domains: one of them holds a third of the validators"
+  category: requirements-conflict
+  severity: high
+  threatens: [survive]
+  for: operation
+  let:
+    is_new: *is_new
+    level: operation.requirements.survive
+    zoned: topology.regions.filter(r, size(r.zones) > 1)
+    domains: >-
+      level == 'region' || size(zoned) == 0 ? size(topology.regions) :
+      size(zoned) == 1 ? size(topology.regions) - 1 + size(zoned[0].zones) : 4
+  when:
+    - known(operation.requirements.byzantine) && operation.requirements.byzantine && operation.is_write
+    - known(operation.requirements.survive) && level in ['zone', 'region'] && is_new && domains in [2, 3]
+    - "!known(topology.trust) || topology.trust == 'single-organization'"
+  message: >-
+    {operation.name} must tolerate a lying node and survive the loss of a zone or region. There are fewer than four of those,
+    so one holds at least a third of the validators.
+  why: A Byzantine quorum is more than two thirds, so it takes four failure domains to survive the loss of one.
+  instead: Add failure domains until there are four.
+  points: [operation.requirements.survive, operation.requirements.byzantine]
+  sources: [{cite: pbft99}]
+  milestone: replication
+  conflict:
+    title: "{operation.name} needs four failure domains"
+    between: [operation.requirements.survive, operation.requirements.byzantine]
+    relaxations:
+      - to: Add failure domains until there are four.
+        favours: availability
+        decision: where the other validators run
+        record: topology.regions
+      - to: Survive only the loss of a node.
+        favours: cost
+        gives: [survive]
+        edit: ".requirements.survive: node"
+  examples:
+    caught:
+      - topology: {regions: {a: {zones: [x, y, z]}}}
+        requirements: &sturdy {byzantine: true, survive: zone}
+        data: {notes: {}}
+        operations: *note
+      - {topology: {regions: [a, b, c]}, requirements: {byzantine: true, survive: region}, data: {notes: {}}, operations: *note}
+    allowed:
+      - {topology: {regions: {a: {zones: [w, x, y, z]}}}, requirements: *sturdy, data: {notes: {}}, operations: *note}
+      - {topology: {regions: {a: {zones: [x, y, z]}}}, requirements: {survive: zone}, data: {notes: {}}, operations: *note}
+
+- id: no-loss-without-a-scope
+  title: "RPO conflict: a local commit is lost with its region"
+  category: requirements-conflict
+  severity: medium
+  threatens: [data_loss]
+  for: operation
+  let:
+    is_open: *is_open
+    is_local: >-
+      known(operation.requirements.on_partition) && operation.requirements.on_partition == 'continue' ||
+      known(operation.requirements.latency) && operation.requirements.latency[operation.latency_percentile] < system.largest_rtt
+  when:
+    - known(operation.requirements.data_loss) && operation.requirements.data_loss == duration('0s')
+    - is_open && operation.is_write && !known(operation.requirements.survive) && !operation.needs.coordination
+    - size(operation.client_regions.filter(r, topology.regions.exists(t, t.name == r && !known(t.kind)))) > 1 && is_local
+  message: >-
+    {operation.name} must commit without waiting for another region, and lose no data. The spec does not say in which
+    failures, and the loss of a region would lose its latest writes.
+  why: A write that has not left its region cannot outlast that region.
+  instead: State the largest failure in which no data may be lost.
+  points: [operation.requirements.data_loss]
+  sources: [{cite: abadi12}]
+  milestone: replication
+  conflict:
+    title: "{operation.name} can keep its writes through the loss of a zone, but not of a region"
+    between: [operation.requirements.data_loss]
+    relaxations:
+      - to: Lose no data with a zone, and accept losing the latest writes with a region.
+        favours: availability
+        edit: ".requirements.survive: zone"
+      - to: Make each write wait for a second region, which rules out local commits.
+        favours: durability
+        decision: which of its other requirements to give up
+        record: ".requirements.survive: region"
+  examples:
+    caught:
+      - {topology: *apart, requirements: {data_loss: none, on_partition: continue}, data: {notes: {}}, operations: *note-anywhere}
+      - {topology: *apart, requirements: {data_loss: none, latency: {p99: 50ms}}, data: {notes: {}}, operations: *note-anywhere}
+    allowed:
+      - {topology: *apart, requirements: {data_loss: none}, data: {notes: {}}, operations: *note-anywhere}
+      - topology: *apart
+        requirements: {data_loss: none, on_partition: continue, survive: zone}
+        data: {notes: {}}
+        operations: *note-anywhere
