@@ -23,24 +23,28 @@ layout_for:
 
 # regions       The fewest regions that the layout needs.
 # failover      Time to recover from the loss of a region. If omitted, the layout does not survive it.
+# or            Other layouts in which a product implements an approach that has this one.
 # has           local-reads, local-writes: a region serves them alone. remote-commit: a commit waits for another region.
 #               merges: regions write the same item. homed: each item has one region. separate: one store per region.
 layouts:
-  single-node: {say: on one node, regions: 1}
+  single-node: {say: on one node, regions: 1, or: [one-region]}
   one-region: {say: in one region, regions: 1}
   remote-replicas: {say: with asynchronous remote replicas, regions: 2, failover: 900, has: [local-reads]}
   remote-standby:
-    {say: with a synchronous remote standby, regions: 2, failover: 900, has: [local-reads, remote-commit]}
+    {say: with a synchronous remote standby, regions: 2, failover: 900, has: [local-reads, remote-commit], or: [quorum]}
   quorum: {say: with a quorum across regions, regions: 3, failover: 15, has: [local-reads, remote-commit]}
   homed-quorum:
     {say: with a home region for each row, regions: 3, failover: 15, has: [local-reads, local-writes, remote-commit, homed]}
-  every-region: {say: accepting writes in every region, regions: 2, failover: 0, has: [local-reads, local-writes, merges]}
+  every-region:
+    {say: accepting writes in every region, regions: 2, failover: 0, has: [local-reads, local-writes, merges], or: [independent]}
   independent: {say: deployed separately in each region, regions: 2, failover: 0, has: [local-reads, local-writes, separate]}
   home-regions:
     {say: deployed separately in each home region, regions: 2, has: [local-reads, local-writes, separate, homed]}
   validators: {say: with Byzantine fault-tolerant consensus, regions: 1, failover: 10, has: [local-reads, remote-commit]}
 
 # name      The name of a new store.
+# say       What such a store is without a product.
+# replication  The option of the topic `replication` that this kind always uses. If omitted, the topic decides.
 # offers    What data and queries can need. A product offers its own list and that of its archetype.
 #           transactions: atomic writes to any items. invariants: conditional writes or constraints. total-order: one
 #           order of all writes. indexes: secondary indexes. aggregates: GROUP BY on the server. search, vector, location,
@@ -646,6 +650,8 @@ archetypes:
         terms: *rebuild
   engine:
     name: engine
+    say: a replicated state machine
+    replication: consensus
     offers: [transactions, invariants, total-order]
     # Half of the 250,000 messages per second that Aeron Cluster sustained without application logic (aeron-benchmark).
     shard: {writes: 125k}
@@ -663,6 +669,8 @@ archetypes:
           remote-replicas: ["After a region outage, start a new cluster from the learner's snapshot and log."]
   coordination:
     name: coordinator
+    say: a coordination store
+    replication: consensus
     offers: [transactions, invariants, total-order]
     envelope: {writes: 2k, size: 8GB}
     products:
@@ -678,6 +686,8 @@ archetypes:
       - {product: consul, is: [on-request], store: {settings: {consistency: consistent}}, backups: *snapshots, layouts: {one-region: {}}}
   memory:
     name: memory
+    say: an in-memory store
+    replication: async-standby
     envelope: {size: 5TB}
     shard: {writes: 50k, reads: 100k, size: 50GB}
     key_writes: 50k
@@ -727,6 +737,7 @@ archetypes:
       - {<<: *replication-group, product: valkey, store: *elasticache}
   cdn:
     name: cdn
+    replication: async-standby
     role: cache
     offers: [blob]
     products:
@@ -738,6 +749,8 @@ archetypes:
         notes: {all: ["Give changed content a new URL, and allow only the CDN to read the origin."]}
   columns:
     name: warehouse
+    say: a column store
+    replication: sync-standbys
     offers: [aggregates]
     shard: {writes: 200k, size: 20TB}
     products:
@@ -755,6 +768,8 @@ archetypes:
       - {product: snowflake, is: [on-request, serverless], offers: [transactions, change-stream], layouts: {one-region: {}}}
   search:
     name: index
+    say: a search index
+    replication: async-standby
     role: search-index
     # One node holds several index shards, each of at most 50 GB.
     shard: {writes: 5k, size: 500GB, searches: 2k}
@@ -771,6 +786,8 @@ archetypes:
          store: {settings: {replication_factor: 3, write_consistency_factor: 2}}, layouts: *each-region}
   objects:
     name: files
+    say: an object store
+    replication: consensus
     offers: [blob]
     role: blob
     products:
@@ -839,6 +856,7 @@ archetypes:
       - {product: cloudflare-r2, is: [on-request, serverless], offers: [invariants], backups: *snapshots, layouts: {one-region: {}}}
   ledger:
     name: ledger
+    replication: byzantine
     offers: [byzantine, transactions, invariants, total-order, change-stream]
     envelope: {writes: 2k}
     products:
@@ -850,6 +868,8 @@ archetypes:
          notes: {all: [Use Fabric 3.0 or later for the BFT orderer.]}}
   device:
     name: local-db
+    say: an embedded database
+    replication: sync-standbys
     offers: [transactions, invariants, indexes]
     products:
       - {product: sqlite, offers: [aggregates, search], store: {settings: {journal_mode: WAL}}, layouts: {independent: {}}}
@@ -859,6 +879,8 @@ archetypes:
       - {product: berkeleydb, is: [on-request], layouts: {independent: {}}}
   queue:
     name: queue
+    say: a message queue
+    replication: consensus
     role: broker
     envelope: {writes: 3k}
     products:
@@ -902,6 +924,8 @@ archetypes:
       - {product: bullmq, is: [on-request], store: {settings: {appendonly: "yes", sentinel: true}}, layouts: *each-region, needs: *sentinel}
   log:
     name: bus
+    say: a partitioned log
+    replication: consensus
     role: broker
     shard: {writes: 10k, write_bytes: 10MB}
     products:
@@ -1007,4 +1031,15 @@ techniques:
     learn: conflict-free-data
     simpler: Use a library, or keep both versions and ask the user.
   consensus:
-    {options: [single-writer], names: [consensus, raft, paxos], learn: replication-and-consensus, simpler: Use a library for the log.}
+    options: [single-writer, consensus, lease-with-token]
+    names: [consensus, raft, paxos]
+    learn: replication-and-consensus
+    simpler: Do not implement it. Use a store that has it built in, or accept the slower failover of a primary with a standby.
+  byzantine:
+    {options: [byzantine], names: [bft, pbft], learn: byzantine-agreement, simpler: "If the parties can agree on one operator, one database with a signed audit log is enough."}
+  two-phase-commit:
+    {options: [two-phase-commit], names: [2pc, xa, two-phase-commit], learn: transactions, simpler: "Put the data into one database, and use a local transaction."}
+  clocks:
+    {options: [version-vector], names: [vector-clocks, version-vectors, clocks], learn: clocks-and-ordering, simpler: "Give each record a home region, whose leader orders its writes."}
+  gossip:
+    {options: [swim], names: [gossip, swim], learn: failure-detection, simpler: "Use the health checks of your platform, until their observer is overloaded."}

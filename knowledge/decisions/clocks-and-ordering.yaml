@@ -59,11 +59,14 @@ let:
       - stated in ['log-offset', 'sequence']
       - size(stamps) > 0 && stamps.all(t, t == 'logical')
       - is_ordered_by_its_store
+  is_causal: >-
+    operation.needs.consistency.exists(m, m in ['causal', 'causal-plus']) &&
+    operation.touches.exists(d, known(d.concurrent_writes) && d.concurrent_writes)
   is_hybrid:
     any:
       - stated == 'hlc'
       - size(stamps) > 0 && stamps.all(t, t == 'hybrid')
-when: operation.needs.ordering != 'none' && !any_order_will_do
+when: is_causal || operation.needs.ordering != 'none' && !any_order_will_do
 current: >-
   is_numbered ? 'sequence' : is_hybrid ? 'hlc' : stated == 'lamport' ? 'lamport'
   : stated == 'vector' ? 'version-vector' : stated == 'truetime' ? 'interval-clock'
@@ -89,6 +92,7 @@ options:
         why: It is harmless if two nearly simultaneous {names(ordered_items)} entries are reordered.
         sources: [{cite: ntp}]
     opposed:
+      - {if: is_causal, strength: strong, why: "It cannot tell a replica that a write from another one is still missing.", sources: [{cite: mattern89}]}
       - if:
           - operation.touches.exists(d, d.class in ['messages', 'audit-log', 'money', 'order', 'booking', 'coordination'])
           - none: operation.needs.ordering == 'per-key' && stated == 'time-ordered-id'
@@ -100,6 +104,7 @@ options:
     learn: [clocks-and-ordering]
   sequence:
     title: Sequence numbers
+    alternative: ["Timestamps need no single source, but clock skew can reorder them."]
     rewrite: sequence
     build:
       - if: ledger
@@ -252,8 +257,12 @@ options:
           - {milestone: clocks, do: Compare the two orderings for a week. Any differences are errors in the current ordering.}
           - {milestone: clocks, do: Switch readers to ordering by sequence number.}
         back: Go back to ordering by the old timestamps, which are still being written.
+    opposed:
+      - {if: is_causal, strength: strong, why: "It cannot tell a replica that a write from another one is still missing.", sources: [{cite: mattern89}]}
   lamport:
     title: Lamport clock with node ID
+    phrase: a Lamport clock
+    alternative: ["Wall clocks are simpler, but clock skew can order an effect before its cause."]
     edits: {ordering_by: lamport}
     build: ["Order by a Lamport clock and the node ID."]
     summary: >-
@@ -273,6 +282,7 @@ options:
           and a node ID.
         sources: [{cite: lamport78}]
     opposed:
+      - {if: is_causal, strength: strong, why: "It cannot tell a replica that a write from another one is still missing.", sources: [{cite: mattern89}]}
       - if: in_total_order && operation.needs.partition != 'continue'
         strength: strong
         why: >-
@@ -299,6 +309,8 @@ options:
         back: Go back to ordering by the old timestamp, which is still present.
   hlc:
     title: Hybrid logical clock
+    phrase: a hybrid logical clock
+    alternative: ["Wall clocks are simpler, but clock skew can order an effect before its cause."]
     edits: {ordering_by: hlc}
     build: ["Order by a hybrid logical clock, and not by the wall clock."]
     summary: >-
@@ -331,6 +343,7 @@ options:
           reads as of a given time.
         sources: [{cite: hlc14}]
     opposed:
+      - {if: is_causal, strength: strong, why: "It cannot tell a replica that a write from another one is still missing.", sources: [{cite: mattern89}]}
       - if: keeps_both
         strength: strong
         why: >-
@@ -364,9 +377,23 @@ options:
     learn: [clocks-and-ordering]
     moves: *beside-the-old-stamp
   version-vector:
-    title: Version vector or CRDT causal metadata
+    title: Version vectors
     edits: {ordering_by: vector}
-    build: ["Keep causal metadata with each change."]
+    rewrite: causal-order
+    phrase: version vectors
+    page: vector-clock
+    parameters: [{if: writers, say: "That is $writers counters, one for each replica that accepts writes."}]
+    alternative: ["A hybrid logical clock is smaller and would sort the changes, but cannot tell that an earlier one is still missing."]
+    build:
+      - Send each write with the version vector of what its client had seen.
+      - {if: causal, say: "A replica holds back a remote write until its own vector covers that one."}
+      - if: causal
+        say: >-
+          Keep each client with one replica. If a client moves, the new replica first catches up with the client's vector,
+          which a partition can delay.
+    test:
+      - {if: causal, say: "a write that arrives before its cause stays hidden until the cause arrives"}
+      - two concurrent writes are recognized as concurrent
     summary: >-
       Each version of {names(operation.touches)} carries one counter per replica. Comparing two versions shows whether
       one descends from the other or the two are concurrent.
@@ -375,6 +402,10 @@ options:
         why: Causal metadata orders only causally related events, so it cannot provide a total order.
         sources: [{cite: mattern89}]
     supported:
+      - if: is_causal
+        strength: strong
+        why: A replica must know which writes a remote write depends on, so that it never shows an effect before its cause.
+        sources: [{cite: mattern89}]
       - if: operation.touches.exists(d, d.concurrent_writes && d.conflict == 'application')
         strength: strong
         why: >-

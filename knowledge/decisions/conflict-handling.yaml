@@ -3,8 +3,6 @@ title: Conflict resolution
 for: data
 stage: copies
 let:
-  no_claim_may_be_lost: >-
-    known(data.needs.durability) && data.needs.durability && data.stores.exists(s, 'serial_consistency' in s.settings)
   may_meet: >-
     data.class == 'collaborative-document' || !(known(data.concurrent_writes) && !data.concurrent_writes)
   minor: data.class in ['preferences', 'session', 'telemetry', 'feed']
@@ -38,35 +36,32 @@ let:
   is_minor_set:
     - known(data.type) && data.type == 'set' && known(data.class) && minor && size(data.invariants) == 0
     - elements_go_by_time && data.concurrent_writes
-  is_claimed_apart: >-
-    'unique' in data.invariants && !('sequential-id' in data.invariants) && size(data.writing_regions) > 1
   retried: >-
     data.writers.filter(w, known(w.retries.attempts) && w.retries.attempts > 1 && known(w.safe_to_repeat) &&
     !w.safe_to_repeat)
-  farthest_home: >-
-    size(data.writing_regions) == system.region_count && known(system.largest_rtt) ? system.largest_rtt :
-    times(duration('1s'), max_of(topology.links.filter(l, known(l.rtt) && l.regions.all(r, r in data.writing_regions))
-    .map(l, seconds(l.rtt))))
-  hurried: >-
-    data.writers.filter(w, size(w.client_regions) > 1 && known(w.requirements.latency['p99']) &&
-    w.requirements.latency['p99'] < farthest_home)
   merged_by_type: >-
     is_minor_set ? 'last-writer-set' : data.type == 'set' ? 'or-set' : data.type == 'counter' ? 'pn-counter' : data.type == 'map' ? 'or-map' :
-    data.type == 'sequence' ? 'text-crdt' : data.type == 'graph' ? 'tree-move' : ''
+    data.type == 'sequence' ? 'text-crdt' : data.type == 'graph' ? 'tree-move' :
+    data.type == 'register' && data.conflict == 'merge' ? 'mv-register' : ''
+  is_escrowed: known(data.escrow) && data.escrow && has_bound
+  is_union: >-
+    data.only_appended && size(data.invariants) == 0 && known(data.concurrent_writes) && data.concurrent_writes &&
+    (!known(data.conflict) || data.conflict == 'merge') &&
+    (known(data.type) ? data.type == 'log' : !(known(data.class) && data.is_business_record))
   refused: refused_already || data.conflict == 'reject'
 # If a single node orders the writes, there is nothing to merge. `concurrency-guard` covers writes that
 # depend on an earlier read.
 when:
-  - data.is_mutable
+  - data.is_mutable || is_union
   - size(data.stores) == 0 || !data.stores.all(s, s.role in ['derived', 'search-index'])
-  - may_meet
+  - is_escrowed || may_meet
   # Rows that are only loaded into an analytics or search product do not conflict.
   - none: >-
       size(data.stores) > 0 && data.stores.all(s, known(s.derived_only) && s.derived_only) && !known(data.conflict) &&
       !known(data.type) && size(data.invariants) == 0 && !data.writers.exists(w, w.reads.exists(d, d.name == data.name))
 asks: How are concurrent writes to {data.name} resolved?
 current: >-
-  !data.concurrent_writes ? 'single-leader' : refused ? 'reject' : data.conflict == 'last-writer-wins' ?
+  is_escrowed ? 'bounded-counter' : !data.concurrent_writes ? 'single-leader' : is_union ? (known(data.conflict) ? 'union' : '') : refused ? 'reject' : data.conflict == 'last-writer-wins' ?
   'last-writer-wins-hlc' : data.conflict == 'application' ? 'application-merge' : merged_by_type
 options:
   single-leader:
@@ -195,10 +190,35 @@ options:
           - milestone: consistency
             do: Update clients to read again after a rejection. Then start rejecting stale writes.
         back: Stop rejecting writes, and keep the versions.
+  union:
+    title: Union of appended entries
+    phrase: a merge by union
+    page: crdt-sets
+    edits: {conflict: merge, type: log}
+    summary: Each entry of {data.name} has a globally unique ID, so the replicas merge by union, as a grow-only set.
+    excluded: [{if: "!is_union", why: A write can change or remove an entry.}]
+    supported:
+      - {if: is_union, strength: strong, why: "Entries are only appended, so no write overwrites another.", sources: [{cite: shapiro11}]}
+      - {if: is_union, strength: moderate, why: The merge needs no clock., sources: [{cite: shapiro11}]}
+    alternative: ["Last write wins would need a clock, and could discard an entry."]
+    build: ["Give each entry of $subject a globally unique ID, so that a retry or a repeated delivery changes nothing."]
+    test: &converges ["two replicas that get the same writes in a different order, some of them twice, hold the same data"]
+    confirm: ["$subject is only appended to. If an entry can change, set `update` on that write."]
+    costs: [Replicas can show concurrent entries in a different order until they have all of them.]
+    revisit: ["Entries of {data.name} can be edited or deleted, or need gapless numbers."]
+    learn: [conflict-free-data]
   last-writer-wins-hlc:
     title: Last write wins
+    phrase: last write wins
+    page: last-writer-wins
+    parameters:
+      - {if: fields, say: "Each field has its own timestamp, so changes to different fields are all kept."}
+      - {if: hybrid, say: "The timestamps come from a hybrid logical clock (HLC), so a write beats every write that it has seen."}
+    alternative: ["A multi-value register keeps both values, but every reader must then merge them."]
+    build:
+      - Stamp each write to $subject with a hybrid logical clock and the replica's ID, and keep the value with the higher stamp.
+    test: *converges
     edits: {conflict: last-writer-wins, timestamps: hybrid}
-    build: ["Of two concurrent overwrites, the later one wins, and the earlier one is discarded."]
     summary: >-
       If {data.name} is written concurrently, the value with the higher timestamp is kept and the other is discarded.
     excluded:
@@ -269,8 +289,16 @@ options:
         back: Go back to the previous conflict resolution. The log contains the discarded values.
   pn-counter:
     title: PN-counter (CRDT)
+    parameters: [{if: grows, say: "$subject only grows, so the increments alone, a G-Counter, are enough."}]
+    phrase: a PN-counter
+    page: crdt-counters
+    alternative: &overwrites ["Last write wins is simpler, but silently discards one of two concurrent changes."]
+    build:
+      - >-
+        For each key of $subject, keep one count of increments and one of decrements for each replica, which only that replica
+        changes. A merge keeps the larger of each count, and a read adds them up.
+    test: *converges
     edits: {conflict: merge}
-    build: ["Keep one count for each region, and sum them (PN-counter)."]
     summary: >-
       Each replica counts its own increments and decrements of {data.name}. The value is the sum across replicas.
     excluded:
@@ -326,11 +354,20 @@ options:
         back: While both representations are still written, switch readers back to the old one.
   bounded-counter:
     title: Bounded counter (escrow)
+    phrase: escrow
+    page: crdt-counters
+    alternative: ["One leader for the whole amount wastes none of it, but a remote request waits for that leader, and fails in a partition."]
+    build:
+      - Divide each amount of $subject among the regions, which spend only their own share.
+      - >-
+        When a share runs low, ask the region with the largest one for half of it. The sender subtracts the amount before it
+        sends, and the receiver adds it once, by the ID of the transfer.
+    test: ["regions that spend during a partition, and repeat their transfers, never exceed the bound together"]
     summary: >-
       The remaining amount of {data.name} is divided among the replicas. Each replica spends its share without
       coordination, and requests more only when the share is exhausted.
     excluded:
-      - if: "!data.concurrent_writes"
+      - if: "!is_escrowed && !data.concurrent_writes"
         why: A single node decides every change to {data.name}, so a conditional decrement is sufficient.
         sources: [{cite: klep17}]
       - if: "!has_bound && data.class != 'inventory'"
@@ -385,8 +422,12 @@ options:
     learn: [conflict-free-data]
   last-writer-set:
     title: LWW-element set
+    phrase: an LWW-element set
+    rewrite: convergence
+    page: crdt-sets
+    build: ["Store a timestamp with each addition to $subject and each removal, and keep the removals for $tombstones."]
+    test: *converges
     edits: {conflict: merge}
-    build: ["Store each element as its own row, so that concurrent changes of different elements both survive."]
     summary: For each element of {data.name}, the add or remove with the higher timestamp wins.
     supported:
       - if: is_minor_set
@@ -410,9 +451,17 @@ options:
       - A user notices that a concurrent remove has dropped an element of {data.name}.
     simpler: single-leader
   or-set:
-    title: Observed-remove set
+    title: Observed-remove set (OR-Set)
+    phrase: an OR-Set
+    rewrite: convergence
+    page: crdt-sets
+    alternative: *overwrites
+    build:
+      - >-
+        Store each addition to $subject under a unique tag. A removal writes tombstones for the tags that it has read, so a
+        concurrent addition wins. Keep the tombstones for $tombstones.
+    test: *converges
     edits: {conflict: merge}
-    build: ["Store each element as its own row with a unique tag, so that concurrent changes merge (OR-set)."]
     summary: Each addition to {data.name} gets a tag. A removal deletes only the additions that its client has seen.
     excluded:
       - if: "!data.concurrent_writes"
@@ -476,8 +525,12 @@ options:
         back: While both representations are still written, switch readers back to the old one.
   or-map:
     title: Observed-remove map
+    phrase: an observed-remove map
+    page: crdt
+    alternative: *overwrites
+    build: ["Store each field of $subject with a version vector, and keep concurrent values until a write covers them."]
+    test: *converges
     edits: {conflict: merge}
-    build: ["Merge field by field, so that concurrent edits of different fields both survive."]
     summary: >-
       The keys of {data.name} form an observed-remove set, and each value merges according to its own type. For example,
       an item's quantity is a counter.
@@ -533,8 +586,13 @@ options:
         back: While both representations are still written, switch readers back to the old one.
   mv-register:
     title: Multi-value register (siblings)
+    phrase: a multi-value register
+    page: crdt
+    alternative: *overwrites
+    build: &siblings
+      - Store each value of $subject with a version vector. Return all concurrent values to the reader, whose next write replaces them.
+    test: &keeps-both ["two concurrent writes both appear in the next read"]
     edits: {conflict: application}
-    build: ["Keep concurrent versions, and have the application or a user resolve them."]
     summary: >-
       Concurrent values of {data.name} are all kept as siblings. The next write from a client that has read them
       replaces them.
@@ -597,7 +655,11 @@ options:
     simpler: last-writer-wins-hlc
     learn: [conflict-free-data]
   text-crdt:
-    title: Sequence CRDT or server-side operational transformation
+    title: Sequence CRDT
+    phrase: a sequence CRDT
+    page: crdt-sequences
+    alternative: ["Operational transformation needs less metadata, but one server must order all edits."]
+    test: *converges
     edits: {conflict: merge}
     build: ["Store edits as operations of a sequence CRDT, such as Yjs or Automerge, with periodic snapshots."]
     summary: >-
@@ -650,8 +712,12 @@ options:
         back: While both representations are still written, switch readers back to the old one.
   tree-move:
     title: Tree CRDT with a move log
+    phrase: a tree CRDT
+    page: crdt
+    alternative: *overwrites
+    build: ["Log each move in $subject with a Lamport timestamp. Apply the moves in that order, and skip one that would form a cycle."]
+    test: *converges
     edits: {conflict: merge}
-    build: ["Keep a log of moves, and undo and redo it in timestamp order."]
     summary: >-
       Each move of a node in {data.name} is logged with a timestamp. All replicas replay the moves in the same order and
       skip any move that would create a cycle.
@@ -690,8 +756,12 @@ options:
     learn: [conflict-free-data]
   application-merge:
     title: Application-level merge
+    phrase: a merge in the application
+    page: crdt
+    alternative: *overwrites
+    build: *siblings
+    test: *keeps-both
     edits: {conflict: application}
-    build: ["Keep concurrent versions, and have the application or a user resolve them."]
     summary: >-
       The application receives the concurrent versions of {data.name} and merges them, because it understands their
       meaning.
@@ -778,27 +848,6 @@ options:
         strength: moderate
         why: Changes to {data.name} can be merged, so coordinating each one would add an unnecessary round trip.
         sources: [{cite: ha20}]
-    costs:
-      - - if: size(hurried) > 0 && no_claim_may_be_lost && data.stores.exists(s, s.plain_writes_race)
-          say: >-
-            Each conditional write takes two to four cross-region round trips, which can exceed the latency SLO of
-            {hurried[0].requirements.latency['p99']}. Give {names(hurried)} {pick(hurried, 'its', 'their')} own SLO.
-        - if: size(hurried) > 0 && no_claim_may_be_lost
-          say: >-
-            Each write takes several cross-region round trips, which can exceed the latency SLO of
-            {hurried[0].requirements.latency['p99']}. Give {names(hurried)} {pick(hurried, 'its', 'their')} own SLO.
-        - if: size(hurried) > 0
-          say: >-
-            An item's home region can be {farthest_home} away. That exceeds the latency SLO of
-            {hurried[0].requirements.latency['p99']}, so give {names(hurried)} {pick(hurried, 'its', 'their')} own SLO.
-        - if: size(data.writing_regions) > 1
-          say: Writes from outside a record's home region incur cross-region latency.
-        - say: Concurrent writes to one record wait for each other.
-        - if:
-            - size(data.writing_regions) > 1 && data.stores.exists(s, s.plain_writes_race)
-            - "!(size(hurried) > 0 && no_claim_may_be_lost)"
-          also: A conditional write across all regions takes two to four cross-region round trips.
-        - also: A network partition blocks writers that cannot reach the home region or the majority.
     learn: [cap-and-coordination, replication-and-consensus]
 examples:
   # A parcel's state is written on both sides of a partition, and the store keeps one value per key.
@@ -825,7 +874,7 @@ examples:
       stores: {db: {product: cassandra, replicas: [r/a, r/b, r/c]}}
       data: {message: {store: db, class: messages}, handle: {store: db, class: uniqueness}}
       operations: {send: {writes: [message]}, claim: {writes: [handle]}}
-    chooses: {message: last-writer-wins-hlc, handle: reject}
+    chooses: {message: union, handle: reject}
   # One leader receives changes made at two sites, and rejects those based on a stale version.
   - system:
       topology: {regions: {office: {zones: [a, b]}, field: {zones: [phones]}}}

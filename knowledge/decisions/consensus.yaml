@@ -280,10 +280,7 @@ options:
           implementations. Under conflicts, tail latency is several times that of Multi-Paxos. Placing each key's leader
           near its writers provides most of the benefit.
         sources: [{cite: sutra19}, {cite: epaxosrev21}]
-    costs:
-      - Nodes must track and execute a dependency graph, and conflicting commands are slow.
     learn: [replication-and-consensus, theory]
-    skills: [paxos]
   pbft:
     title: PBFT-style consensus
     summary: >-

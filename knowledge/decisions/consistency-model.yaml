@@ -83,6 +83,8 @@ today:
 options:
   eventual:
     title: Eventual consistency
+    page: eventual-consistency
+    alternative: &coordinated ["Linearizability would make each request wait for a leader or a quorum, and fail if it cannot reach one."]
     met: operation.met
     summary: >-
       Any replica can serve {operation.name}, even with stale data. {names(operation.stores)} may provide stronger
@@ -114,7 +116,7 @@ options:
     supported:
       - if: size(needed) == 1 && needed[0] == 'eventual'
         strength: strong
-        why: This model provides exactly what {operation.name} requires.
+        why: "{operation.name} accepts stale data, so no replica has to wait for another."
         sources: [{cite: bg13}]
     costs: ["Readers may see stale values, and may see an older value after a newer one."]
     revisit: ["The results of {operation.name} start to drive decisions, or its users start to modify the data that it shows."]
@@ -137,6 +139,7 @@ options:
         back: Revert the setting for this operation.
   eventual-with-session:
     title: Eventual consistency with session guarantees
+    alternative: *coordinated
     met: operation.met
     summary: >-
       {operation.name} can be served by any replica that has everything the client previously wrote or read. Other
@@ -192,6 +195,7 @@ options:
         back: Switch back to the old approach. The extra metadata on clients and writes is harmless.
   bounded-staleness:
     title: Bounded staleness
+    alternative: *coordinated
     met: operation.met && operation.age_bounded
     summary:
       - say: >-
@@ -264,6 +268,7 @@ options:
       - *by-setting
   strong-eventual:
     title: Strong eventual consistency
+    alternative: *coordinated
     met: operation.met && !drops_changes
     summary: >-
       Replicas that have received the same changes have the same state. {names(operation.touches)}
@@ -307,7 +312,10 @@ options:
           - {milestone: consistency, do: "Switch readers to the new representation, and rerun these tests with replicas that have diverged."}
         back: Read from the old representation again. It is still being written.
   causal-plus:
-    title: Causal+ consistency (causal with convergence)
+    title: Causal consistency
+    page: causal-consistency
+    phrase: causal order
+    alternative: *coordinated
     met:
       - operation.met
       - any:
@@ -481,6 +489,8 @@ options:
     moves: [*by-setting]
   linearizable:
     title: Per-item linearizability
+    page: linearizability
+    alternative: &stale ["Reading from any replica would be faster and survive a partition, but could miss an acknowledged write."]
     met: operation.met
     summary: >-
       Each record in {names(operation.touches)} behaves as if there were a single copy. {operation.name} takes effect at
@@ -573,6 +583,7 @@ options:
         back: Reverse the steps. Any logic that relies on these reads then needs its own concurrency control again.
   read-committed-linearizable:
     title: Read committed with per-item linearizability
+    alternative: *stale
     met: operation.met
     summary: >-
       Reads and writes of any single record in {names(operation.touches)} are linearizable. Across multiple items,
@@ -701,6 +712,7 @@ options:
         back: Revert the setting for this operation.
   serializable:
     title: Serializability
+    alternative: ["Snapshot isolation aborts fewer transactions, but allows write skew."]
     met: operation.met
     summary: "{operation.name} transactions have the same effect as if they ran one at a time."
     excluded:
@@ -752,6 +764,7 @@ options:
         back: Lower the isolation level again, and keep the retries.
   serializable-linearizable:
     title: Serializability with per-item linearizability
+    alternative: *stale
     met: operation.met
     summary: >-
       {operation.name} transactions are serializable, and a read of any single record returns its latest value. Changes
@@ -818,6 +831,7 @@ options:
           - say: Revert the setting for this operation.
   strict-serializable:
     title: Strict serializability
+    alternative: *stale
     met: operation.met
     summary: "{operation.name} transactions take effect one at a time, in an order consistent with real time."
     supported:

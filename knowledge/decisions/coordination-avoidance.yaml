@@ -307,10 +307,6 @@ options:
           All replicas are in one region, where a conditional write reaches them within milliseconds. Shares would have
           to be rebalanced.
         sources: [{cite: balegas15}]
-    costs:
-      - >-
-        One site can reject requests even though other sites have unused shares. While a site is down, its share cannot
-        be used.
     learn: [cap-and-coordination, conflict-free-data]
   claim-then-confirm:
     title: Tentative acceptance with later confirmation
@@ -366,8 +362,6 @@ options:
           Two users could claim the same {names(operation.writes.filter(d, intersects(d.invariants, ['unique',
           'exactly-one', 'sequential-id'])))}, and each would believe that they own it. That violates the invariant.
         sources: [{cite: bailis15, at: "table 2"}]
-    costs:
-      - Every reader must handle the pending state, and users whose claims are rejected must be notified.
     learn: [cap-and-coordination]
   ask-one-place:
     title: Coordination through a leader or quorum

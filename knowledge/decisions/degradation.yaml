@@ -153,10 +153,6 @@ options:
         why: >-
           {names(less_available_services)} {pick(less_available_services, 'has', 'have')} lower availability than
           {operation.name} requires. Requests rejected during an outage count against the SLO.
-    costs:
-      - >-
-        Clients must handle a pending status as well as success and failure, and must poll for the outcome or be
-        notified of it.
     learn: [resilience, transactions]
   serve-older-data:
     title: Serve stale data

@@ -8,6 +8,7 @@
   options:
     limited-calls:
       title: Call limits
+      test: [a callee that stops responding delays no other request]
       summary: The calls have their own pool, and stay within the callee's limits.
       rewrite: call-limits
       page: lanes
@@ -48,25 +49,6 @@
       build:
         - Time out calls to $callees after $timeout.
         - {if: unknown, say: "That is a usual default, because the spec gives no `latency` for $unknown."}
-
-- topic: stated-sagas
-  for: operation
-  stage: workers
-  when:
-    - "!operation.is_short_form && !known(operation.idempotency_key)"
-    - size(operation.effect_calls.filter(c, known(c.external) && c.external)) > 1
-  asks: What makes the steps of {operation.name} survive a crash or a timeout?
-  options:
-    recorded-steps:
-      title: Recorded steps
-      summary: Each call is recorded before it is made, and keeps its key across attempts.
-      page: saga
-      build:
-        - Record each call of $subject before making it, and its result afterward, so that a repeated run resumes there.
-        - >-
-          Give each call a key from the business ID and the step's name. If the callee takes no key, or its `idempotency_window` has
-          passed, look up the outcome or ask a person instead of repeating the call.
-        - Compensate only after a definite rejection, never after a timeout. Once a call that cannot be undone has succeeded, only go forward.
 
 - topic: repeated-requests
   for: operation

@@ -68,6 +68,7 @@
   options:
     offline:
       title: Offline operation
+      test: [changes that you make without a connection all arrive once after it returns]
       phrase: offline operation
       summary: The operation works on a local copy, and a local outbox sends its changes after a reconnection.
       rewrite: offline
@@ -117,6 +118,7 @@
   options:
     read-through:
       title: Read-through copy
+      test: [concurrent requests for a missing entry cause one call]
       phrase: a read-through copy
       summary: The operation calls only if its copy is missing or too old.
       rewrite: read-through
@@ -158,6 +160,7 @@
           why: Short-lived counters can live in a memory store, which takes far more writes of one key.
     buffered-counter:
       title: Buffered counters
+      test: [the total is right after a graceful restart under load]
       phrase: buffered counters
       summary: Each process sums its increments in memory, and flushes them in one transaction.
       excluded:
@@ -185,6 +188,7 @@
       caveats: [A crash loses up to $interval of one instance's increments.]
     batched-counter:
       title: Batched increments
+      test: [a batch that is delivered twice is counted once]
       phrase: batched increments
       summary: A consumer sums each batch of events, and acknowledges it after the commit.
       excluded: [{if: "!counts || !blind || size(operation.consumes) == 0", why: It needs a consumer of plain increments.}]
@@ -198,6 +202,7 @@
           store has no transactions, keep each consumer's own totals and position in one row for each key instead.
     slotted-counter:
       title: Slotted counters
+      test: [the sum of the rows equals the number of concurrent increments]
       phrase: slotted counters
       summary: The busiest counters are spread over several rows, which readers sum.
       excluded: [{if: "!counts || !is_hot", why: A bounded or ordered item cannot be split.}]
@@ -211,6 +216,7 @@
           random, and sum them to read.
     group-commit:
       title: Group commit
+      test: ["one key takes the peak load, and each request gets its own result"]
       phrase: group commit
       summary: One writer for each key applies the waiting requests in one transaction.
       excluded: [{if: "counts || !is_hot || size(operation.calls) > 0", why: It needs a busy row and no remote call.}]
@@ -243,6 +249,7 @@
       supported: [{if: operation.peak_rate < 10000.0, strength: strong, why: One database takes this rate.}]
     log-first:
       title: Log first
+      test: ["the store can be down for a minute, and then catches up without a duplicate"]
       phrase: batches from a log
       summary: Requests append to a partitioned log, and a consumer loads the store in batches.
       supported: [{if: "true", strength: moderate, why: "A log absorbs peaks, and batches cost far less than single rows."}]
@@ -286,6 +293,7 @@
       build: [Read the top rows from an index on the score. Counting the rows above one member takes time in proportion to its rank.]
     sorted-set:
       title: Sorted set
+      test: ["you can rebuild the set from the scores, and get the same ranks"]
       phrase: a sorted set
       summary: A sorted set in memory follows the scores.
       supported:
@@ -316,6 +324,7 @@
   options:
     main-index:
       title: An index in the main database
+      test: ["a search at full data size uses the index, and meets its latency target"]
       summary: The database that holds the data also indexes it for search.
       supported: [{if: "true", strength: moderate, why: "The index commits with its data, and needs no further store."}]
       rewrite: main-index
@@ -332,6 +341,7 @@
           say: Plan for an index of about $size, which is half of the data, and $rate searches.
     search-store:
       title: A search store
+      test: [you can rebuild the index from its source while writes continue]
       phrase: a separate search index
       summary: A search store holds a copy that follows the data.
       excluded:
@@ -385,6 +395,7 @@
           totals may be a few seconds or minutes old, set its `staleness`, and the design can use a rollup.
     index-facets:
       title: Counts from the search index
+      test: [the counts agree with the results of the same search]
       summary: The search store that indexes the item also aggregates it.
       supported:
         - if: may_lag && queries.exists(q, q.data.readers.exists(o, o.queries.exists(s, s.kind == 'text')))
@@ -395,6 +406,7 @@
       build: ["Compute these counts as aggregations in $index, so that they never scan the source of truth."]
     rollup:
       title: Rollup
+      test: ["the aggregates equal a full recomputation, also after a rerun of the job"]
       phrase: a rollup
       summary: A job keeps partial aggregates, which requests combine.
       excluded: [{if: "!may_lag || !is_heavy", why: "It needs a staleness bound, and scans that are too large."}]
@@ -420,6 +432,7 @@
   options:
     fan-out-on-read:
       title: Fan-out on read
+      test: [the feed of the account that follows the most others meets its latency target]
       summary: Each request merges the lists of the accounts that it follows.
       excluded:
         - if: operation.is_write || !operation.queries.exists(q, q.kind == 'list')
@@ -429,6 +442,7 @@
       build: ["Read the newest entries of $count lists in parallel and merge them: $rate × $count = $rows list reads."]
     fan-out-on-write:
       title: Fan-out on write
+      test: [a repeated event adds no second entry to a feed]
       phrase: fan-out on write
       summary: A consumer adds each new entry to the feed of every follower.
       excluded: [{if: "!operation.writes.exists(d, known(d.class) && d.class == 'feed')", why: The operation writes no feed.}]
@@ -453,6 +467,7 @@
   options:
     push-gateway:
       title: Push gateways
+      test: [a client that reconnects gets every event that it missed]
       phrase: push gateways
       summary: Gateways hold the connections, and each subscribes to the events that its clients need.
       rewrite: push-gateway
@@ -498,6 +513,7 @@
           store, which costs far less.
     cold-tier:
       title: Cold tier
+      test: ["an interrupted move loses no row, and old rows can still be read"]
       phrase: a cold tier
       summary: Old rows move to an object store.
       excluded: [{if: "data.readers.exists(o, o.can_be_called)", why: The spec does not say how old the rows are that requests read.}]
@@ -521,6 +537,7 @@
   options:
     store-invariants:
       title: Constraints
+      test: [the store rejects a direct write that would break each invariant]
       summary: The store rejects a write that would break an invariant, whichever operation makes it.
       rewrite: invariants
       page: concurrency-control
@@ -587,6 +604,7 @@
   options:
     counter-row:
       title: Counter row
+      test: ["concurrent inserts, some of which roll back, leave no gap or duplicate"]
       phrase: gapless numbers
       summary: The transaction that inserts a row locks and increments a counter.
       rewrite: counter-row
@@ -604,7 +622,8 @@
   stage: safeguards
   when:
     - known(operation.requirements.consistency) && operation.requirements.consistency in ['serializable', 'strict-serializable']
-    - "!known(operation.isolation) && size(operation.stores) == 1 && operation.stores.all(s, s.family == 'relational')"
+    - "!known(operation.isolation) && size(operation.stores) == 1"
+    - operation.stores.all(s, s.family == 'relational' || !s.known_product && s.transactions)
   asks: Which isolation level does {operation.name} use?
   options:
     serializable-level:
@@ -694,6 +713,7 @@
   options:
     merged-edits:
       title: Sequence CRDT
+      test: [two clients that edit the same place offline end with the same document]
       phrase: a CRDT
       summary: Edits are operations that merge in any order.
       edits: {conflict: merge}

@@ -9,12 +9,18 @@
       operation.effect_calls.all(c, known(c.idempotency_keys) ? c.idempotency_keys : !(known(c.external) && c.external))
     is_repeatable: keyed || 'duplicate' in operation.tolerates
     is_single: size(operation.effect_calls) == 1
+    is_atomic: &is-atomic >-
+      known(operation.requirements.atomicity) && operation.requirements.atomicity == 'all-or-nothing' &&
+      !operation.effect_calls.exists(c, known(c.external) && c.external || c.name in operation.optional) &&
+      !(known(operation.requirements.on_partition) && operation.requirements.on_partition == 'continue') &&
+      !operation.is_long_run
     has_commit: operation.is_write || size(operation.publishes) > 0
   when: size(operation.effect_calls) > 0
   asks: What makes the calls of {operation.name} take effect once?
   options:
     send-after-commit:
       title: Send after the commit
+      test: [a crash right after the commit loses no call]
       summary: The operation commits a row for each call with its writes, and a job makes the calls.
       excluded:
         - if: "!has_commit || !operation.effect_calls.all(c, c.name in operation.optional)"
@@ -60,7 +66,7 @@
         - &key-window
           if: window
           say: >-
-            Stop repeating a call after $span, well before $forgetful forgets the key after $window. Then look up its
+            Stop repeating a call after $span, because the keys of $forgetful expire after $window. Then look up its
             outcome, or leave it to a person.
         - &stated-limit {if: limited, say: "Give up after $span, as `retries` says, and alert."}
         - &duplicates {if: repeats, say: "$callee can get a call twice, or out of order."}
@@ -77,6 +83,7 @@
         - &assumed-window {if: assumed, say: $assumed remembers an idempotency key for $window. Set its `idempotency_window`.}
     leader-acts:
       title: Act under a lease
+      test: [a leader that you pause for longer than the lease cannot override its successor]
       summary: One holder at a time sends a decision that it has just computed, and nothing replays an older one.
       excluded: [{if: "!known(operation.holds) || !known(operation.every) || has_commit || !is_single", why: It needs a periodic leader that keeps no state.}]
       supported: [{if: "true", strength: strong, why: The next run decides again from current data.}]
@@ -96,9 +103,43 @@
         - >-
           Whether $callee can reject a lower token or run number. If not, a paused leader can apply one old decision until the
           next run corrects it.
+    two-phase-commit:
+      title: Two-phase commit
+      test: &decided ["you can kill the coordinator after the prepares, and its restart commits or aborts all participants alike"]
+      summary: Every participant prepares, the coordinator logs its decision, and then all commit.
+      excluded: [{if: "!is_atomic || is_single && !has_commit", why: It suits only short work of your own services that must be atomic.}]
+      supported: &can-prepare [{if: "true", strength: strong, why: "All changes must appear at once, and every participant is yours, so each can prepare."}]
+      page: two-phase-commit
+      table: decisions
+      covers: *partial-work
+      provides: [atomicity, consistency]
+      problem: ["$subject must change $callee all or nothing, but they share no transaction."]
+      parameters: &in-doubt
+        - {if: local, say: "If the coordinator fails, prepared participants are in doubt and block until it has read its log again."}
+        - if: distant
+          say: >-
+            Replicate the coordinator's log across the regions by consensus, or the loss of its region leaves prepared
+            participants in doubt and blocked.
+      premise:
+        - *if-it-changes
+        - &held-locks "Each participant holds its locks from its prepare until the decision, which makes the whole transaction serializable."
+      build: &two-phases
+        - >-
+          Give $callee three calls: prepare, commit and abort. Prepare makes the change under locks, and stores it durably
+          without committing. Derive the transaction's ID from $identity.
+        - >-
+          Ask all participants to prepare, with a timeout of $timeout. If all agree, commit the decision to $table before
+          you tell any of them. Otherwise abort.
+        - >-
+          Every $interval, a job repeats each logged decision until all have acknowledged it. It aborts a transaction that
+          has been prepared for $age without a decision, by logging the abort first.
+      rules: [A prepared participant never decides by itself., *events]
+      decide: ["Whether $callee could share one database. A local transaction then replaces all of this."]
     saga:
       title: Saga
+      test: [a crash or a rejection at any step ends with every step done or compensated]
       summary: The operation records its progress, calls each service in turn, and compensates after a rejection.
+      parameters: &resumed ["Each call has an idempotency key, and a job resumes a saga that has not moved for $age."]
       excluded: [{if: is_single, why: One call needs no coordination.}]
       supported: [{if: "true", strength: moderate, why: No transaction spans several services.}]
       page: saga
@@ -157,6 +198,7 @@
       confirm: [*assumed-window]
     direct-call:
       title: Direct call
+      test: [a timeout is reported as an unknown outcome]
       summary: The request makes its call, and keeps no record of it.
       excluded:
         - if: has_commit || !operation.can_be_called || !keyed && (operation.needs.exactly_once || known(operation.repeated_by_users) && operation.repeated_by_users)
@@ -174,6 +216,7 @@
       decide: ["What the client does about an unknown outcome, since nothing else finishes the request."]
     keyed-call:
       title: Call, then acknowledge
+      test: [an event that is delivered twice takes effect once]
       summary: The broker repeats the event until the consumer has made its call and acknowledged it.
       excluded: [{if: "size(operation.consumes) == 0 || !is_repeatable", why: It needs a consumer whose call is safe to repeat.}]
       supported: [{if: "true", strength: moderate, why: The event already records the intent.}]
@@ -198,7 +241,9 @@
       confirm: [*assumed-window]
     intent-then-call:
       title: Record the intent, then call
+      test: ["a crash before or after the call leaves exactly one effect, and a recorded outcome"]
       summary: The operation commits a row, makes a call that is safe to repeat, and records the outcome.
+      parameters: [{if: keyed, say: A job repeats a call that is still open after $age.}]
       excluded: [{if: "!is_repeatable", why: The callee could not recognize a repeat.}]
       supported: [{if: "true", strength: weak, why: A crash at any point leaves a row from which to finish.}]
       page: intent-then-call
@@ -266,6 +311,7 @@
       confirm: [*assumed-window]
     at-most-once-send:
       title: At-most-once send
+      test: ["a timeout causes no second call, and the attempt is resolved or reported"]
       summary: The operation records the attempt before the call, and never repeats a call whose outcome is unknown.
       supported: [{if: "!is_repeatable", strength: weak, why: The callee cannot detect a duplicate.}]
       page: at-most-once-send
@@ -306,6 +352,53 @@
         - *same-thing
         - *polled-rows
 
+# The user gave the steps, but not what coordinates them. The steps stay as they are, and are still checked.
+- topic: stated-sagas
+  for: operation
+  stage: outlines
+  let:
+    is_atomic: *is-atomic
+  when:
+    - "!operation.is_short_form && !known(operation.coordinated_by) && !known(operation.progress)"
+    - "!(known(operation.requirements.atomicity) && operation.requirements.atomicity == 'none')"
+    - size(operation.effect_calls) > 1 || size(operation.effect_calls) == 1 && operation.is_write && is_atomic
+  asks: What makes the steps of {operation.name} survive a crash or a timeout?
+  options:
+    prepared-steps:
+      title: Two-phase commit
+      test: *decided
+      summary: Every step prepares, the coordinator logs its decision, and then all commit.
+      excluded:
+        - if: "!is_atomic || operation.steps.exists(s, s.has_undo || known(s.duration) && s.duration > duration('1s'))"
+          why: It suits only short steps that must be atomic and cannot be compensated.
+      supported: *can-prepare
+      page: two-phase-commit
+      table: decisions
+      covers: [half-done-operation-forgotten, all-or-nothing-over-several-stores]
+      provides: [atomicity, consistency]
+      parameters: *in-doubt
+      premise: [*held-locks]
+      build: *two-phases
+      rules: [A prepared participant never decides by itself.]
+    recorded-steps:
+      title: Recorded steps
+      test: ["a crash after any step is resumed, and no call takes effect twice"]
+      summary: Each call is recorded before it is made, and keeps its key across attempts.
+      supported: [{if: "true", strength: moderate, why: No transaction spans several services.}]
+      page: saga
+      table: progress
+      covers: [half-done-operation-forgotten, people-repeat-the-effect]
+      parameters: *resumed
+      build:
+        - >-
+          Insert a row into $table before the first call, and derive its ID from $identity, so that a repeated request finds
+          it. Record each step there, in the transaction of the step's writes.
+        - >-
+          Give each call a key from the row's ID and the step's name. If the callee takes no key, or its `idempotency_window` has
+          passed, look up the outcome or ask a person instead of repeating the call.
+        - Every $interval, a job resumes the rows that have not moved for $age.
+        - Compensate only after a definite rejection, never after a timeout. Once a call that cannot be undone has succeeded, only go forward.
+
 - topic: objects
   for: operation
   stage: outlines
@@ -314,6 +407,7 @@
   options:
     tracked-object:
       title: Track each object in a row
+      test: ["a crash at any step leaves no reference to a missing object, and the job removes the orphan"]
       summary: A row records each object that is being stored or deleted, so that a job can finish or remove it.
       page: staged-upload
       table: objects
@@ -361,6 +455,7 @@
   options:
     commit-then-apply:
       title: Commit in one store, then apply
+      test: ["a crash after the first commit ends with all stores changed, or none"]
       summary: One store commits first, with a row from which a job completes the writes to the others.
       page: outbox
       table: progress
@@ -377,6 +472,35 @@
       rules: [Others can see the first store's change before the rest., *events]
       decide: ["Which of $stores commits first, and what undoes its writes. It should be the one that can refuse the request."]
 
+- topic: causal-delivery
+  for: operation
+  stage: outlines
+  when:
+    - known(operation.ordering_by) && operation.ordering_by == 'vector' && !operation.met
+    - operation.needs.consistency.exists(m, m in ['causal', 'causal-plus'])
+  asks: What shows the writes to {operation.name} in causal order, if the store does not?
+  options:
+    held-back-writes:
+      title: Causal delivery in the application
+      summary: The application hides a remote write until it has the writes that it depends on.
+      provides: [consistency]
+      covers: [consistency-not-met]
+      premise: ["The store does not order remote writes, so the application holds each back until its causes have arrived."]
+
+- topic: merges-in-the-application
+  for: data
+  stage: outlines
+  when:
+    - known(data.conflict) && data.conflict == 'merge' && size(data.invariants) == 0 && !data.only_appended
+    - data.stores.exists(s, s.known_product && s.multi_writer && s.conflicts == 'last-writer-wins')
+  asks: How is {data.name} merged in a store that keeps only the last write?
+  options:
+    separate-rows:
+      title: Separate rows for each replica
+      summary: No two replicas write the same row, and a read merges the rows.
+      covers: [lww-lost-update, conflict-unresolved]
+      build: ["The store keeps only the last write to a row, so give each region rows of its own. Merge the rows when you read."]
+
 - topic: lost-callbacks
   for: operation
   stage: outlines
@@ -387,6 +511,7 @@
   options:
     reconcile:
       title: Reconcile the webhooks
+      test: ["a webhook that is repeated, early or dropped leads to the same final state"]
       summary: A webhook can arrive twice, early, late or never.
       page: webhooks
       covers: [reconciliation, no-lost-message]
@@ -422,6 +547,7 @@
   options:
     claimed-job:
       title: Claim, work and finish
+      test: [a worker that stalls beyond its lease cannot finish the job]
       summary: A worker claims the row with a lease and a token, and only that token can finish it.
       page: work-queue
       covers: [no-stuck-state, legal-transition]
@@ -447,6 +573,7 @@
   options:
     bounded-misses:
       title: Bound the misses
+      test: [an empty copy at peak load stays within the quota]
       summary: A miss that finds no quota is answered without a call.
       page: caching
       covers: [cold-cache-overloads-service]
@@ -463,6 +590,7 @@
   options:
     period-cutoff:
       title: Close each period at a cutoff
+      test: [a late event changes no closed period]
       summary: The job waits until the totals have reached a cutoff, and later events count toward the next period.
       page: rollups
       problem: ["$subject reads $totals, which lags, and an event can arrive after its period has ended."]
@@ -482,6 +610,7 @@
   options:
     due-time-index:
       title: Store the due time
+      test: [a run before the due time is rejected]
       summary: The earlier operation stores the time from which this one may run.
       page: due-time-index
       build:
@@ -502,6 +631,7 @@
   options:
     expiry-sweep:
       title: End the expired rows
+      test: [an expired row is refused even while the job is stopped]
       summary: Every write tests the expiry time, and a job ends the rows that nobody uses.
       page: due-time-index
       covers: [no-stuck-state]
@@ -531,6 +661,7 @@
   options:
     offline-conflicts:
       title: Merge the offline changes
+      test: [two locations that change the same row offline agree after they reconnect]
       summary: The server applies each change once, and never silently drops one that conflicts with another.
       page: crdt
       covers: [conflict-unresolved, invariant-not-mergeable, lww-lost-update]
@@ -581,6 +712,7 @@
           say: "Whether an offline change must be final. Then each location needs a share, so set `escrow: true`."
     owned-rows:
       title: One owner for each row
+      test: [a write to a row at a location that does not own it is rejected]
       summary: Only the owner of a row writes it, and the other side keeps a read-only copy.
       page: local-copies
       excluded:

@@ -99,7 +99,7 @@
       title: Coordination service
       summary: A small, strongly consistent store with leases and watches.
       excluded: [{if: "!(kind in ['coordination', 'configuration'])", why: It holds only small control data.}]
-      supported: [{if: "kind == 'coordination'", strength: weak, why: The data elects leaders or grants locks.}]
+      supported: [{if: "true", strength: weak, why: "The data elects leaders, grants locks or configures others."}]
     engine:
       title: Replicated state machine
       summary: One writer with its state in memory, over a replicated log.
@@ -132,6 +132,7 @@
   options:
     projection:
       title: Projection
+      test: ["you can rebuild the copy, and a repeated or late event does not change it"]
       summary: A consumer updates the copies from committed events.
       rewrite: projection
       page: outbox
@@ -148,6 +149,7 @@
   options:
     scheduled-refresh:
       title: Scheduled refresh
+      test: [an interrupted run leaves the previous result readable]
       summary: A job recomputes the part of the item whose sources have changed.
       supported:
         - if: >-
@@ -163,6 +165,7 @@
           harm. Reach back far enough to include late rows. The interval of $interval is at most half of the staleness bound.
     feed-copy:
       title: Projection
+      test: [a repeated or late event does not change the copy]
       summary: A consumer updates the item from the events of its sources.
       supported: [{if: "true", strength: weak, why: It follows each change within seconds.}]
       rewrite: feed-copy
@@ -179,6 +182,7 @@
   options:
     exchanged-counts:
       title: Exchanged counts
+      test: [all regions show the same sum after a partition heals]
       phrase: exchanged counts
       summary: Each region counts for itself, and a job sends its totals to the others.
       rewrite: exchanged-counts
@@ -205,6 +209,7 @@
   options:
     events-in-table:
       title: Events in an outbox table
+      test: ["a consumer that crashes skips no event, and applies none twice"]
       summary: Consumers poll the outbox table. A broker carries only the events that the table cannot.
       supported: [{if: "true", strength: strong, why: It needs no further product.}]
       rewrite: events-in-table
@@ -237,6 +242,7 @@
             one row, so two events of one key can be swapped.
     events-in-queue:
       title: Events through a queue
+      test: [an event that is delivered twice takes effect once]
       summary: A queue delivers each event to one consumer.
       supported: &brokers [{if: "true", strength: weak, why: Consumers then put no load on the database.}]
       rewrite: events-in-queue
@@ -245,6 +251,7 @@
       caveats: *reordering
     events-in-log:
       title: Events through a log
+      test: [a consumer that restarts from an earlier offset applies no event twice]
       summary: A partitioned log keeps the events for every consumer.
       supported: *brokers
       rewrite: events-in-log
@@ -261,7 +268,8 @@
     has_session: size(operation.follows) > 0 || size(operation.needs.session) > 0
     may_lag: >-
       !operation.needs_latest && (known(operation.requirements.staleness) ? operation.requirements.staleness >= duration('1s') :
-      known(operation.requirements.on_partition) && operation.requirements.on_partition == 'continue')
+      known(operation.requirements.on_partition) && operation.requirements.on_partition == 'continue' ||
+      known(operation.requirements.consistency) && operation.requirements.consistency == 'eventual')
     could_lag: "!operation.needs_latest && !known(operation.requirements.staleness) && !may_lag"
     may_be_cached: >-
       may_lag && !has_session && known(operation.requirements.staleness) && operation.requirements.staleness >= duration('2s')
@@ -301,6 +309,7 @@
             a replica or a cache.
     replica-read:
       title: Replica reads
+      test: ["reads continue while the primary is unreachable, and you can see the lag of each replica"]
       phrase: replica reads
       summary: The operation reads from a replica, which can lag.
       excluded: [{if: "operation.is_write || !may_lag || !operation.can_be_called && !known(operation.every)", why: The operation needs current data.}]
@@ -329,6 +338,7 @@
         - {if: session, say: $session}
     cache:
       title: Cache
+      test: ["the store survives an empty cache at peak load, and a change is visible within its bound"]
       phrase: a cache
       summary: The operation reads through a shared cache.
       excluded:
@@ -364,6 +374,7 @@
       confirm: [The hit ratio of $cache reaches $ratio. Measure it with real keys.]
     local-copy:
       title: Local copies
+      test: [a process keeps answering while the store is unreachable]
       phrase: local copies
       summary: Every process holds a small data set in full, and follows its changes.
       excluded: [{if: "!may_be_cached", why: The operation needs current data.}]
@@ -381,6 +392,8 @@
         - If the store is unreachable, the copy ages. Decide whether a request fails once the copy is older than its `staleness`.
     cdn:
       title: CDN
+      phrase: a CDN
+      test: [a cached object is served while the origin is unreachable]
       summary: Clients read objects from a content delivery network.
       excluded: [{if: "!operation.can_be_called || !sources.exists(d, d.is_blob) || !(may_lag || could_lag)", why: A CDN serves objects that may be cached.}]
       supported:
@@ -392,11 +405,14 @@
           say: $subject serves $bandwidth at peak.
       build:
         - Serve $items from the CDN, with the bucket as a private origin. No byte passes through the application.
+        - if: pushed
+          say: Load each object into the edges when it is published, because a miss would exceed the latency target.
         - Put a version into each key, so that an object never changes. Sign the URLs of private objects.
         - if: deleted
           say: Purge an object from the CDN when you delete it, or it stays readable until its TTL of up to a day ends.
         - if: bandwidth
           say: The peak is $bandwidth. At a hit ratio of $ratio, $misses reach the bucket.
+      confirm: [{if: pushed, say: "The edges can hold all of $items, so that the hit ratio reaches $ratio."}]
 
 - topic: store-size
   for: store
@@ -445,6 +461,7 @@
   options:
     single-writer:
       title: Single writer
+      test: [a replay of the log gives the same state on every node]
       phrase: a single writer
       summary: One thread applies a replicated log of commands to state in memory.
       rewrite: single-writer
@@ -477,6 +494,7 @@
   options:
     shared-ledger:
       title: Validators and signed transactions
+      test: [the validators reject a forged or repeated transaction]
       summary: No party can forge, censor or reorder the transactions of another.
       phrase: signed transactions
       rewrite: shared-ledger
@@ -509,32 +527,6 @@
           Every party sees all data in $subject. If all of them would trust one operator, one database with Raft and a signed audit
           log does the same for far less work.
 
-- topic: regional-merges
-  for: data
-  stage: sizing
-  when:
-    - size(data.written_in) > 1 && !data.has_homes && size(data.derived_from) == 0
-    - data.stores.exists(s, known(s.multi_writer) && s.multi_writer && s.region_count > 1 && !known(s.per))
-  asks: What happens if two regions write {data.name} at once?
-  options:
-    regional-merge:
-      title: Concurrent writes
-      summary: The layout of the rows makes concurrent writes converge.
-      rewrite: convergence
-      page: crdt
-      build:
-        - {if: appended, say: "Give each entry a key that contains its region, so that the entries form a grow-only set and need no clock."}
-        - if: merged-set
-          say: >-
-            Store an observed-remove set, with one row for each addition under a unique tag. A removal writes tombstones for the tags
-            that it has read; keep those for $tombstones. No clock decides.
-        - {if: merged-counter, say: "Store a PN-counter, with one row for each region that only that region writes, and read their sum. No clock decides."}
-        - {if: merged-map, say: "Store one row for each field and region, with a version vector, and keep concurrent values until a write covers them."}
-        - {if: merged-register, say: "Store one row for each region, with a version vector, and keep concurrent values until a write covers them."}
-        - if: latest
-          say: &latest Each row is a last-writer-wins register on wall-clock time, so one of two concurrent writes is lost silently.
-        - {if: unmerged, say: *latest}
-
 - topic: tenancy
   for: data
   stage: sizing
@@ -545,6 +537,7 @@
   options:
     tenant-keyed-tables:
       title: Tables keyed by tenant
+      test: [a request for another tenant's row finds nothing]
       phrase: tables keyed by tenant
       summary: Tenants share tables, and a catalog can move any of them to a database of its own.
       rewrite: tenancy
@@ -581,6 +574,7 @@
   options:
     time-partitions:
       title: Time partitions
+      test: [the oldest partition can be dropped under load]
       summary: The table is partitioned by time, and old partitions are dropped.
       rewrite: time-partitions
       page: cold-tier

@@ -144,11 +144,11 @@ options:
       - if: size(operation.publishes) > 0
         strength: weak
         why: An outbox would reliably deliver events to a broker that loses them.
-    costs:
-      - Events are occasionally lost. The subscriber then sees the change only when it next polls.
     learn: [event-publishing]
   outbox-polling:
     title: Transactional outbox with polling
+    phrase: a transactional outbox
+    alternative: &dual-write ["Publishing after the commit is simpler, but a crash between the two loses the event."]
     edits: {publishes: {"*": {via: outbox}}}
     build: ["Insert the event into an outbox table in the same transaction. A relay publishes it."]
     evidence: dual-write-crash
@@ -231,6 +231,8 @@ options:
         back: Re-enable the direct publish. Consumers discard the duplicates.
   outbox-and-change-capture:
     title: Transactional outbox with CDC
+    phrase: a transactional outbox
+    alternative: *dual-write
     edits: {publishes: {"*": {via: outbox}}}
     build: ["Insert the event into an outbox table in the same transaction. A relay reads it from the database's log."]
     summary: >-
@@ -327,6 +329,8 @@ options:
         back: Point a consumer back to the old topic. Both topics use the same IDs.
   change-capture-on-tables:
     title: Change data capture (CDC) on the tables
+    phrase: change data capture
+    alternative: *dual-write
     edits: {publishes: {"*": {via: cdc}}}
     build: ["Publish from the store's change stream, and not from the application."]
     summary: A connector tails the log of {names(followed_stores)} and publishes each changed row.
@@ -427,7 +431,7 @@ options:
         sources: [{cite: klep17, at: "ch. 11"}]
       - if: operation.publishes.exists(p, p.via == 'transaction')
         strength: moderate
-        why: The design already uses it.
+        why: The input, the results and the events commit together.
     costs:
       - Consumers must read only committed results, and must wait for open transactions.
     steps:
@@ -460,7 +464,7 @@ options:
         sources: [{cite: klep17, at: "ch. 11"}]
       - if: operation.publishes.exists(p, p.via == 'event-sourcing')
         strength: strong
-        why: The design already uses it, and the event is the change itself.
+        why: The event is the change itself.
         sources: [{cite: klep17, at: "ch. 11"}]
     opposed:
       - if: >-
@@ -520,8 +524,6 @@ options:
         strength: weak
         why: By the time the store rejects an invalid event, the event has already been published.
         sources: [{cite: klep17, at: "ch. 11"}]
-    costs:
-      - Other consumers may act on an event before its producer has applied it.
     learn: [event-publishing]
 examples:
   # The store has no log to tail, and the event rate is too high for a polled outbox.

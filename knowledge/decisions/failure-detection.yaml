@@ -1,6 +1,7 @@
 topic: failure-detection
 title: Failure detection
 for: failure_detection
+stage: servers
 let:
   method: failure_detection.method
   replaces_single_writers: >-
@@ -22,6 +23,8 @@ let:
   rests_on_lease: >-
     known(method) && method == 'lease' && !observers_vote &&
     !failure_detection.watched_stores.exists(s, s.fails_over == 'majority')
+  # The members watch each other, and the spec leaves open how.
+  are_peers: "!known(method) && known(failure_detection.observers) && failure_detection.observers >= 100"
   # More than 5,000 heartbeats per second.
   hears_too_many: >-
     failure_detection.watched_services.exists(s, double(s.instances) > 5000.0 *
@@ -43,6 +46,15 @@ today:
 options:
   platform-timeouts:
     title: Platform health checks
+    phrase: health checks
+    page: heartbeat
+    rewrite: health-check
+    parameters: &timers
+      - {if: [interval, timeout], say: "$subject probes every $interval, and acts after $timeout without a response."}
+      - {if: outlasted, say: That outlasts a pause of $outlasted.}
+    alternative: ["Gossip needs no central observer, but pays off only with hundreds of members."]
+    build: &configure [Configure $subject with the interval and the timeout above.]
+    test: &detects ["a node that you stop is detected in time, and one that you pause briefly is not"]
     summary:
       - if: failure_detection.on_suspect == 'alert'
         say: >-
@@ -59,7 +71,7 @@ options:
           single health checker.
         sources: [{cite: ct96}]
     supported:
-      - if: "failure_detection.on_suspect in ['reroute', 'alert'] && !moves_a_region"
+      - if: "failure_detection.on_suspect in ['reroute', 'alert'] && !moves_a_region && !are_peers"
         strength: strong
         why: A false positive costs little here, so a client-side probe with a fixed timeout is sufficient.
         sources: [{cite: sre16}, {cite: huang17}]
@@ -100,6 +112,13 @@ options:
         back: Re-enable the old detector.
   fixed-heartbeat:
     title: Heartbeats with a fixed timeout
+    phrase: heartbeats
+    page: heartbeat
+    rewrite: heartbeat
+    parameters: *timers
+    alternative: ["A phi accrual detector adapts to the delays, but pays off only if they vary widely."]
+    build: *configure
+    test: *detects
     evidence: failure-detection
     summary: A node is suspected after several missed heartbeats. The underlying protocol then decides by majority.
     supported:
@@ -193,6 +212,13 @@ options:
     learn: [failure-detection, leader-election-and-leases]
   quorum-of-observers:
     title: Health checks by a quorum of observers
+    phrase: a quorum of observers
+    page: heartbeat
+    rewrite: observers
+    parameters: *timers
+    alternative: ["A single observer cannot tell a failed node from its own isolation."]
+    build: *configure
+    test: *detects
     evidence: failure-detection
     summary: >-
       Three or more observers probe from different failure domains. A majority must agree before any action is taken.
@@ -278,6 +304,13 @@ options:
         back: Go back to a single deciding observer. This is a configuration change.
   phi-accrual:
     title: Phi accrual failure detector
+    phrase: a phi accrual failure detector
+    page: phi-accrual
+    rewrite: phi-accrual
+    parameters: [{if: [interval, phi], say: "$subject expects a heartbeat every $interval, and suspects a node at a phi of $phi."}]
+    alternative: ["A fixed timeout is simpler, but must suit the slowest link."]
+    build: [Configure $subject with the interval and the threshold above.]
+    test: *detects
     evidence: failure-detection
     summary: >-
       The timeout adapts to the measured distribution of heartbeat intervals. The detector outputs a suspicion level
@@ -302,7 +335,7 @@ options:
         sources: [{cite: phi04}, {cite: cass}]
       - if: method == 'phi-accrual'
         strength: weak
-        why: "{failure_detection.name} already uses it."
+        why: Its timeout follows the measured delays.
     costs:
       - >-
         The threshold is meaningful only for the fitted distribution. With an exponential fit, phi 8 corresponds to 18
@@ -319,6 +352,18 @@ options:
     moves: *beside-the-old-one
   swim:
     title: SWIM membership
+    phrase: SWIM gossip
+    page: gossip
+    rewrite: swim
+    parameters:
+      - if: [interval, timeout]
+        say: >-
+          The period is $interval. A member that answers no probe is first suspected, and declared dead only if it has not
+          refuted the suspicion within $timeout.
+      - {if: outlasted, say: That outlasts a pause of $outlasted.}
+    alternative: ["All-to-all heartbeats are simpler, but their traffic grows with the square of the members."]
+    build: ["Use an existing SWIM library for $subject, with three indirect probes, and the period and the suspicion timeout above."]
+    test: *detects
     evidence: failure-detection
     summary: >-
       In each period, every member probes one other member, and asks a few others to probe it if there is no response.
@@ -336,8 +381,9 @@ options:
         sources: [{cite: swim02}, {cite: klep16}]
     supported:
       - if: >-
-          method in ['gossip', 'swim', 'phi-accrual'] &&
-          failure_detection.watched_services.exists(s, s.instances > 100)
+          (known(method) ? method in ['gossip', 'swim', 'phi-accrual'] :
+          failure_detection.on_suspect == 'evict' || are_peers) &&
+          failure_detection.watched_services.exists(s, s.instances >= 100)
         strength: strong
         why: >-
           With {failure_detection.watched_services[0].instances} instances, the load per instance stays constant and

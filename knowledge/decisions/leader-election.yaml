@@ -1,8 +1,12 @@
 topic: leader-election
 title: Leader election and locks
 for: coordination
+stage: servers
 let:
-  stores: coordination.protected_stores
+  # A new system's lock protects whatever its holders write.
+  stores: >-
+    size(coordination.protects) > 0 || known(coordination.store) || !known(system.stage) || system.stage != 'greenfield' ?
+    coordination.protected_stores : system.stores.filter(s, s.writers.exists(o, known(o.holds) && o.holds == coordination.name))
   services: coordination.protected_services
   is_election: coordination.purpose == 'leader-election'
   saves_work: coordination.purpose == 'efficiency'
@@ -49,11 +53,12 @@ let:
 when:
   - coordination.purpose in ['leader-election', 'mutual-exclusion', 'efficiency']
   # A database that elects its own leader through this store needs no further decision.
-  - "!(is_election && stores.exists(s, coordination.store.name in s.depends_on))"
+  - "!(is_election && known(coordination.store) && stores.exists(s, coordination.store.name in s.depends_on))"
 asks: How does {coordination.name} ensure that only one holder acts at a time?
 current: >-
   saves_work ? 'efficiency-lock' : may_err ? 'conditional-writes' : is_lease_object ? 'kubernetes-lease' :
-  has_transaction_lock ? 'transaction-lock' : has_token ? 'lease-with-token' :
+  has_transaction_lock ? 'transaction-lock' :
+  has_token && !(known(is_row) && is_row && coordination.store.can_hold_an_epoch) ? 'lease-with-token' :
   unchecked ? 'unchecked-lease' : is_row ? 'database-row' : ''
 today:
   - if: coordination.scope == 'session' && coordination.store.pooler.mode != 'session'
@@ -161,6 +166,11 @@ options:
         back: Reinstate the lock. The conditional writes are harmless alongside it.
   efficiency-lock:
     title: Best-effort lock (efficiency only)
+    phrase: a best-effort lease
+    rewrite: lease-in-row
+    parameters:
+      - &lease {if: [lease, renewal, store], say: "$subject is a lease of $lease in $store, renewed every $renewal."}
+    alternative: ["A fencing token would reject a stale holder, but duplicate work is harmless here."]
     evidence: lease-pause
     summary: >-
       Use a single key with a TTL, in a store that you already run. Occasionally there are two holders, which wastes
@@ -213,7 +223,21 @@ options:
       - The lock must cover several transactions, another store or an external call.
     learn: [leader-election-and-leases, postgresql]
   database-row:
-    title: Lease row with an epoch
+    title: Lease row with a fencing token
+    phrase: a lease with a fencing token
+    page: fencing-token
+    rewrite: lease-in-row
+    parameters: &fenced-lease
+      - *lease
+      - {if: outlasted, say: That outlasts a pause of $outlasted.}
+      - {if: lease, say: "Its expiry is the failure detector, so a successor takes over within $lease of a crash."}
+    alternative: ["A coordination store grants leases too, but is one more cluster to run. Without fencing, a paused holder can still write."]
+    build:
+      - >-
+        Keep $subject in one row, with its holder, its expiry by the database's clock, and a fencing token that each takeover
+        increments. Acquire and renew it with a conditional update.
+      - Check the token in the transaction of each write. A holder that fails to renew exits.
+    test: &fenced ["a holder that you pause for longer than the lease has its next write rejected"]
     summary: >-
       The holder acquires a database row with a conditional update that increments an epoch. Every protected write
       checks the epoch in its own transaction.
@@ -284,6 +308,7 @@ options:
           the database is slow.
         sources: [{cite: gray89}]
     costs:
+      - After a crash, nothing runs until the lease has expired.
       - Each renewal is a database write. While the database is down, no process holds the lock.
     steps:
       - milestone: replication
@@ -390,6 +415,15 @@ options:
     skills: [kubernetes]
   lease-with-token:
     title: Lease in a coordination store with a fencing token
+    phrase: a lease with a fencing token
+    page: fencing-token
+    rewrite: lease-in-coordination-store
+    parameters: *fenced-lease
+    alternative: ["A row in a database saves that cluster, but fences only the writes to that database."]
+    build:
+      - Acquire $subject as a lease, and use the revision of the grant as its fencing token. A holder that fails to renew exits.
+      - Send the token with each write. The receiver keeps the highest token that it has seen, and rejects a lower one.
+    test: *fenced
     evidence: lease-pause
     summary:
       - say: >-
@@ -418,7 +452,7 @@ options:
         sources: [{cite: chubby06, at: §2.4}, {cite: etcd-why}, {cite: klep16}]
       - if: some_store_grants_by_majority
         strength: moderate
-        why: You already run a suitable consensus store.
+        why: A consensus store grants the lease to one holder at a time, and a higher token to each.
     opposed:
       - if: is_lease_object
         strength: strong

@@ -38,10 +38,6 @@ options:
         strength: moderate
         why: "{system.priorities[0]} is the top priority, and a facade is the cheapest part of any later migration."
         sources: [{cite: fowler04}]
-    costs:
-      - - if: is_yours
-          say: The legacy component's limitations remain, and you must retain the engineers who know it.
-        - say: The legacy component's limitations remain, and you maintain the facade.
     learn: [migration]
   strangler:
     title: Strangler fig migration

@@ -21,6 +21,12 @@ let:
 
   nodes_may_lie: >-
     topology.fault_model == 'byzantine' || store.writers.exists(o, o.requirements.byzantine)
+  # A store about which the spec says nothing, such as a new one, so that only the requirements count.
+  is_open: known(store.product) && store.product == 'custom' && store.nodes == 0 && !known(store.guarantees.replication)
+  by_consensus: is_open || store.replication in ['raft', 'paxos']
+  hurried_writers: >-
+    store.writers.filter(o, size(o.client_regions) > 1 && !o.needs.coordination && !o.needs.durability &&
+    known(o.requirements.latency) && o.requirements.latency.exists(p, o.requirements.latency[p] < system.largest_rtt))
   is_synchronous: store.replication in ['sync', 'raft', 'paxos', 'bft']
   chooses_copies: store.waits_for in ['in-sync-set', 'write-set']
   # If a failover manager maintains the standby list, configure the manager instead.
@@ -45,7 +51,10 @@ let:
   stands_beside_its_clients:
     - store.nodes <= 1 && store.region_count == 1
     - store.operations.all(o, o.client_regions.all(r, r in store.regions))
-  must_go_on_apart: store.takes_writes_while_cut_off && !stands_beside_its_clients
+  # Rows with a home, and shares of a bound, continue in their own region under any scheme.
+  must_go_on_apart: >-
+    store.takes_writes_while_cut_off && !stands_beside_its_clients &&
+    !(is_open && store.data.exists(d, d.has_homes || intersects(d.invariants, ['non-negative', 'upper-bound'])))
   # Targets that log shipping cannot meet. A `survive` requirement already excludes a single node.
   one_node_misses_a_target: >-
     store.operations.exists(o, known(o.requirements.recovery_time) && o.requirements.recovery_time <
@@ -98,6 +107,20 @@ today:
 options:
   backup-only:
     title: Single node with backups
+    phrase: one node with backups
+    page: backup
+    reference:
+      product: custom
+      title: a single node
+      store:
+        guarantees: {reads: linearizable, writes: linearizable, replication: none, flush: each-write, isolation: read-committed}
+      copies: 1
+      layouts: {single-node: {}, independent: {}}
+    parameters:
+      - {if: spread, say: "$subject is one node $spread, with no failover."}
+      - {if: backups, say: A backup runs every $backups.}
+    alternative: ["A standby would cut the downtime after a failure from hours to about a minute, but is a second node to run."]
+    test: ["you have restored the latest backup onto a new node, and timed it"]
     summary: "{store.name} runs on one node. If the node is lost, it is restored from backups stored elsewhere."
     excluded:
       # A small system that stores money or orders can use log shipping instead of standbys.
@@ -124,6 +147,11 @@ options:
         why: The operator of the only node can tamper with {store.name} undetected.
         sources: [{cite: pbft99}]
     supported:
+      - if: >-
+          is_open && size(store.operations) > 0 && store.operations.all(o, known(o.requirements.availability) ||
+          known(o.requirements.recovery_time)) && !one_node_misses_a_target
+        strength: strong
+        why: The targets leave hours for a restore.
       - if:
           - size(store.writers) > 0
           - >-
@@ -169,6 +197,30 @@ options:
     learn: [backup-and-recovery]
   async-standby:
     title: Asynchronous replication
+    phrase: a primary with asynchronous standbys
+    page: primary-backup
+    reference:
+      product: custom
+      title: a primary with asynchronous standbys
+      store:
+        guarantees: {reads: linearizable, writes: linearizable, replication: async, flush: each-write, isolation: read-committed}
+        failover: &fenced-failover {mode: automatic, timeout: 30s, fencing: token}
+      copies: 2
+      layouts: {one-region: {}, remote-replicas: {failover: {region_mode: manual}}, home-regions: {}, independent: {}}
+    parameters:
+      - {if: standbys, say: $subject has a primary and $standbys $spread.}
+      - &promotion
+        if: [new, timeout]
+        say: >-
+          After $timeout without a heartbeat, which outlasts $pause, an independent observer fences the primary and promotes a
+          standby.
+      - &pause {if: failover, say: A failover$product pauses writes for about $failover.}
+      - &remote {if: remote, say: "Asynchronous replicas in $remote can serve local reads, which lag."}
+      - &manual {if: manual, say: "If $leader is lost, an operator promotes another region."}
+      - &separate {if: separate, say: "$separate each have such a deployment, for the rows that they own."}
+      - &sharded {if: load, say: "One leader cannot take $load, so partition the data by key, and replicate each partition in this way."}
+    alternative: ["A synchronous standby would lose no acknowledged write in a failover, but adds a round trip to each commit."]
+    test: ["you can stop the primary under load, a standby takes over, and the old primary rejects writes when it returns"]
     evidence: async-failover
     summary: >-
       The primary acknowledges writes without waiting for standbys. A standby can be promoted, but any writes it has not
@@ -203,7 +255,7 @@ options:
         sources: [{cite: patroni-rep}]
       - if: store.replication == 'async' && !store.multi_writer && !copies_unsaid
         strength: moderate
-        why: "{store.name} already uses this replication scheme."
+        why: Commits wait for no other node, so a slow standby cannot delay them.
     opposed:
       - if: syncs_itself
         strength: strong
@@ -271,6 +323,7 @@ options:
         back: The primary is unchanged until the first promotion. Before that, just remove the standby.
   semi-sync:
     title: Semi-synchronous replication
+    parameters: [{if: nodes, say: $subject has $nodes $spread.}, *pause]
     evidence: async-failover
     summary: A commit waits until one standby has received it. After a timeout, it completes without the standby.
     excluded:
@@ -301,7 +354,7 @@ options:
         sources: [{cite: mysql-semi}]
       - if: store.replication == 'semi-sync' && !chooses_copies
         strength: moderate
-        why: "{store.name} already uses this replication scheme."
+        why: A commit usually reaches a standby, and never blocks for longer than the timeout.
     opposed:
       - if: >-
           store.known_product && store.waits_for == '' && store.replication in ['none', 'async'] &&
@@ -360,6 +413,37 @@ options:
         back: Revert one {store.name} setting. No restart is needed.
   sync-standbys:
     title: Synchronous replication
+    phrase: a primary with synchronous replication
+    page: primary-backup
+    reference:
+      product: custom
+      title: a primary with synchronous standbys
+      store:
+        guarantees: {reads: linearizable, writes: linearizable, replication: sync, flush: each-write, isolation: read-committed}
+        failover: *fenced-failover
+      copies: 3
+      layouts:
+        one-region: {}
+        remote-replicas: {failover: {region_mode: manual}}
+        remote-standby: {guarantees: {quorum: {write: 3}}, failover: {region_mode: manual}}
+        home-regions: {}
+        independent: {}
+    parameters:
+      - {if: standbys, say: "$subject has a primary and $standbys $spread, and a commit waits for $awaited."}
+      - &trip {if: trip, say: That takes $trip across regions.}
+      - *promotion
+      - *pause
+      - *remote
+      - *manual
+      - *separate
+      - *sharded
+      - {if: substituted, say: "The product has its own protocol for this, which gives at least the same guarantees."}
+    alternative:
+      - {if: substituted, say: "A single primary is simpler, but no permitted product of that kind meets the requirements as well."}
+      - >-
+        Raft gives the same guarantees and fails over within seconds, but only in a store that is built on it. Choose it if
+        a failover must take only seconds.
+    test: ["you can stop the primary under load, every acknowledged write survives, and the old primary rejects writes when it returns"]
     evidence: async-failover
     summary: >-
       A commit is acknowledged once it has reached a standby in another failure domain. Only a synchronous standby can
@@ -369,17 +453,20 @@ options:
         why: Standbys trust whatever the primary sends.
         sources: [{cite: pbft99}]
     supported:
+      - if: is_open && !store.writers.exists(o, o.needs.durability)
+        strength: strong
+        why: It is the simplest scheme that keeps one order of writes, and loses none with a node or a zone.
       - if: >-
           store.nodes > 1 && !store.writers.exists(o, o.needs.durability) && store.writers.exists(o,
           o.must_stay_done)
         strength: strong
-        why: Acknowledged writes from {names(final_writers)} survive a promotion.
+        why: Acknowledged writes from {names(final_writers)} survive the promotion of a synchronous standby.
         sources: [{cite: klep17, at: ch. 5}]
       - if: "!chooses_copies && store.writers.exists(o, o.needs.durability)"
         strength: strong
         why: >-
           Every acknowledged write from {names(lossless_writers)} is on a second node, so promoting that node loses
-          nothing. Failover still needs fencing.
+          nothing.
         sources: [{cite: klep17, at: ch. 5}]
       - if:
           - "!chooses_copies && !forgets_at_failover"
@@ -387,7 +474,7 @@ options:
             store.replication == 'sync' || store.replication == 'semi-sync' && store.minority_writes
             == 'block'
         strength: moderate
-        why: "{store.name} already uses this replication scheme."
+        why: One primary orders the writes, and a standby has each of them, so a failover loses none.
       - if:
           - >-
             store.waits_for in ['standby', 'only-standby'] && store.replication in ['none', 'async',
@@ -558,6 +645,7 @@ options:
           failure can then lose acknowledged writes again.
   in-sync-set:
     title: In-sync replica (ISR) replication
+    parameters: [{if: nodes, say: $subject has $nodes $spread.}, *pause]
     evidence: async-failover
     summary: >-
       A write is acknowledged once every in-sync replica has it. A lagging replica is removed from the in-sync set
@@ -577,7 +665,7 @@ options:
           store.waits_for == 'in-sync-set' && store.replication in ['sync', 'semi-sync'] &&
           !forgets_at_failover
         strength: moderate
-        why: "{store.name} already uses this replication scheme."
+        why: A replica that lags leaves the in-sync set, so it neither blocks writes nor becomes the leader.
       - if: >-
           store.waits_for == 'in-sync-set' && store.replication in ['none', 'async'] &&
           store.writers.exists(o, o.needs.durability)
@@ -639,6 +727,7 @@ options:
           failure can then lose acknowledged writes again.
   write-set:
     title: Fenced single writer with an ack quorum
+    parameters: [{if: nodes, say: $subject has $nodes $spread.}, *pause]
     summary: >-
       One writer at a time sends each entry to the replicas, and acknowledges it once enough replicas have stored it. A
       new writer first fences the old one.
@@ -675,6 +764,34 @@ options:
     learn: [replication-and-consensus]
   consensus:
     title: Consensus replication
+    phrase: Raft consensus
+    page: raft
+    reference:
+      product: custom
+      title: a Raft group
+      store:
+        guarantees:
+          {reads: linearizable, writes: linearizable, replication: raft, flush: each-write, fails_over: majority, isolation: read-committed}
+        failover: {mode: automatic, timeout: 1s}
+      is: [remote-learners]
+      layouts: {one-region: {}, remote-replicas: {}, quorum: {}, homed-quorum: {}, home-regions: {}, independent: {}}
+    implemented_by: [distributed-sql, documents, key-value, coordination, engine]
+    parameters:
+      - if: quorum
+        say: $subject runs $algorithm with $voters voters $spread. A write needs $quorum of $voters, so it tolerates $faults.
+      - *trip
+      - {if: [new, timeout], say: "A follower starts an election after $timeout without a heartbeat, which is at least ten round trips."}
+      - *pause
+      - *remote
+      - *manual
+      - *separate
+      - *sharded
+    alternative:
+      - >-
+        A primary with a synchronous standby is simpler to run, but its failover takes 30 s or more, and needs a separate
+        component to decide it.
+    build: [{if: new, say: Use an existing Raft implementation. Serve linearizable reads through the leader.}]
+    test: ["you can isolate the leader under load, the majority elects another, and no acknowledged write is lost"]
     evidence: async-failover
     summary: A quorum of voters agrees on each write. Any newly elected leader has every acknowledged write.
     excluded:
@@ -687,6 +804,24 @@ options:
           replacing {names([store.product])}.
         sources: [{cite: gl02}, {cite: brewer12}]
     supported:
+      - if: by_consensus && store.operations.exists(o, o.requirements.tolerate_faults > 1)
+        strength: strong
+        why: A majority of 2f + 1 voters keeps every write, and elects a leader, after any f of them fail.
+        sources: [{cite: raft14}]
+      - if: by_consensus && store.operations.exists(o, o.requirements.recovery_time < duration('60s'))
+        strength: strong
+        why: Only an election among the replicas replaces a leader within the `recovery_time`.
+        sources: [{cite: raft14}]
+      - if: >-
+          by_consensus && size(store.data) > 0 && system.data.all(d, d.class in ['coordination', 'configuration']) &&
+          store.operations.exists(o, o.needs.coordination) && system.operations.all(o, size(o.calls) == 0)
+        strength: strong
+        why: Other components act on this data, so it must never have two leaders, and no other store can decide its failover.
+        sources: [{cite: raft14}]
+      - if: is_open && !store.writers.exists(o, o.needs.durability)
+        strength: moderate
+        why: Every acknowledged write is on a majority of the voters.
+        sources: [{cite: raft14}]
       - if: >-
           store.nodes > 1 && !store.writers.exists(o, o.needs.durability) && store.writers.exists(o,
           o.must_stay_done)
@@ -706,7 +841,7 @@ options:
         sources: [{cite: raft14, at: §5.4}]
       - if: >-
           store.operations.exists(o, o.requirements.recovery_time < duration('30s') ||
-          o.requirements.availability >= 0.9999)
+          !is_open && o.requirements.availability >= 0.9999)
         strength: moderate
         why: A new leader is elected automatically within seconds, with no external failover manager.
         sources: [{cite: raft14}, {cite: ongaro14, at: ch. 9}]
@@ -720,7 +855,7 @@ options:
           store.replication in ['raft', 'paxos'] || store.replication == 'quorum' &&
           !store.multi_writer
         strength: moderate
-        why: "{store.name} already commits writes by consensus."
+        why: A majority agrees on each write, so an election loses none and never yields two leaders.
       - if: >-
           store.multi_writer && store.writers.exists(o, o.needs.coordination && !o.writes.exists(d,
           d.has_homes) && !(store.multi_writer && o.writes_in_one_place))
@@ -729,7 +864,7 @@ options:
           Writes from {names(ordered_writers)} need a single order, and that order must survive a node failure.
           Consensus provides both.
         sources: [{cite: raft14, at: §5.4}]
-      - if: store.write_rate > 20000.0 && store.write_rate > 20000.0 * double(store.shards)
+      - if: "!is_open && store.write_rate > 20000.0 && store.write_rate > 20000.0 * double(store.shards)"
         strength: moderate
         why: The {store.write_rate} writes per second are spread across many consensus groups, one per key range.
         sources: [{cite: crdb20}, {cite: spanner}]
@@ -846,7 +981,24 @@ options:
               The old store replicates from the new one until it is removed. Pause the writers, wait for the old store
               to catch up, increment the epoch, and point the writers back at it.
   leaderless-quorum:
-    title: Leaderless quorum replication
+    title: Leaderless replication
+    phrase: leaderless replication
+    page: quorum
+    reference:
+      product: custom
+      title: a set of leaderless replicas
+      store:
+        guarantees: {reads: eventual, writes: eventual, flush: each-write, local_reads: true}
+      is: [ring]
+      layouts:
+        one-region: {guarantees: {replication: async}}
+        every-region: {guarantees: {replication: quorum, quorum: {write: 2, read: 2}}}
+    parameters:
+      - {if: nodes, say: "$subject has $nodes $spread, and any of them accepts a write."}
+      - {if: [writes, reads], say: "A write waits for $writes, and a read for $reads."}
+      - {if: new, say: "The replicas exchange their changes by gossip, and anti-entropy repairs whatever one has missed."}
+    alternative: ["A single leader needs no merge, but the side of a partition without it cannot write."]
+    test: ["you can partition the replicas, write on both sides, and find the same data on all of them afterward"]
     evidence: async-failover
     summary: Any replica accepts writes. Read and write quorums overlap, and concurrent versions are merged.
     excluded:
@@ -878,7 +1030,7 @@ options:
             store.replication == 'quorum' || store.replication == 'async' && store.region_count <= 1
             && !copies_unsaid
         strength: moderate
-        why: "{store.name} already uses this replication scheme."
+        why: No write waits for a leader or a failover.
       - if: store.writers.exists(o, o.needs.durability)
         strength: weak
         why: Once a majority of an item's replicas has acknowledged a write, it survives the loss of a node.
@@ -898,6 +1050,9 @@ options:
         why: Writes are distributed across all nodes by key.
         sources: [{cite: dynamo07}]
     opposed:
+      - if: is_open && store.writers.exists(o, size(o.client_regions) > 1) && !store.writers.exists(o, o.needs.durability)
+        strength: moderate
+        why: Within a region, a leader can order the writes, which leaves fewer conflicts to merge.
       - if:
           - size(deciding_writers) > 0 && !must_go_on_apart
           - any:
@@ -974,6 +1129,25 @@ options:
           versions first.
   multi-leader:
     title: Multi-leader replication
+    build: [{if: new, say: "Commit each write in its own region, and stream the log of each region to the others."}]
+    phrase: asynchronous multi-leader replication
+    page: multi-leader
+    reference:
+      product: custom
+      title: a leader
+      store:
+        guarantees: {reads: eventual, writes: eventual, replication: async, flush: each-write, local_reads: true}
+      copies: 1
+      is: [ring]
+      layouts: {every-region: {}}
+    parameters:
+      - {if: regions, say: "$regions each commit to $subject locally, and send their writes to the others asynchronously."}
+    alternative:
+      - if: farthest
+        say: >-
+          One leader for all regions needs no merge, but a remote write would wait up to $farthest, and fail during a
+          partition.
+    test: ["you can isolate a region, write on both sides, and find the same data everywhere afterward"]
     evidence: async-failover
     summary: Each region accepts writes independently and replicates them to the others. Conflicts are merged.
     excluded:
@@ -994,6 +1168,15 @@ options:
       - if: system.region_count < 2
         why: The spec has only one region.
     supported:
+      - if: >-
+          (is_open || store.multi_writer) && size(hurried_writers) > 0 && size(deciding_writers) + size(lossless_writers) == 0
+        strength: strong
+        why: The latency target of {names(hurried_writers)} leaves no time for a round trip to another region.
+        sources: [{cite: abadi12}]
+      - if: (is_open || store.multi_writer) && store.data.exists(d, size(d.written_in) > 1 && !d.has_homes)
+        strength: strong
+        why: Several regions write the same data.
+        sources: [{cite: abadi12}]
       - if: uninterrupted_writers.exists(o, size(o.client_regions) > 1)
         strength: strong
         why: Clients in several regions must be able to write during a partition between the regions.
@@ -1006,7 +1189,7 @@ options:
         sources: [{cite: helland07}]
       - if: store.multi_writer && store.replication == 'async' && store.region_count > 1
         strength: moderate
-        why: "{store.name} already uses this replication scheme."
+        why: No write waits for another region.
       - if: >-
           store.multi_writer && store.replication == 'async' && store.writers.exists(o,
           size(o.client_regions) > 1 && !o.needs.coordination)
@@ -1028,8 +1211,9 @@ options:
         strength: weak
         why: "{store.name} runs in one region, where any replica already accepts writes."
     costs:
-      - Writes from different regions conflict, unless each item is written only in its home region.
+      - A write reaches the other regions late, and during a partition not until it ends.
       - If a region is lost, so are its unreplicated writes.
+      - Writes from different regions conflict, unless each item is written only in its home region.
     steps:
       - milestone: conflicts-and-merges
         do: >-
@@ -1058,6 +1242,23 @@ options:
           region.
   byzantine:
     title: Byzantine fault-tolerant replication
+    phrase: Byzantine fault-tolerant consensus
+    page: pbft
+    reference:
+      product: custom
+      title: a group of PBFT validators
+      store:
+        guarantees:
+          {reads: linearizable, writes: linearizable, replication: bft, flush: each-write, fails_over: majority, isolation: serializable}
+        failover: {mode: automatic, timeout: 5s}
+      layouts: {validators: {}}
+    parameters:
+      - if: quorum
+        say: >-
+          $subject runs a protocol of the PBFT family with $voters validators $spread. A write needs $quorum of $voters, so it
+          tolerates $faults, malicious or not (3f + 1).
+    alternative: ["Raft needs fewer nodes and messages, but one lying node can make its replicas diverge."]
+    test: ["a validator that signs two different proposals cannot make the others disagree"]
     evidence: async-failover
     summary: More than two thirds of the voters sign each write. Fewer than a third may be malicious.
     excluded:
@@ -1072,7 +1273,7 @@ options:
         sources: [{cite: pbft99}, {cite: tendermint18}]
       - if: store.replication == 'bft'
         strength: moderate
-        why: "{store.name} already uses this replication scheme."
+        why: No single party can change or reorder the data.
     costs:
       - >-
         Tolerating one Byzantine node takes four voters. Each decision takes two or three rounds, and you must manage

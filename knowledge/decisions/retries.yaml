@@ -310,8 +310,6 @@ options:
         strength: strong
         why: A retry after the idempotency key has expired can make the call take effect twice.
         sources: [{cite: helland07}]
-    costs:
-      - Work that is still unfinished when the retries end must be reconciled with the callee.
     learn: [resilience]
 examples:
   - system:

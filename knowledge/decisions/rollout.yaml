@@ -175,8 +175,6 @@ options:
           All replicas of {names(change.affected_stores)} share the same rules, so the smallest possible step is a
           subset of the items they apply to.
         sources: [{cite: sre16, at: ch. 27}]
-    costs:
-      - Old and new items coexist until the last batch completes.
     learn: [resilience]
   canary-then-waves:
     title: Canary release, then staged rollout
@@ -288,8 +286,6 @@ options:
           The old and new versions are incompatible, whereas each phase of this pattern is compatible with the previous
           one.
         sources: [{cite: rich18, at: ch. 13}]
-    costs:
-      - The change takes three rollouts instead of one. Both formats are written during the transition.
     learn: [resilience, migration]
 examples:
   - system:

@@ -117,11 +117,7 @@ options:
           {names(joint_writers)} {pick(joint_writers, 'changes', 'change')} several items atomically, and those items
           would be on different shards.
         sources: [{cite: helland07}]
-    costs:
-      - Multi-key transactions and queries become distributed.
-      - A hot key remains hot.
     learn: [migration]
-    skills: [sharding]
   cells:
     title: Cell-based sharding by tenant
     summary: >-

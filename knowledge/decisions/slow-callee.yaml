@@ -103,8 +103,6 @@ options:
         strength: moderate
         why: The dependency has little headroom, and hedging adds load exactly when it is slow.
         sources: [{cite: dean13}, {cite: bronson21}]
-    costs:
-      - It adds about 5% more requests, and without a budget, many more when everything is slow.
     learn: [resilience]
   breaker:
     title: Circuit breaker with deadlines and a concurrency limit

@@ -41,8 +41,6 @@ let:
   outside_it: operation.writes.filter(d, !d.stores.exists(s, s.name == majority_store.name))
   refusable_steps: >-
     operation.steps.filter(s, s.may_be_refused && operation.steps.exists(a, a.index < s.index && a.changes_state))
-  all_steps_repeat: >-
-    size(operation.steps) > 1 && operation.steps.all(s, !s.changes_state || known(s.idempotent) && s.idempotent)
   is_bounded: operation.writes.exists(d, intersects(d.invariants, ['non-negative', 'upper-bound']))
   local_steps: operation.steps.filter(s, size(s.calls) == 0 && size(s.participants) == 1)
   joinable_steps: >-
@@ -96,6 +94,7 @@ options:
     learn: [transactions]
   local-transaction:
     title: Local transaction
+    alternative: ["Separate stores would need two-phase commit or a saga."]
     summary:
       - if: operation.is_long_run
         say: "{operation.name} makes all the changes for each item in one transaction on one store."
@@ -230,7 +229,7 @@ options:
         sources: [{cite: percolator10}, {cite: spanner}]
       - if: size(operation.participants) == 1 && coordinator == 'database-transaction'
         strength: strong
-        why: The design already uses it, and it covers everything that {operation.name} changes.
+        why: It covers everything that {operation.name} changes.
         sources: [{cite: klep17, at: "ch. 7"}]
       - if: size(operation.participants) == 1 && size(operation.writes) > 1 && stores.exists(s, s.is_consensus)
         strength: weak
@@ -252,6 +251,9 @@ options:
     learn: [transactions]
   local-transaction-and-outbox:
     title: Local transaction with an outbox
+    implemented_by: [commit-then-apply, send-after-commit]
+    phrase: an outbox
+    alternative: ["Making both changes directly is simpler, but a crash between them loses the second."]
     summary: >-
       The change and an outbox message commit together. The message is redelivered until the other participants have
       processed it.
@@ -342,8 +344,6 @@ options:
           Readers find content in {names(object_stores)} only through its metadata in {names(entry_stores)}, which is
           written atomically. No compensation is needed.
         sources: [{cite: klep17, at: "ch. 7"}]
-    costs:
-      - Every interrupted execution leaves behind an orphaned blob that must be deleted later.
     learn: [transactions]
   retry-forward:
     title: Forward recovery with idempotent steps
@@ -392,11 +392,12 @@ options:
         strength: moderate
         why: One step has a compensation and a later step can be rejected, so the operation may have to roll back.
         sources: [{cite: gms87}]
-    costs:
-      - Partial state is visible until the last step. Make readers find the data only through that step.
     learn: [transactions]
   record-around-the-call:
-    title: Pending record (a minimal durable workflow)
+    title: Recorded intent
+    implemented_by: [intent-then-call, at-most-once-send]
+    phrase: a recorded intent
+    alternative: ["Calling inside the transaction is simpler, but a crash after the call leaves no record of it."]
     summary: >-
       One transaction records the {operation.name} request as `pending`. The external call is made next, with that
       record's ID as its idempotency key or reference. A second transaction records the outcome or releases the
@@ -427,7 +428,7 @@ options:
           `pending` record.
         sources: [{cite: rich18, at: "§4.3"}]
     costs:
-      - Other operations can see the pending record and must not modify it.
+      - A request can stay pending for a while. Other operations can see its record, and must not modify it.
     learn: [transactions]
   escrow:
     title: Escrow
@@ -463,11 +464,14 @@ options:
           Shares must be rebalanced between locations. One location can run out and reject a request while another still
           has part of its share.
         sources: [{cite: balegas15}]
-    costs:
-      - A site can reject a request even though other sites have unused shares.
     learn: [transactions, conflict-free-data]
   saga-orchestration:
     title: Orchestrated saga
+    implemented_by: [saga, recorded-steps]
+    phrase: a saga with compensations
+    alternative:
+      - {if: external, say: "Two-phase commit is impossible, because $external cannot prepare."}
+      - Two-phase commit would hide the partial state, but every participant would hold locks while the coordinator is down.
     evidence: saga-crash
     summary: >-
       A durable orchestrator runs the steps in order. If a step is rejected before the point of no return, the
@@ -687,7 +691,7 @@ options:
         sources: [{cite: helland07}]
       - if: size(operation.participants) > 1 && coordinator == 'tcc'
         strength: moderate
-        why: The design already uses it.
+        why: No participant is changed until all have agreed.
     opposed:
       - if: size(operation.external_calls) > 0 && coordinator != 'tcc'
         strength: moderate
@@ -714,6 +718,12 @@ options:
     learn: [transactions]
   two-phase-commit:
     title: Two-phase commit
+    implemented_by: [two-phase-commit, prepared-steps]
+    phrase: two-phase commit with a durable coordinator
+    alternative:
+      - >-
+        One shared database would need only a local transaction, and is simpler if the owners agree to it. A saga holds no
+        locks, but others can see its partial state.
     evidence: saga-crash
     summary: All participants prepare, the commit decision is stored durably, and all participants apply it.
     excluded:
@@ -771,10 +781,10 @@ options:
         why: "{names(operation.calls)} would have to add prepare and commit operations."
         sources: [{cite: helland07}]
     costs:
+      - A coordinator failure leaves participants in doubt and holding their locks.
       - >-
         A commit takes one round trip and two disk flushes before the client gets a response. Locks are held until the
         decision arrives.
-      - A coordinator failure leaves participants in doubt and holding their locks.
       - >-
         Three-phase commit does not solve this. It assumes bounded delays, and without them participants can reach
         different outcomes (Skeen 1981).
@@ -846,12 +856,7 @@ options:
         strength: weak
         why: It requires migrating to a database that {operation.name} does not use yet.
         sources: [{cite: spanner}]
-    costs:
-      - >-
-        Each commit waits for at least one round trip to a majority. In most databases, a commit that spans groups waits
-        for two.
     learn: [transactions, replication-and-consensus]
-    skills: [spanner, cockroachdb, foundationdb, yugabytedb]
 examples:
   # What is made from a stream is written in one transaction of the store that holds it.
   - system:

@@ -200,8 +200,6 @@ options:
         strength: weak
         why: Not every product supports witnesses. A small full voter serves the same purpose.
         sources: [{cite: paris86}]
-    costs:
-      - Only the data replicas count toward durability. You must pay for and monitor a third site.
     learn: [replication-and-consensus]
   cluster-per-region:
     title: Per-region clusters with forwarding

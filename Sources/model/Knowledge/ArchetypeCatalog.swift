@@ -58,6 +58,8 @@ package struct StoreLayout: Sendable {
   /// The time to recover from the loss of a region, or `nil` if the layout does not.
   package let failoverSeconds: Double?
   let properties: [Property]
+  /// The IDs of the other layouts in which a product gives at least the same guarantees.
+  package let substitutes: [String]
 
   package var isSingleNode: Bool { id == "single-node" }
   /// Whether the nodes are validators that tolerate Byzantine faults.
@@ -133,6 +135,9 @@ package struct Archetype: Sendable {
     package let mostReaders: Int?
     let properties: [Property]
 
+    /// Whether it is a reference algorithm, and not a product.
+    package var isVendorFree: Bool { id == "custom" }
+
     package func has(_ property: Property) -> Bool { properties.contains(property) }
 
     package func parts(in layout: String, isSharded: Bool) -> [Part] {
@@ -155,6 +160,10 @@ package struct Archetype: Sendable {
   package let id: String
   package let storeName: String
   package let role: String?
+  /// The option of the topic `replication` that this kind of store always uses; `nil` if the topic decides.
+  package let replication: String?
+  /// What such a store is without a product, as a noun phrase.
+  package let phrase: String?
   package let offers: [String]
   /// The limits of the whole store.
   package let envelope: [LoadMeasure: Double]

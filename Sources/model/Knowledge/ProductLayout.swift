@@ -50,10 +50,14 @@ package struct ProductLayout: Sendable {
     case "remote-standby": return spread(regions[0], 2) + spread(regions[1], 2)
     case "quorum" where offering.has(.threePerRegion), "homed-quorum":
       return regions.flatMap { spread($0, 3) }
+    case "quorum" where witness != nil:
+      return regions.flatMap { spread($0, 2) } + [["place": .text(witness!), "role": "witness"]]
     case "validators", "quorum":
       let isByzantine = shape.hasValidators
       let voting = isByzantine ? regions : Array(regions.prefix(3))
-      let count = isByzantine ? max(3 * max(faults, 1) + 1, regions.count) : max(2 * faults + 1, 5)
+      let fewest = offering.isVendorFree ? 3 : 5
+      let count =
+        isByzantine ? max(3 * max(faults, 1) + 1, regions.count) : max(2 * faults + 1, fewest)
       return voting.enumerated().flatMap { index, region in
         spread(region, (count - index + voting.count - 1) / voting.count)
       } + regions.dropFirst(voting.count).flatMap { spread($0, 1, role: "learner") }

@@ -33,7 +33,7 @@ extension EntryReader {
 
   private func layout(_ id: String, _ node: YAMLNode) -> StoreLayout {
     let parts = fields(
-      node, of: "a layout", known: ["say", "regions", "availability", "failover", "has"],
+      node, of: "a layout", known: ["say", "regions", "availability", "failover", "has", "or"],
       required: ["say", "regions"])
     return StoreLayout(
       id: id, phrase: text(parts["say"], "say") ?? "",
@@ -41,7 +41,7 @@ extension EntryReader {
       failoverSeconds: figure(parts["failover"]),
       properties: texts(parts["has"], "has").compactMap {
         word($0, "property", as: StoreLayout.Property.self)
-      })
+      }, substitutes: strings(parts["or"]))
   }
 
   private func archetype(_ id: String, _ node: YAMLNode) -> Archetype {
@@ -49,10 +49,11 @@ extension EntryReader {
       node, of: "an archetype",
       known: [
         "name", "role", "offers", "envelope", "shard", "key_writes", "batch_above", "stale_by",
-        "covers", "products", "upgrades",
+        "covers", "products", "upgrades", "replication", "say",
       ], required: ["name", "products"])
     return Archetype(
       id: id, storeName: text(parts["name"], "name") ?? id, role: text(parts["role"], "role"),
+      replication: text(parts["replication"], "replication"), phrase: text(parts["say"], "say"),
       offers: strings(parts["offers"]), envelope: figures(parts["envelope"]),
       shard: figures(parts["shard"]), keyWrites: figure(parts["key_writes"]),
       staleSeconds: figure(parts["stale_by"]) ?? 1,
@@ -61,7 +62,7 @@ extension EntryReader {
       upgrades: list(parts["upgrades"], "upgrades").map(offering))
   }
 
-  private func offering(_ node: YAMLNode) -> Archetype.Offering {
+  func offering(_ node: YAMLNode) -> Archetype.Offering {
     let parts = fields(
       node, of: "a product",
       known: [

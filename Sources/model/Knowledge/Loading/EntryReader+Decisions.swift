@@ -85,7 +85,8 @@ extension EntryReader {
       known: [
         "title", "summary", "met", "excluded", "supported", "opposed", "costs", "steps", "revisit",
         "simpler", "evidence", "learn", "skills", "moves", "plan", "flaw", "part_of", "edits",
-        "premise", "rules", "decide", "table", "covers",
+        "premise", "rules", "decide", "table", "covers", "provides",
+        "parameters", "alternative", "test", "reference", "implemented_by",
         "rewrite", "page", "phrase", "problem", "build", "caveats", "confirm", "fixes", "change",
       ],
       required: ["title", "summary"])
@@ -149,7 +150,11 @@ extension EntryReader {
       problem: lines("problem"), build: lines("build"), caveats: lines("caveats"),
       confirm: lines("confirm"), fixes: fixes, change: lines("change"), premise: lines("premise"),
       rules: lines("rules"), decide: lines("decide"), table: text(fields["table"], "table"),
-      covers: words(fields["covers"], "covers"))
+      covers: words(fields["covers"], "covers"), provides: words(fields["provides"], "provides"),
+      parameters: lines("parameters"), alternative: lines("alternative"),
+      test: lines("test"),
+      reference: fields["reference"].map(offering),
+      implementedBy: words(fields["implemented_by"], "implemented_by"))
   }
 
   private func move(_ node: YAMLNode, in environment: Environment) -> MigrationPath? {

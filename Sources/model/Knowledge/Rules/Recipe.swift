@@ -58,8 +58,21 @@ package struct Recipe: Sendable {
   package var table: String?
   /// The categories of the findings that describe the hazard which the outline addresses.
   package var covers: [String] = []
+  /// The keys of the requirements that an outline provides once it is implemented.
+  package var provides: [String] = []
+  /// For a decision of the approach: its configuration on the spec's topology, and how it compares with
+  /// the main alternative.
+  package var parameters: [Line] = []
+  package var alternative: [Line] = []
+  /// The condition that shows that it has been built, as a clause. The first line that applies is used.
+  package var test: [Line] = []
+  /// The vendor-free store of a replication scheme.
+  package var reference: Archetype.Offering?
+  /// The IDs of the archetypes whose products use that scheme, or of the outlines that describe a pattern.
+  package var implementedBy: [String] = []
 
   package var lines: [Line] {
-    problem + build + caveats + confirm + change + premise + rules + decide
+    problem + build + caveats + confirm + change + premise + rules + decide + parameters
+      + alternative + test
   }
 }
