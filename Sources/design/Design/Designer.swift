@@ -19,6 +19,9 @@ package enum Designer {
   /// fault with the earlier ones.
   private static let finalistLimit = 3
 
+  /// The limit on the analyses that check the approach.
+  private static let approachLimit = 48
+
   /// Whether a spec describes a system that has no architecture yet.
   package static func needsProposal(_ analysis: Analysis) -> Bool {
     hasTarget(analysis) && analysis.facts.graph.isUnbuilt
@@ -42,8 +45,15 @@ package enum Designer {
     -> TargetDesign?
   {
     guard needsProposal(analysis), let settled = SettledSpec(analysis) else { return nil }
-    // Some products bring a witness of their own.
-    if settled.keepsRequirements, let verdict = stated.value?.verdict, verdict.status != .fallsShort
+    // A witness or an escrow can meet the requirements as they are stated.
+    if let design = stated.value?.presented, let verdict = design.verdict,
+      verdict.status != .fallsShort,
+      settled.keepsRequirements
+        || design.analysis.choices.isEmpty
+          && design.analysis.facts.graph.data.contains(where: { $0.value.escrow?.value == true })
+          && design.analysis.requirements.stated.allSatisfy({
+            $0.conclusion.holds || ![.survive, .onPartition, .latency].contains($0.kind)
+          })
     {
       return nil
     }
@@ -62,7 +72,7 @@ package enum Designer {
     if isBuilt { design.apply(plan?.value ?? design.ownPlan()) }
     if let brief = Brief(design.analysis) {
       let patched = design
-      design = Declined.designing(brief, by: withoutOwnDefects)
+      design = Declined.designing(brief, by: approachFirst)
       if patched.isChanged {
         (design.source, design.isChanged, design.choices) = (
           analysis, true, patched.choices + design.choices
@@ -74,9 +84,31 @@ package enum Designer {
       design.apply(design.ownPlan())
     }
     design.settled = settled
+    let reference = design.lazyVendorFree
+    design = finished(design)
+    design.lazyVendorFree = Once { [design] in
+      reference.value.map { other in
+        var other = other
+        (other.source, other.declined, other.settled) = (design.source, design.declined, settled)
+        (other.isProposal, other.hasProse) = (true, design.hasProse)
+        other.lazyProducts = Once { design }
+        return finished(other)
+      }
+    }
+    guard let reason = design.productDefect, var fallback = design.vendorFree,
+      fallback.obstacles.isEmpty, !design.hasOwnDefect || !fallback.hasOwnDefect
+    else { return design }
+    fallback.noProductReason = reason
+    return withVerdict(fallback)
+  }
+
+  /// Adds what follows from the completed spec: the outlines, the blueprints, the verdict and the migration.
+  private static func finished(_ design: TargetDesign) -> TargetDesign {
+    var design = design
     if design.isProposal, design.obstacles.isEmpty {
       design.choices += Outline.all(
-        in: design.analysis.facts, knowledge: analysis.knowledge, pending: settled?.pending ?? [])
+        in: design.analysis.facts, knowledge: design.analysis.knowledge,
+        pending: design.settled?.pending ?? [])
     }
     design.obstacles += unique(design.choices.flatMap(\.errors))
     do {
@@ -88,12 +120,41 @@ package enum Designer {
         "A blueprint has an error in \(code($0.location?.file.name ?? $0.fileName ?? "")): \(code($0.message))."
       }
     }
-    if design.isProposal, design.obstacles.isEmpty {
-      design.undeployedReason = design.ownDefect
-      design.lazyVerdict = Once { [design] in ProposalVerdict(design) }
-    }
     let migration = StoreMigration(design)
     (design.migration, design.migrationQuestion) = (migration.phases, migration.question)
+    return withVerdict(design)
+  }
+
+  private static func withVerdict(_ design: TargetDesign) -> TargetDesign {
+    var design = design
+    if design.isProposal, design.obstacles.isEmpty {
+      design.lazyVerdict = Once { [design] in ProposalVerdict(design) }
+    }
+    return design
+  }
+
+  /// Chooses the approach on vendor-free stores, and then the products that implement it.
+  private static func approachFirst(_ brief: Brief) -> TargetDesign {
+    guard brief.isNew else { return withoutOwnDefects(brief) }
+    var search = Search(brief.vendorFree, limit: approachLimit)
+    search.searchSubsystems()
+    guard let approach = search.best else { return withoutOwnDefects(brief) }
+    var brief = brief
+    brief.schemes = approach.sketch.schemes.filter { brief.spec.data[$0.key] != nil }
+    var design = withoutOwnDefects(brief)
+    design.approachScore = approach.score
+    // Prices decide between data paths, and a report has the same ones with or without products.
+    let paths = design.selection.filter { !$0.key.hasPrefix("store ") }
+    design.lazyVendorFree = Once { [brief = brief.vendorFree, products = design.stores] in
+      let selection = approach.sketch.selection.merging(paths) { own, _ in own }
+      let aligned = Search(brief, from: selection, limit: 1).best
+      let winner =
+        aligned.flatMap { approach.score.isBetter(than: $0.score) ? nil : $0 } ?? approach
+      guard var design = TargetDesign(winner, brief) else { return nil }
+      design.apply(design.ownPlan())
+      for index in design.stores.indices { design.stores[index].prefer(products) }
+      return design
+    }
     return design
   }
 
@@ -145,7 +206,16 @@ package enum Designer {
     design.alternatives = Alternative.all(others, losingTo: winner, checked: design.score, brief)
     let rivals = others.map { ($0, $1 ?? $0.score) }
     let ranked = Score.ranking(rivals.map(\.1)).map { rivals[$0] }
+    let fit = Dictionary(
+      search.candidates.flatMap { other in
+        let isFit = other.score.misses.allSatisfy {
+          $0.size == 0 || !winner.score.meets($0.requirement)
+        }
+        return other.sketch.placements.map { (brief.title(of: $0.placement), isFit) }
+      }
+    ) { $0 || $1 }
     for index in design.stores.indices {
+      design.stores[index].exclude(fit.filter { !$0.value }.map(\.key))
       let departure = design.score.departures.first { $0.store == design.stores[index].name }
       design.stores[index].departure = departure?.reason(in: design, ranked, brief)
     }
@@ -180,7 +250,8 @@ extension TargetDesign {
     let sketch = candidate.sketch
     choices = sketch.choices
     stores = NewStore.all(of: candidate, brief)
-    broken = sketch.broken
+    (broken, selection, isVendorFree) = (sketch.broken, sketch.selection, brief.isVendorFree)
+    for (name, placement) in sketch.placements { schemes[name] = placement.explainedScheme }
     var comments = stores.map {
       (path: ["stores", $0.name], text: "\($0.summary), \($0.purpose).")
     }

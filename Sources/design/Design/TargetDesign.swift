@@ -40,10 +40,18 @@ package struct TargetDesign: Sendable {
   package internal(set) var declined: [Declined] = []
   /// The uses of blueprints, on the target's stores.
   package internal(set) var blueprints: [BlueprintDesign] = []
-  /// Why the best deployment of a proposal is not fit to be built, as a sentence. If there is a reason,
-  /// only `placements` and the decisions hold, and not the products, sizes or prices.
-  package internal(set) var undeployedReason: String?
+  /// Why no product implements the approach, as a sentence. If there is a reason, the stores are vendor-free.
+  package internal(set) var noProductReason: String?
+  /// Whether the stores are reference algorithms, and not products.
+  package internal(set) var isVendorFree = false
+  /// The scheme of each new store that the approach concerns.
+  var schemes: [String: Scheme] = [:]
+  /// The score of the approach's vendor-free stores.
+  var approachScore: Score?
+  var lazyProducts = Once<TargetDesign?> { nil }
+  var lazyVendorFree = Once<TargetDesign?> { nil }
   var broken: [String] = []
+  var selection: Selection = [:]
   var lazyGrowth = Once<GrowthLimit?> { nil }
   var lazyVerdict = Once<ProposalVerdict?> { nil }
   private var lazyScore: Once<Score>!
@@ -69,6 +77,29 @@ package struct TargetDesign: Sendable {
   /// - Complexity: The first call runs several analyses.
   package var growth: GrowthLimit? { lazyGrowth.value }
 
+  /// The same proposal on vendor-free stores; `nil` if the design is no proposal, or is vendor-free itself.
+  ///
+  /// - Complexity: The first call runs several analyses.
+  package var vendorFree: TargetDesign? { lazyVendorFree.value }
+
+  /// The same proposal with products; `nil` if the design has products itself, or if none fit.
+  package var withProducts: TargetDesign? { noProductReason == nil ? lazyProducts.value : nil }
+
+  /// The design that a report describes. It has products only if the spec asks for them.
+  package var presented: TargetDesign {
+    let spec = source.description
+    return spec.asksForPrice || !spec.uses.isEmpty ? self : vendorFree ?? self
+  }
+
+  /// The decisions of the target spec.
+  package var approach: Approach { Approach(analysis, proposal: isProposal ? self : nil) }
+
+  /// The conflicts of requirements: those that the design has settled, and then the open ones.
+  package var choicesOfRequirements: [[Finding]] {
+    (settled?.ways.map(\.findings) ?? [])
+      + analysis.choices.filter { settled?.isSettled($0[0], in: analysis) != true }
+  }
+
   /// The files of the target spec.
   package var files: [SourceFile] { analysis.facts.file.files }
 
@@ -91,27 +122,6 @@ package struct TargetDesign: Sendable {
     case .store: spec.stores[subject.name] != nil
     case .service: spec.services[subject.name] != nil
     default: true
-    }
-  }
-
-  /// Returns an analysis of the original or the target spec whose decisions are the options that the
-  /// target uses, and whose conflicts give up what the target misses. The user's own topics keep their result, because the designer cannot check it.
-  package func withDecisions(_ subject: Analysis) -> Analysis {
-    func key(_ decision: Decision) -> String { "\(decision.topic.id) \(decision.subject.path)" }
-    let built = Dictionary(analysis.decisions.map { (key($0), $0) }) { first, _ in first }
-    var subject = subject
-    if isProposal, isChanged {
-      subject = subject.settlingClashes { name in
-        score.misses.filter { $0.subject == name }.map(\.requirement)
-      }
-    }
-    return subject.choosing { decision in
-      if decision.topic.isGuidance { return decision.choice }
-      // If the target keeps an option that an argument rules out, a finding says what to do.
-      guard let used = built[key(decision)], let option = used.current,
-        used.verdicts[option].excluded.isEmpty, !decision.topic.options[option].isFlaw
-      else { return nil }
-      return option
     }
   }
 }

@@ -14,12 +14,7 @@ extension NeedsTable {
       result(of: need).flatMap { $0.status == .met ? nil : $0 } ?? retention(of: item)
     case "data_loss": result(of: need) ?? .met("All of it may be lost.")
     case "conflict", "escrow": conflicts(of: item)
-    case "home", "written_in":
-      target.undeployedReason == nil
-        ? placement(of: item)
-        : target.source.facts.graph.item(item.name).map {
-          .yours(target.placement(of: $0, built: item).decision + ".")
-        }
+    case "home", "written_in": placement(of: item)
     case "resident": result(of: need)
     case "transient":
       lifecycle(
@@ -109,8 +104,11 @@ extension NeedsTable {
     {
       return answer
     }
+    let merge = target.approach.decisions(on: .conflicts).first { $0.subjects.contains(item.name) }
     return switch item.value.conflict?.value {
     case .reject: .yours("Write only if the row is unchanged since it was read.")
+    case .merge where merge != nil, .application where merge != nil:
+      .yours("See \"\(merge!.option.title)\".")
     case .lastWriterWins where item.home?.value.per == nil: .met("The store keeps the later write.")
     default: .notDesigned("No step of the design says how concurrent writes are combined.")
     }

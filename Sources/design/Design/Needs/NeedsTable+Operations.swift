@@ -37,6 +37,9 @@ extension NeedsTable {
       if kind == .deadline, isInherited, design.text.needs[name] == nil { return nil }
       return answer(to: name, by: design)
     }
+    if let outline = target.choices.providing(kind, for: operation.name) {
+      return .yours(outline.outline?.premise.last ?? "See the outline for \(code(operation.name)).")
+    }
     let own = results[operation].filter { $0.kind == kind && ($0.isStated || !isInherited) }
     let result = own.max { $0.conclusion.isBetter(than: $1.conclusion) }
     let work = instructions(for: kind, of: operation)
@@ -66,7 +69,10 @@ extension NeedsTable {
 
   /// An outline replaces the steps that a result is about, but it cannot do the impossible.
   private func outline(providing kind: RequirementKind, of operation: OperationNode) -> Answer? {
-    guard let outline = outline(of: operation) else { return nil }
+    let recorded = choice(for: operation.name, topic: "stated-sagas").map { _ in
+      Answer.yours("See the outline for \(code(operation.name)).")
+    }
+    guard let outline = outline(of: operation) ?? recorded else { return nil }
     let required = operation.plan.requirements
     let keyless = operation.effects.filter { !$0.takesKeys && $0.value.statusLookup?.value != true }
     return switch kind {

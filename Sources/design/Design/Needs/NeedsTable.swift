@@ -32,7 +32,7 @@ struct NeedsTable {
     }
     let rows = stated.map { ProposalVerdict.Row(need: $0, answer: answer($0)) }
     let implied = target.score.misses.filter { miss in
-      target.undeployedReason == nil && miss.size > 0
+      miss.size > 0
         && !rows.contains { $0.answer.status == .missed && covers($0.need, miss) }
         && (graph.operation(miss.subject) == nil || isUsers(miss.subject))
         && !(["latency", "availability"].contains(miss.requirement)
@@ -72,13 +72,6 @@ struct NeedsTable {
       default:
         graph.service(name).flatMap { blueprintAnswer(need, of: $0) ?? self.answer(need, of: $0) }
       }
-    // Neither a success nor a failure of a defective deployment says anything about the system.
-    if target.undeployedReason != nil, need.path[0] != "uses" || need.path[2] == "requirements",
-      [.met, .metIf, .missed].contains(answer?.status)
-        || answer?.status == .notDesigned && need.path.contains("requirements")
-    {
-      return .notDesigned("It depends on the deployment, which is not designed.")
-    }
     return answer ?? .notDesigned("The designer does not use this key.")
   }
 

@@ -40,23 +40,24 @@ package struct ProposalVerdict: Sendable {
   package let undecidedChecks: Int
   /// Whether the analysis of the target permits an all-clear.
   private let isClear: Bool
-  private let isDeployed: Bool
+  private let hasProducts: Bool
   private let dependsOnChoice: Bool
 
   init(_ target: TargetDesign) {
-    // The findings of a defective deployment say nothing about the system.
-    let open = target.undeployedReason == nil ? target.unexplainedFindings : []
+    let open = target.unexplainedFindings
     let isShown = { (finding: Finding) in
       finding.rule.severity >= .high || target.isUsers(finding.subject)
     }
-    isDeployed = target.undeployedReason == nil
+    hasProducts = target.noProductReason == nil
     dependsOnChoice = target.settled != nil
     findings = open.filter(isShown)
     advice = open.filter { !isShown($0) }
     rows = NeedsTable(target: target, findings: findings).rows
     var seen: Set<String> = []
     outlined =
-      target.score.outlines.map(\.subject).filter { seen.insert($0).inserted }
+      target.score.outlines.filter { !$0.recipe.isEmpty }.map(\.subject).filter {
+        seen.insert($0).inserted
+      }
       + target.blueprints.filter { $0.fit == .outline }.map(\.name)
     let outlines = target.score.outlines
     undecided = outlined.filter { name in
@@ -72,14 +73,15 @@ package struct ProposalVerdict: Sendable {
   package func count(_ status: Answer.Status) -> Int { rows.count { $0.answer.status == status } }
 
   package var status: Status {
-    if count(.missed) > 0 || !isDeployed || !flaws.isEmpty
+    if count(.missed) > 0 || !flaws.isEmpty
       || findings.contains(where: { $0.rule.severity >= .high && !$0.isPresumed })
     {
       return .fallsShort
     }
     if undecidedChecks > 0 { return .incomplete }
     let isDesigned =
-      !dependsOnChoice && outlined.isEmpty && declined.isEmpty && count(.notDesigned) == 0
+      hasProducts && !dependsOnChoice && outlined.isEmpty && declined.isEmpty
+      && count(.notDesigned) == 0
     return isDesigned && isClear && findings.isEmpty ? .complete : .open
   }
 }

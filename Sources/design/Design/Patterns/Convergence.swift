@@ -10,6 +10,21 @@ enum Convergence {
     workload.graph.item(name).map { figures(of: $0, in: workload.graph) }
   }
 
+  /// Has a vendor-free store deliver writes in causal order, which the operation's version vectors allow.
+  static let causalOrder: Rewrite = { name, sketch, workload in
+    guard let operation = workload.graph.operation(name),
+      workload.needs(of: operation).consistency.contains(where: { $0.implies(.causal) })
+    else { return [:] }
+    for store in operation.stores {
+      guard let placement = sketch.placement(of: store.name), placement.merges else { continue }
+      sketch.operations[name].fill(["session_by": "sticky"])
+      for key in ["reads", "writes"] where placement.offering.isVendorFree {
+        sketch.stores[store.name]["guarantees", key] = "causal"
+      }
+    }
+    return [:]
+  }
+
   /// The seconds for which a delete must be remembered: twice the longest outage, and at least a month.
   static func tombstoneLifetime(in graph: Graph) -> Double {
     max(30, (2 * (longestOutage(in: graph) ?? 0) / 86400).rounded(.up)) * 86400

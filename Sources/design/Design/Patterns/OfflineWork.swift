@@ -27,13 +27,19 @@ enum OfflineWork {
     for item in operation.writes { prepareToMerge(item, &sketch, workload) }
     for item in items { copies[item.name] = copy(of: item, at: site, &sketch, workload) }
     var value = sketch.operations[name]
+    // The server stores a delete as a tombstone, so that the other locations download it.
+    var writes = value["writes"]
+    for write in operation.plan.writes where write.update.value == .delete {
+      writes?[write.item.name, "update"] = "upsert"
+    }
     // Clients in a server region must not depend on a device.
     let connected = unique(operation.value.from.values.map(\.region)).filter {
       !regions.contains($0)
     }
     if !connected.isEmpty {
-      value["from"] = .texts(connected)
-      sketch.addWorker("\(name)-online", beside: nil, value)
+      var online = value
+      (online["from"], online["writes"]) = (.texts(connected), writes)
+      sketch.addWorker("\(name)-online", beside: nil, online)
       value["from"] = .texts(regions)
     }
     // The session at a location does not include the writes of those clients.
@@ -45,7 +51,6 @@ enum OfflineWork {
     {
       value.fill(["follows": .texts(own.map(\.name))])
     }
-    var writes = value["writes"]
     for key in ["reads", "writes"] {
       value[key] = value[key].map {
         .map($0.entries.map { .init(copies[$0.key] ?? $0.key, $0.value) })
@@ -81,10 +86,6 @@ enum OfflineWork {
       // A transition can arrive before the one that it follows.
       for write in operation.plan.writes where !write.states.isEmpty {
         writes?[write.item.name, "otherwise"] = "retry"
-      }
-      // The server stores a delete as a tombstone, so that the other locations download it.
-      for write in operation.plan.writes where write.update.value == .delete {
-        writes?[write.item.name, "update"] = "upsert"
       }
       let isBulk = workload.rate(of: operation) >= bulkRate && operation.writes.allSatisfy(\.isLog)
       sketch.addWorker(
@@ -140,7 +141,7 @@ enum OfflineWork {
     guard let archetype = brief.catalog.archetype(.device),
       let layout = brief.catalog.layout("independent"),
       var placement = brief.placements(of: archetype, in: layout).first(where: {
-        ($0.offering.copies != nil) == isReplicated
+        ($0.offering.copies ?? 1 > 1) == isReplicated
       })
     else { return nil }
     placement.regions = regions

@@ -5,8 +5,8 @@ import YAMLDocument
 
 /// Where an operation reads the items that it does not write.
 enum ReadPaths {
-  /// The hit ratio that the design sets as the target of a CDN.
-  private static let edgeHitRatio = 0.95
+  /// The hit ratio of a CDN that fetches on demand, and of one that is loaded in advance.
+  private static let edgeHitRatios = (pulled: 0.95, pushed: 0.999)
   /// The longest TTL, in seconds. A longer one adds few hits.
   private static let longestTTL = 300.0
   /// The staleness bound below which entries are invalidated, in seconds.
@@ -40,7 +40,7 @@ enum ReadPaths {
   static let primary: Rewrite = { name, sketch, workload in
     guard let (operation, _, stores) = sources(name, sketch, workload) else { return nil }
     let placements = stores.map(\.placement)
-    if placements.contains(where: { $0.layout.has(.merges) }) {
+    if placements.contains(where: \.merges) {
       guard operation.writes.isEmpty else { return nil }
       sketch.operations[name].fill([
         "reads_from": "nearest", "session_by": operation.hasSession ? "sticky" : nil,
@@ -88,7 +88,7 @@ enum ReadPaths {
     }
     guard let (operation, _, all) = sources(name, sketch, workload), operation.writes.isEmpty,
       case let stores = all.filter({
-        !$0.placement.layout.has(.localWrites) && !isUniform($0, workload)
+        !$0.placement.layout.has(.localWrites) && !$0.placement.merges && !isUniform($0, workload)
       }), !stores.isEmpty,
       stores.allSatisfy({
         operation.stalenessBound ?? .infinity >= $0.placement.archetype.staleSeconds
@@ -164,7 +164,9 @@ enum ReadPaths {
         ["memory"], role: "cache", in: clients.isEmpty ? stores[0].placement.regions : clients,
         workload)
     else { return nil }
-    sketch.stores[cache].fill(["settings": ["maxmemory-policy": "allkeys-lru"]])
+    if !workload.brief.isVendorFree {
+      sketch.stores[cache].fill(["settings": ["maxmemory-policy": "allkeys-lru"]])
+    }
     let rate = workload.rate(of: operation)
     // Few keys are read twice within a TTL of seconds, so a tight bound needs invalidation.
     let bound = items.flatMap(\.readers).compactMap(\.stalenessBound).filter { $0 >= 2 }.min()
@@ -232,6 +234,10 @@ enum ReadPaths {
     _ = readThrough(cdn, items, in: operation, invalidation: "ttl", &sketch, workload)
     sketch.stores[cdn]["cache", "ttl"] = .time(
       min(86400, (operation.stalenessBound ?? .infinity) / 2))
+    let isPushed =
+      operation.latencyTarget != nil
+      && sketch.choose("edges \(name)", among: ["pulled", "pushed"], remedies: [name]) == 1
+    let edgeHitRatio = isPushed ? edgeHitRatios.pushed : edgeHitRatios.pulled
     sketch.stores[cdn]["cache", "hit_ratio"] = "\(countText(100 * edgeHitRatio))%"
     let bytes = items.compactMap { $0.value.itemSize.map { Double($0.value.bytes) } }.max()
     let rate = workload.rate(of: operation)
@@ -239,7 +245,7 @@ enum ReadPaths {
       $0.item.isBlob && $0.update.value == .delete
     }
     return [
-      "deleted": isDeleted ? "" : nil,
+      "deleted": isDeleted ? "" : nil, "pushed": isPushed ? "" : nil,
       "items": codes(items.map(\.name)), "ratio": countText(100 * edgeHitRatio) + "%",
       "misses": rateText(rate * (1 - edgeHitRatio)),
       "bandwidth": bytes.map {

@@ -52,6 +52,14 @@ enum Rewrites {
     "tenancy": Tenancy.rewrite,
     "shared-ledger": SharedLedger.rewrite,
     "convergence": Convergence.rewrite,
+    "causal-order": Convergence.causalOrder,
+    "lease-in-row": Leases.inRow,
+    "lease-in-coordination-store": Leases.inCoordinationStore,
+    "health-check": Detectors.healthCheck,
+    "heartbeat": Detectors.heartbeat,
+    "observers": Detectors.observers,
+    "phi-accrual": Detectors.phiAccrual,
+    "swim": Detectors.swim,
     "read-through": ReadThrough.rewrite,
   ]
 }

@@ -42,7 +42,7 @@ package struct SimplerDesign: Sendable {
       let design = Designer.target(
         of: Analyzer(knowledge: analysis.knowledge).analyze(
           spec, in: file, options: analysis.options)),
-      let verdict = design.verdict, design.undeployedReason == nil, verdict.flaws.isEmpty,
+      let verdict = design.verdict, design.noProductReason == nil, verdict.flaws.isEmpty,
       verdict.undecidedChecks == 0,
       design.declined.isEmpty
     else { return nil }

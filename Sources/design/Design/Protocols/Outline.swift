@@ -42,6 +42,8 @@ package struct Outline: Sendable {
   package let decisions: [String]
   /// The categories of the findings that describe the outline's hazard.
   let covers: [String]
+  /// The requirements of its operation that hold once it is implemented.
+  let provides: [RequirementKind]
   package var table: Table?
   package var recovery: Recovery?
   /// Whether the outline stands in for the steps of its operation, and not only for their recovery.
@@ -125,6 +127,11 @@ extension [TargetDesign.Choice] {
   /// The operations whose steps are only outlined.
   package var outlinedOperations: [String] {
     unique(filter { $0.outline?.isWhole == true }.map(\.subject))
+  }
+
+  /// The outline that provides a requirement of an operation.
+  func providing(_ kind: RequirementKind, for operation: String) -> TargetDesign.Choice? {
+    first { $0.path == ["operations", operation] && $0.outline?.provides.contains(kind) == true }
   }
 
   /// Whether a finding describes the hazard that one of the outlines addresses.

@@ -109,6 +109,7 @@ struct OutlineSums {
     let unsure = operation.plan.calls.filter { $0.hasSideEffect.value == nil }.map(\.service)
     let canLookUp = recovery.canLookUp
     return [
+      Set(callees.flatMap(\.places).map(\.region)).count > 1 ? "distant" : "local": "",
       "callee": names(callees), "prefix": code("\(operation.name):"),
       "unsure": names(unique(unsure)),
       "keyed": flag(isKeyed), "repeats": flag(!isKeyed && recovery.isRepeatable),

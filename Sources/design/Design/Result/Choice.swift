@@ -1,3 +1,4 @@
+import SystemModel
 import TextFormatting
 import Analysis
 import Knowledge
@@ -22,6 +23,10 @@ extension TargetDesign {
     package var problem: String?
     /// What to build. A fix has its own text instead.
     package var recipe: [String] = []
+    /// The configuration of a pattern of the approach, as sentences.
+    var parameters: [String] = []
+    /// The condition that shows that it has been built, as a clause.
+    package var test: String?
     /// What the choice cannot guarantee.
     package var caveats: [String] = []
     /// What it takes for granted although the spec does not say it.
@@ -56,10 +61,13 @@ extension TargetDesign.Choice {
       phrase: recipe.phrase, problem: texts.fill(recipe.problem).first,
       recipe: texts.fill(recipe.build), caveats: texts.fill(recipe.caveats),
       assumptions: texts.fill(recipe.confirm), isAboutFigures: topic.use?.stage == .workload)
+    test = texts.fill(recipe.test).first
     if topic.use?.stage == .outlines {
+      parameters = texts.fill(recipe.parameters)
       outline = Outline(
         premise: texts.fill(recipe.premise), rules: texts.fill(recipe.rules),
-        decisions: texts.fill(recipe.decide), covers: recipe.covers)
+        decisions: texts.fill(recipe.decide), covers: recipe.covers,
+        provides: recipe.provides.compactMap(RequirementKind.init))
     }
     // A team's own text can contain a dollar sign that was never meant as a figure.
     if !topic.isCustom {

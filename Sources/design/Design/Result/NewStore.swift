@@ -31,10 +31,12 @@ extension TargetDesign {
     package let title: String
     /// The seconds that an operator needs to move its writes to another region; `nil` if none has to.
     package let manualFailover: Double?
-    /// How far a remote replica is behind, who notices a failed node, and what orders the writes.
-    package let lag: String
-    package let detection: String
-    package let agreement: String?
+    /// What any product for the store must provide, as noun phrases.
+    package let mustProvide: [String]
+    /// Products that provide it, best first.
+    var candidates: [ProductExample]
+    /// The titles of the products that missed a requirement in the search.
+    var unfit: [String] = []
 
     package var kind: Archetype.Kind? { Archetype.Kind(rawValue: archetype) }
   }
@@ -80,12 +82,8 @@ extension TargetDesign.NewStore {
       $0.plan.requirements.survive?.value == .region
     }
     manualFailover = mustMove ? placement.manualFailover : nil
-    lag = placement.lag
-    detection =
-      placement.term("detection")
-      ?? (profile.isManaged
-        ? "the provider's health checks" : "missed heartbeats between the nodes")
-    agreement = Self.agreement(of: profile, placement)
+    mustProvide = placement.mustProvide
+    candidates = brief.examples(of: placement, carrying: profile.load)
     var planned = profile.load
     // A batch counts as one write, but a reader thinks in rows.
     planned[.writes] = max(planned[.writes] ?? 0, planned[.rowsWritten] ?? 0)
@@ -194,27 +192,6 @@ extension TargetDesign.NewStore {
     return notes
   }
 
-  /// What provides one order of the writes, as a predicate; `nil` for a store that holds only copies.
-  private static func agreement(of profile: StoreProfile, _ placement: Placement) -> String? {
-    let store = profile.store
-    guard store.isSourceOfTruth, placement.archetype.kind != .device else { return nil }
-    if let own = placement.term("agreement") { return own }
-    if placement.layout.has(.merges) {
-      return "has no agreement between regions, and the write with the later timestamp wins"
-    }
-    if placement.archetype.kind == .memory {
-      return "has one primary for each key, and its replicas follow asynchronously"
-    }
-    if store.scheme.isConsensus, !profile.hasSinglePrimary || !profile.isManaged {
-      return "orders its writes by its own consensus protocol"
-    }
-    if placement.offering.has(.ring) { return "has no leader, and relies on overlapping quorums" }
-    if placement.layout.isSingleNode { return "has one node, which orders the writes" }
-    guard profile.hasSinglePrimary else { return "orders the writes to each item itself" }
-    return
-      "has one primary that orders the writes, and \(profile.isManaged ? "the provider" : "its failover manager") chooses it"
-  }
-
   private static func location(of profile: StoreProfile, _ placement: Placement) -> String {
     let regions = placement.regions
     let layout = placement.layout
@@ -222,7 +199,10 @@ extension TargetDesign.NewStore {
     let isPerRegion = regions.count > 1 && (layout.has(.separate) || layout.has(.merges))
     var details: [String] = []
     let isBroker = profile.store.role == .broker
-    if !offering.has(.serverless), placement.archetype.kind != .device || offering.copies != nil {
+    let isAlone = offering.isVendorFree && offering.copies == 1 && profile.replicas <= regions.count
+    if !isAlone, !offering.has(.serverless),
+      placement.archetype.kind != .device || offering.copies != nil
+    {
       let count = profile.replicas / (isPerRegion ? regions.count : 1)
       let nodes = English.count(count, layout.hasValidators ? "validator" : "node")
       details.append(

@@ -11,7 +11,9 @@ extension TargetDesign {
 
     static func all(of candidate: Candidate, _ brief: Brief) -> [SkillGap] {
       let skills = brief.team.skills
-      let options = Set((candidate.sketch.choices + candidate.score.outlines).map(\.id))
+      let options = Set(
+        (candidate.sketch.choices + candidate.score.outlines).map(\.id)
+          + candidate.sketch.placements.compactMap { $0.placement.explainedScheme?.option.id })
       var gaps = brief.catalog.techniques.compactMap { technique -> SkillGap? in
         guard technique.options.contains(where: options.contains),
           let name = technique.names.first(where: { skills[$0]?.value == .unskilled })

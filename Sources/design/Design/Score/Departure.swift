@@ -68,6 +68,11 @@ struct Departure: Sendable {
       }
     }
     guard let rival else {
+      if let scheme = design.schemes[store], scheme.merges || scheme.option.id == "consensus",
+        let phrase = scheme.option.recipe.phrase
+      {
+        return "The approach needs \(phrase), which one relational primary does not provide."
+      }
       return "No permitted relational service meets the needs of \(codes(items) ?? "its data")."
     }
     return "The best design with a relational database ranks lower. "

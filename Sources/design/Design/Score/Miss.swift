@@ -40,16 +40,16 @@ package struct Miss: Sendable {
     "it misses `\(requirement)`\(subject.isEmpty ? "" : " for \(code(subject))"): \(reason)"
   }
 
-  /// - Parameter outlined: The operations whose steps are the user's to build.
+  /// - Parameter outlines: The protocols that are the user's to implement.
   static func all(
-    in analysis: Analysis, results: RequirementResults, outlined: [String],
+    in analysis: Analysis, results: RequirementResults, outlines: [TargetDesign.Choice],
     costing cost: CostEstimate
   ) -> [Miss] {
-    let spec = analysis.description
+    let (spec, outlined) = (analysis.description, outlines.outlinedOperations)
     var misses = analysis.facts.graph.operations.flatMap { node in
       let own = results[node].filter {
         !($0.kind.dependsOnProtocol && $0.kind != .deadline && $0.finding == nil
-          && outlined.contains(node.name))
+          && outlined.contains(node.name)) && outlines.providing($0.kind, for: node.name) == nil
       }
       return own.compactMap { Miss($0, of: node, analysis.knowledge) }.groups(by: \.requirement)
         .compactMap {
@@ -64,6 +64,10 @@ package struct Miss: Sendable {
           subject: store.name, requirement: "growth", stated: "\(countText(spec.growth))x/year",
           reason: "it has \(load), and a year of growth exceeds that", goal: .availability,
           size: atRisk * doublings(factor * spec.growth)))
+    }
+    // What a new system costs, and who operates it, depends on its products.
+    if spec.isNew, spec.stores.contains(where: { $0.value.product?.value == "custom" }) {
+      return misses
     }
     if let budget = spec.constraints?.value.budget?.value.dollars,
       let price = cost.conclusion(in: spec), !price.holds

@@ -33,7 +33,8 @@ package struct Score: Sendable {
   private let priorities: PriorityOrder
 
   /// - Parameter broken: Sentences about the constraints that the design is known to break.
-  package init(_ analysis: Analysis, breaking broken: [String] = []) {
+  /// - Parameter countsCapacity: Whether the planning figures of products limit the stores.
+  package init(_ analysis: Analysis, breaking broken: [String] = [], countsCapacity: Bool = true) {
     let outlines = Outline.all(in: analysis.facts, knowledge: analysis.knowledge)
     let findings = analysis.findings.filter { !outlines.cover($0) }
     let open = findings.filter {
@@ -43,7 +44,7 @@ package struct Score: Sendable {
     let profiles = analysis.facts.graph.stores.map {
       StoreProfile($0, in: analysis.facts, knowledge: analysis.knowledge, outlines: outlines)
     }
-    flaws += profiles.compactMap(Self.overload)
+    if countsCapacity { flaws += profiles.compactMap(Self.overload) }
     departures = profiles.compactMap {
       Departure($0, in: analysis.description, analysis.knowledge.archetypes)
     }
@@ -85,7 +86,7 @@ package struct Score: Sendable {
       findings.count == analysis.findings.count
       ? analysis.requirements : analysis.requirements.counting(findings)
     misses = Miss.all(
-      in: analysis, results: results, outlined: Array(outlines.outlinedOperations), costing: cost)
+      in: analysis, results: results, outlines: outlines, costing: cost)
     priorities = PriorityOrder(analysis.description)
   }
 

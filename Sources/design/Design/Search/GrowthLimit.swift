@@ -30,7 +30,7 @@ package struct GrowthLimit: Sendable {
       let middle = open.startIndex + open.count / 2
       guard
         let larger = brief.scaled(by: open[middle]).flatMap(brief.quickAnalysis).flatMap(
-          Brief.init(_:)),
+          brief.rebased),
         let candidate = Search(larger, from: winner.sketch.selection, limit: 1).candidates.first
       else { return nil }
       if winner.score.isBetter(than: candidate.score)
@@ -55,6 +55,9 @@ package struct GrowthLimit: Sendable {
     var best = first
     if winner.score.isBetter(than: best.score) {
       reason = best.score.objection(preferring: winner.score)
+      // More load can call for another approach.
+      var larger = larger
+      larger.schemes = [:]
       let search = Search(larger, from: winner.sketch.selection, limit: Self.analysisLimit)
       best = search.candidates[search.ranking[0]]
     }

@@ -8,10 +8,10 @@ struct Candidate: Sendable {
   let analysis: Analysis
   let score: Score
 
-  init(_ sketch: Sketch, _ analysis: Analysis) {
+  init(_ sketch: Sketch, _ analysis: Analysis, isVendorFree: Bool) {
     self.sketch = sketch
     self.analysis = analysis
-    score = Score(analysis, breaking: sketch.broken)
+    score = Score(analysis, breaking: sketch.broken, countsCapacity: !isVendorFree)
   }
 }
 
@@ -63,7 +63,7 @@ struct Search {
   /// In the whole spec, subsystems share stores and the limit on analyses, so one can keep another
   /// from its best design.
   mutating func searchSubsystems() {
-    guard let best = ranking.first.map({ candidates[$0] }), !best.score.isSound,
+    guard let best, !best.score.isSound,
       case let all = Subsystem.all(in: brief), all.count > 1
     else { return }
     let stores = best.score.troubled.compactMap(best.analysis.facts.graph.store)
@@ -103,7 +103,7 @@ struct Search {
   /// An operation reads all its stores in the same way. A product can therefore suit two groups of data
   /// together, although moving either group alone makes the design worse.
   mutating func mergeStores() {
-    guard let best = ranking.first.map({ candidates[$0] }),
+    guard let best,
       !best.score.flaws.isEmpty || best.score.misses.contains(where: { $0.size > 0 })
     else { return }
     budget = Self.budget(for: brief, within: Self.combinationLimit)
@@ -129,12 +129,20 @@ struct Search {
     return index == ranking.first ? nil : index
   }
 
-  /// The indices of the candidates, best first.
-  var ranking: [Int] { Score.ranking(candidates.map(\.score)) }
+  /// The indices of the candidates, best first. Vendor-free stores have no price, so the order of the
+  /// topics breaks their ties.
+  var ranking: [Int] {
+    brief.isVendorFree
+      ? candidates.indices.sorted { candidates[$0].score.isBetter(than: candidates[$1].score) }
+      : Score.ranking(candidates.map(\.score))
+  }
+
+  var best: Candidate? { ranking.first.map { candidates[$0] } }
 
   private func next(besides expanded: Set<Int>) -> Int? {
-    let ranking = ranking
-    let width = ranking.first.map { candidates[$0].score.isSound } == true ? 1 : Self.beamWidth
+    let (ranking, isSound) = (ranking, best?.score.isSound == true)
+    // Only a refutation sets the winners of the topics aside.
+    let width = brief.isVendorFree ? (isSound ? 0 : 1) : isSound ? 1 : Self.beamWidth
     return ranking.prefix(width).first { !expanded.contains($0) }
   }
 
@@ -159,7 +167,9 @@ struct Search {
     let sketches = built.filter { $0.obstacles.isEmpty && trees.insert($0.tree).inserted }
     candidates += Chunks.map(Array(sketches), smallest: 2) { sketches in
       sketches.compactMap { sketch in
-        brief.quickAnalysis(of: sketch.tree).map { Candidate(sketch, $0) }
+        brief.quickAnalysis(of: sketch.tree).map {
+          Candidate(sketch, $0, isVendorFree: brief.isVendorFree)
+        }
       }
     }.joined()
   }

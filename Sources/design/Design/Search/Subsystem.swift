@@ -40,6 +40,6 @@ extension Brief {
     for key in ["stores", "data", "operations"] {
       tree[key] = whole[key].filter { !names.contains($0) }
     }
-    return quickAnalysis(of: tree).flatMap(Brief.init(_:))
+    return quickAnalysis(of: tree).flatMap(rebased)
   }
 }

@@ -1,3 +1,4 @@
+import Consistency
 import Analysis
 import Knowledge
 import SystemGraph
@@ -69,6 +70,16 @@ struct DataGroup {
     }
   }
 
+  /// The service that alone uses the items, if other services reach them only by calling it.
+  var owner: String? {
+    let services = users.map(\.service)
+    guard store == nil, let service = services.first ?? nil,
+      services.allSatisfy({ $0 === service }),
+      service.callers.contains(where: { $0.service !== service })
+    else { return nil }
+    return service.name
+  }
+
   /// Whether the group has tables of a blueprint.
   func holdsTables(_ workload: Workload) -> Bool {
     items.contains { $0.tableOwner(in: workload.graph.description) != nil }
@@ -121,12 +132,20 @@ struct DataGroup {
       || Set(users.flatMap(brief.entries) + pinned(brief)).count > 1 || isHomed
     let isIndivisible =
       writers.contains {
-        $0.plan.requirements.consistency != nil && workload.needs(of: $0).needsCoordination
+        $0.plan.requirements.statement(of: .consistency).flatMap { ConsistencyModel($0.value) }?
+          .availability == .unavailable
       }
       || items.contains {
         $0.isContended && !$0.invariants.isSubset(of: [.nonNegative, .upperBound])
       }
-    let mustWriteLocally = writers.contains { $0.plan.requirements.onPartition?.value == .continue }
+    let mustWriteLocally = writers.contains { writer in
+      let entries = brief.entries(of: writer)
+      // No region is near enough to all clients.
+      let isHurried = brief.regions.allSatisfy { leader in
+        entries.contains { brief.roundTrip($0, leader) > writer.latencyTarget ?? .infinity }
+      }
+      return writer.plan.requirements.onPartition?.value == .continue || isHurried
+    }
     return brief.catalog.layouts.filter { layout in
       // A service can supply the third region of a quorum.
       let permitted = permittedRegions(workload)
@@ -209,6 +228,9 @@ struct DataGroup {
     let brief = workload.brief
     let ranked = regions(for: placement, workload)
     placement.regions = ranked
+    if placement.offering.isVendorFree, placement.layout.id == "quorum", ranked.count == 2 {
+      placement.witness = brief.offeredWitness(for: ranked)
+    }
     guard placement.layout.id == "quorum", placement.offering.has(.witness) else {
       return placement
     }

@@ -13,8 +13,9 @@ struct WitnessRegion: Sendable {
 /// A product in a layout: one way to build a store.
 struct Placement: Sendable {
   let archetype: Archetype
-  /// The position of the offering in the archetype.
-  let position: Int
+  let offering: Archetype.Offering
+  /// What distinguishes the offering within its archetype.
+  let variant: String
   let layout: StoreLayout
   /// Whether the application spreads the keys over several primaries.
   var isSharded = false
@@ -22,8 +23,17 @@ struct Placement: Sendable {
   var regions: [String] = []
   var witness: WitnessRegion?
 
-  var offering: Archetype.Offering { archetype.products[position] }
-  var id: String { "\(archetype.id)/\(position)/\(layout.id)\(isSharded ? "/sharded" : "")" }
+  /// The scheme that it implements; `nil` if the approach does not concern its data.
+  var scheme: Scheme?
+  /// The kinds of store that suit its data, and the capabilities that the data needs.
+  var demand: (kinds: [Archetype], needs: [String]) = ([], [])
+
+  /// The scheme, if it is a decision of the approach, and not a property of a special kind of store.
+  var explainedScheme: Scheme? {
+    scheme?.isImplied == false ? scheme : nil
+  }
+
+  var id: String { "\(archetype.id)/\(variant)/\(layout.id)\(isSharded ? "/sharded" : "")" }
   var hasSinglePrimary: Bool {
     archetype.shard[.writes] == nil && archetype.envelope[.writes] != nil
   }
@@ -37,6 +47,9 @@ struct Placement: Sendable {
 
   /// The product's own words for a mechanism.
   func term(_ mechanism: String) -> String? { offering.term(mechanism, in: model) }
+
+  /// Whether several replicas accept writes to the same item.
+  var merges: Bool { layout.has(.merges) || scheme?.merges == true && !layout.has(.separate) }
 
   /// Whether every region that holds data takes writes itself.
   var writesEverywhere: Bool { layout.has(.localWrites) || term("writes") == "everywhere" }
@@ -127,6 +140,7 @@ extension Brief {
   }
 
   func title(of placement: Placement) -> String {
+    if placement.offering.isVendorFree, let kind = placement.archetype.phrase { return kind }
     let name = placement.offering.title ?? knowledge.product(id: placement.offering.id)?.name
     return (isRented(placement) && !placement.offering.has(.rented) ? "managed " : "")
       + (name ?? placement.offering.id)
@@ -139,7 +153,14 @@ extension Brief {
   func placements(of archetype: Archetype, in layout: StoreLayout, named product: String? = nil)
     -> [Placement]
   {
-    knownPlacements.value(for: [archetype.id, layout.id, product]) {
+    // The products of the other kinds have no vendor.
+    if isVendorFree, let id = archetype.replication, ![.engine, .cdn].contains(archetype.kind) {
+      let options = (archetype.kind == .device ? ["backup-only", id] : [id])
+      return options.compactMap(replicationOption).compactMap {
+        reference(archetype, $0, in: layout)
+      }
+    }
+    return knownPlacements.value(for: [archetype.id, layout.id, product]) {
       rankedPlacements(of: archetype, in: layout, named: product)
     }
   }
@@ -148,7 +169,9 @@ extension Brief {
     of archetype: Archetype, in layout: StoreLayout, named product: String?
   ) -> [Placement] {
     let ranked = archetype.products.indices.compactMap { position -> (Placement, [Int])? in
-      let placement = Placement(archetype: archetype, position: position, layout: layout)
+      let placement = Placement(
+        archetype: archetype, offering: archetype.products[position], variant: "\(position)",
+        layout: layout)
       let offering = placement.offering
       // A cloud's own service for a product replaces the generic entry.
       let hasService =
@@ -203,15 +226,19 @@ extension Brief {
         (0..<(placement.offering.copies ?? 1)).map { .text(zones[$0 % zones.count]) }
       }
     }
-    return ProductLayout(placement.offering, placement.layout).replicas(
+    let places = ProductLayout(placement.offering, placement.layout).replicas(
       in: placement.regions, witness: placement.witness?.region, tolerating: faults, zones: zones)
+    // Without a product, only their roles say that all of the replicas accept writes.
+    return placement.offering.isVendorFree && placement.merges
+      ? places.map { ["place": $0, "role": "leader"] } : places
   }
 }
 
 extension Sketch {
   /// Adds a store, or completes one that the spec declares. Returns its name.
   mutating func addStore(
-    _ placement: Placement, named declared: String? = nil, role: String? = nil, _ workload: Workload
+    _ placement: Placement, named declared: String? = nil, ownedBy owner: String? = nil,
+    role: String? = nil, _ workload: Workload
   ) -> String {
     let brief = workload.brief
     let offering = placement.offering
@@ -219,7 +246,7 @@ extension Sketch {
       declared
       ?? addComponent(
         role == "cache" && placement.archetype.kind == .memory
-          ? "cache" : placement.archetype.storeName,
+          ? "cache" : (owner.map { "\($0)-" } ?? "") + placement.archetype.storeName,
         to: "stores", [:])
     let faults = workload.graph.operations.compactMap { $0.plan.requirements.tolerateFaults?.value }
     // The spec may name only the engine, such as `postgresql`.
@@ -236,6 +263,7 @@ extension Sketch {
     for entry in (placement.keys ?? []).reversed() {
       stores[name].fill([entry.key: entry.value])
     }
+    if offering.isVendorFree { adaptReference(name, to: placement, brief) }
     if role == "cache", declared == nil, let setting = placement.term("not_for_caches") {
       stores[name]["settings", setting] = nil
     }
@@ -265,6 +293,19 @@ extension Sketch {
     }
     placements.append((name, placement))
     return name
+  }
+
+  /// Fits the keys of a vendor-free store to its kind and its regions.
+  private mutating func adaptReference(_ name: String, to placement: Placement, _ brief: Brief) {
+    if !placement.offers("transactions") { stores[name]["guarantees", "isolation"] = nil }
+    if brief.constraints.managedOnly?.value == true {
+      stores[name].fill(["deployment": ["platform": "managed"]])
+    }
+    guard placement.layout.has(.remoteCommit), stores[name]["failover", "timeout"] == "1s",
+      let trip = placement.regions.map({ brief.roundTrip(placement.regions[0], $0) }).max()
+    else { return }
+    // An election timeout must be an order of magnitude above the round trip between the voters.
+    stores[name]["failover", "timeout"] = .time(max(1, (10 * trip).rounded(.up)))
   }
 
   /// Returns a cache or broker of the first kind that has a product, and adds it if it is new. The

@@ -12,6 +12,8 @@ import YAMLDocument
 struct StoreChoice {
   private let workload: Workload
   private let groups: [DataGroup]
+  /// The service that keeps each group to itself, if any.
+  private let owners: [String?]
   /// The placements that can hold each group. The one to try first comes first.
   private var eligible: [[Placement]] = []
 
@@ -21,7 +23,7 @@ struct StoreChoice {
   private static let productsTried = 2
 
   static let rewrite: Rewrite = { _, sketch, workload in
-    StoreChoice(workload).place(in: &sketch)
+    StoreChoice(workload, sketch.tree).place(in: &sketch)
     let brief = workload.brief
     let isAssumed = brief.regions.allSatisfy { brief.provider(of: $0) == nil }
     let isManaged = sketch.placements.contains {
@@ -32,35 +34,72 @@ struct StoreChoice {
 
   private var brief: Brief { workload.brief }
 
-  private init(_ workload: Workload) {
+  private init(_ workload: Workload, _ tree: SpecTree) {
     self.workload = workload
     groups = DataGroup.all(in: workload)
-    // Many groups of a large spec are alike.
+    owners = groups.map { workload.brief.isNew ? $0.owner : nil }
     var known: [String: [Placement]] = [:]
-    eligible = groups.map { group in
-      let kinds = kinds(for: group)
-      let needs = group.needs(workload)
-      let layouts = group.layouts(workload)
-      let product = group.store.flatMap {
-        // The name as written also selects the engine.
-        $0.hasOnlyImpliedSettings
-          ? workload.brief.tree["stores"][$0.name]["product"]?.text
-          : workload.graph.description.stores[$0.name]?.value.product?.value
-      }
-      let isTables = group.holdsTables(workload)
-      let key =
-        "\(kinds.map(\.id)) \(needs) \(layouts.map(\.id)) \(product ?? "") \(group.isDivisible) \(isTables)"
-      known[key] =
-        known[key]
-        ?? placements(
-          kinds, needs, layouts, product, isDivisible: group.isDivisible,
-          prefersPostgreSQL: isTables)
-      let all = known[key]!
-      guard group.isWrittenEverywhere(brief) else { return all }
-      // If the regions cannot write independently, a quorum can accept and order their writes.
-      let local = all.filter { $0.layout.has(.localWrites) }
-      return [local, all.filter { $0.layout.id == "quorum" }].first { !$0.isEmpty } ?? all
+    guard brief.isVendorFree else {
+      eligible = groups.map { products(for: $0, remembering: &known) }
+      return
     }
+    let schemes = SchemeChoice(groups, in: tree, workload)
+    eligible = groups.enumerated().map { index, group in
+      let isNamed = group.store?.value.product != nil
+      let named =
+        isNamed || !brief.constraints.required.isEmpty
+        ? products(for: group, remembering: &known).filter {
+          isNamed || $0.archetype.isGeneral && brief.isRequired($0.offering)
+        } : []
+      return preferringLocalWrites(
+        schemes.placements(for: index, kinds: kinds(for: group), named: named), for: group)
+    }
+  }
+
+  /// The products that can hold a group, and that implement its scheme if it has one.
+  ///
+  /// - Parameter known: The earlier results, because many groups of a large spec are alike.
+  private func products(for group: DataGroup, remembering known: inout [String: [Placement]])
+    -> [Placement]
+  {
+    let (kinds, needs, layouts) = (
+      kinds(for: group), group.needs(workload), group.layouts(workload)
+    )
+    let product = group.store.flatMap {
+      // The name as written also selects the engine.
+      $0.hasOnlyImpliedSettings
+        ? brief.tree["stores"][$0.name]["product"]?.text
+        : workload.graph.description.stores[$0.name]?.value.product?.value
+    }
+    let isTables = group.holdsTables(workload)
+    let scheme = group.items.lazy.compactMap { brief.schemes[$0.name] }.first
+    let key =
+      "\(kinds.map(\.id)) \(needs) \(layouts.map(\.id)) \(product ?? "") \(group.isDivisible) \(isTables) \(scheme?.option.id ?? "") \(scheme?.layout.id ?? "")"
+    func all(_ scheme: Scheme?) -> [Placement] {
+      placements(
+        kinds, needs, layouts, product, scheme, isDivisible: group.isDivisible,
+        prefersPostgreSQL: isTables)
+    }
+    if known[key] == nil {
+      let implementing = all(scheme)
+      // A product that breaks a constraint never wins, but it shows what the constraint costs.
+      let isConstrained =
+        scheme != nil
+        && implementing.contains { $0.archetype.isGeneral && brief.isRequired($0.offering) }
+      let others = (isConstrained ? all(nil) : []).filter { other in
+        other.archetype.isGeneral && !brief.isRequired(other.offering)
+          && !implementing.contains { $0.id == other.id }
+      }
+      known[key] = implementing + others
+    }
+    return preferringLocalWrites(known[key] ?? [], for: group)
+  }
+
+  private func preferringLocalWrites(_ all: [Placement], for group: DataGroup) -> [Placement] {
+    guard group.isWrittenEverywhere(brief) else { return all }
+    // If the regions cannot write independently, a quorum can accept and order their writes.
+    let local = all.filter { $0.layout.has(.localWrites) }
+    return [local, all.filter { $0.layout.id == "quorum" }].first { !$0.isEmpty } ?? all
   }
 
   /// The kinds of store that suit every item of a group, best supported first.
@@ -92,12 +131,12 @@ struct StoreChoice {
 
   private func placements(
     _ kinds: [Archetype], _ needs: [String], _ layouts: [StoreLayout], _ product: String?,
-    isDivisible: Bool, prefersPostgreSQL: Bool
+    _ scheme: Scheme?, isDivisible: Bool, prefersPostgreSQL: Bool
   ) -> [Placement] {
     let all = kinds.flatMap { kind in
       layouts.flatMap { layout in
-        let capable = brief.placements(of: kind, in: layout, named: product).filter {
-          needs.allSatisfy($0.offers)
+        let capable = brief.withProducts.placements(of: kind, in: layout, named: product).filter {
+          needs.allSatisfy($0.offers) && scheme?.isImplemented(by: $0) != false
         }
         let suited = capable.filter { prefersPostgreSQL && $0.hasRowLocks }
         let preferred =
@@ -109,19 +148,29 @@ struct StoreChoice {
     // Without a capable product, the analysis says what the named one lacks.
     if all.isEmpty, product != nil, !needs.isEmpty {
       return placements(
-        kinds, [], layouts, product, isDivisible: isDivisible, prefersPostgreSQL: prefersPostgreSQL)
+        kinds, [], layouts, product, scheme, isDivisible: isDivisible,
+        prefersPostgreSQL: prefersPostgreSQL)
     }
     let sharded = all.filter { isDivisible && $0.hasSinglePrimary && $0.layout.id == "one-region" }
-      .map {
-        Placement(
-          archetype: $0.archetype, position: $0.position, layout: $0.layout, isSharded: true)
+      .map { placement in
+        var placement = placement
+        placement.isSharded = true
+        return placement
       }
-    return all + sharded
+    return (all + sharded).map { placement in
+      var placement = placement
+      let isImplementing =
+        placement.archetype.replication == nil
+        || placement.archetype.replication == scheme?.option.id
+      placement.scheme = isImplementing ? scheme : nil
+      return placement
+    }
   }
 
   /// The required products that a placement displaces. A store for special data displaces none.
   private func displaced(by placement: Placement, _ index: Int) -> [String] {
-    guard placement.archetype.isGeneral, !brief.isRequired(placement.offering) else { return [] }
+    guard placement.archetype.isGeneral, !brief.isVendorFree, !brief.isRequired(placement.offering)
+    else { return [] }
     return brief.constraints.required.values.filter { name in
       eligible[index].contains { $0.archetype.isGeneral && brief.isNamed($0.offering, in: [name]) }
     }
@@ -131,16 +180,63 @@ struct StoreChoice {
     let group = groups[index]
     let permitted = eligible[index].filter { displaced(by: $0, index).isEmpty }
     let mustSpread = group.users.contains { $0.plan.requirements.survive?.value == .region }
-    let mustStayUp = group.writers.contains { $0.plan.requirements.onPartition?.value == .continue }
+    // The topic has already weighed whether a vendor-free store must accept writes in a partition.
+    let mustStayUp =
+      !brief.isVendorFree
+      && group.writers.contains { $0.plan.requirements.onPartition?.value == .continue }
     // Start with a layout that the requirements evidently need, to save analyses.
     let placement =
-      permitted.first { mustStayUp && $0.layout.has(.localWrites) }
+      (brief.isVendorFree ? simplestLayout(of: permitted, for: group) : nil)
+      ?? permitted.first { mustStayUp && $0.layout.has(.localWrites) }
       ?? permitted.first { mustSpread && $0.layout.failoverSeconds != nil } ?? permitted.first
     if let existing = existingStores(for: index).first { return "@\(existing.name)" }
     return placement.map { placement in
-      let shared = placement.id + (group.store.map { "#\($0.name)" } ?? "")
+      let shared = placement.id + suffix(of: index)
       return fits(index, shared)
         ? shared : "\(placement.id)#\(group.permittedRegions(workload).joined(separator: " "))"
+    }
+  }
+
+  /// The first layout of the best scheme that reaches every region in which the group is needed.
+  private func simplestLayout(of placements: [Placement], for group: DataGroup) -> Placement? {
+    let isRemote = Set(group.users.flatMap(brief.entries)).count > 1
+    let readsLocally =
+      isRemote && group.users.contains { $0.plan.requirements.onPartition?.value == .continue }
+    let spreading = group.users.filter { $0.plan.requirements.survive?.value == .region }
+    let commitsRemotely = spreading.contains {
+      !$0.writes.isEmpty && workload.needs(of: $0).durability
+    }
+    let best = placements.prefix { $0.variant == placements[0].variant }
+    return best.first {
+      (!readsLocally || $0.layout.has(.localReads))
+        && (spreading.isEmpty || $0.layout.failoverSeconds != nil)
+        && (!commitsRemotely || $0.layout.has(.remoteCommit))
+    }
+  }
+
+  /// The end of the values of a group whose store is declared, or belongs to one service.
+  private func suffix(of index: Int) -> String {
+    groups[index].store.map { "#\($0.name)" } ?? owners[index].map { "#/\($0)" } ?? ""
+  }
+
+  /// Moves a group into the vendor-free store of another one that gives it at least as much, because
+  /// one store is simpler than two.
+  private func consolidated(_ values: [String]) -> [String] {
+    func strength(_ value: String, _ index: Int) -> [Int]? {
+      guard let placement = placement(value, for: index), let scheme = placement.scheme,
+        placement.archetype.replication == nil, !placement.writesEverywhere, !scheme.merges,
+        fits(index, value),
+        let options = brief.knowledge.topics.first(where: { $0.id == Scheme.topic })?.options
+      else { return nil }
+      return [scheme.layout.fewestRegions, options.firstIndex { $0 === scheme.option } ?? 0]
+    }
+    let distinct = unique(values)
+    return values.enumerated().map { index, own in
+      guard strength(own, index) != nil else { return own }
+      let hosts = ([own] + distinct).compactMap { value in
+        strength(value, index).map { (value, $0) }
+      }
+      return hosts.max { $0.1.lexicographicallyPrecedes($1.1) }?.0 ?? own
     }
   }
 
@@ -158,20 +254,25 @@ struct StoreChoice {
   private func place(in sketch: inout Sketch) {
     var values: [String] = []
     for (index, group) in groups.enumerated() {
-      let selected = sketch.selection["store \(group.name)"].flatMap { fits(index, $0) ? $0 : nil }
       // Data without a store joins a declared store of the same kind.
       let own = first(for: index)
       let declared = groups.indices.lazy.filter { groups[$0].store != nil && group.store == nil }
         .compactMap(first).first {
           own?.prefix { $0 != "/" } == $0.prefix { $0 != "/" } && fits(index, $0)
         }
-      guard let value = selected ?? declared ?? own else {
+      guard let value = declared ?? own else {
         sketch.obstacles.append(obstacle(for: group))
         continue
       }
       values.append(value)
     }
     guard sketch.obstacles.isEmpty else { return }
+    if brief.isVendorFree { values = consolidated(values) }
+    for (index, group) in groups.enumerated() {
+      if let selected = sketch.selection["store \(group.name)"], fits(index, selected) {
+        values[index] = selected
+      }
+    }
     let members = Dictionary(grouping: groups.indices) { values[$0] }
     for value in unique(values) {
       let store = addStore(value, for: members[value]!, to: &sketch)
@@ -190,7 +291,9 @@ struct StoreChoice {
   }
 
   private func fits(_ index: Int, _ value: String) -> Bool {
-    if let store = groups[index].store, !value.hasSuffix("#\(store.name)") { return false }
+    guard value.hasSuffix(suffix(of: index)), owners[index] != nil || !value.contains("#/") else {
+      return false
+    }
     // Resident data shares no store with other data, whose replicas may go anywhere.
     if case let permitted = groups[index].permittedRegions(workload), !permitted.isEmpty,
       !value.contains("#"),
@@ -208,12 +311,14 @@ struct StoreChoice {
       items: members.flatMap { groups[$0].items },
       store: members.lazy.compactMap { groups[$0].store }.first)
     var name = String(value.dropFirst())
-    if let placement = placement(value, for: members[0]).map({ group.locating($0, workload) }) {
+    if var placement = placement(value, for: members[0]).map({ group.locating($0, workload) }) {
+      placement.demand = (kinds(for: group), group.needs(workload))
       let isCopy =
         placement.archetype.kind == .memory
         && group.items.allSatisfy { !$0.value.derivedFrom.isEmpty }
       name = sketch.addStore(
-        placement, named: group.store?.name, role: isCopy ? "derived" : nil, workload)
+        placement, named: group.store?.name, ownedBy: owners[members[0]],
+        role: isCopy ? "derived" : nil, workload)
       sketch.permittedRegions[name] =
         group.staysHome(workload) ? group.homes(workload) : group.permittedRegions(workload)
       for item in group.items { assignWriters(of: item, placement, &sketch) }
@@ -255,7 +360,7 @@ struct StoreChoice {
       sketch.moves.append(move(moving, to: target, remedies: remedies))
     }
     let current = placement(value, for: members[0])
-    let declared = members.lazy.compactMap { groups[$0].store }.first.map { "#\($0.name)" } ?? ""
+    let declared = members.lazy.map(suffix).first { !$0.isEmpty } ?? ""
     let all = subjects(of: members, in: store)
     // The whole store joins another one, or changes its product or layout.
     for other in others { offer(members, other, remedies: nil) }
@@ -265,20 +370,22 @@ struct StoreChoice {
       for placement in eligible[index] where ids.insert(placement.id).inserted {
         // Of a sound design's alternatives, one of each kind and layout is enough.
         let isFirst = kinds.insert("\(placement.archetype.id) \(placement.layout.id)").inserted
+        // Products that are built on consensus differ widely in price.
         let isPlain =
-          isFirst && !placement.isSharded && displaced(by: placement, index).isEmpty
+          !brief.isVendorFree && (isFirst || placement.scheme?.option.id == "consensus")
+          && !placement.isSharded && displaced(by: placement, index).isEmpty
           && placement.layout.fewestRegions <= current?.layout.fewestRegions ?? 1
         offer(members, placement.id + declared, remedies: isPlain ? nil : all)
       }
     }
     // One group leaves for a store of its own.
-    for index in members where members.count > 1 && groups[index].store == nil {
+    for index in members where members.count > 1 && suffix(of: index).isEmpty {
       let own = subjects(of: [index], in: store)
       for other in others { offer([index], other, remedies: own) }
       var kinds: Set<String> = []
       for placement in eligible[index]
       where kinds.insert("\(placement.archetype.id) \(placement.layout.id) \(placement.isSharded)")
-        .inserted
+        .inserted || brief.isVendorFree
       {
         offer([index], "\(placement.id)#\(groups[index].name)", remedies: own)
       }

@@ -21,7 +21,8 @@ enum StoreSizing {
       store, in: workload.facts, knowledge: workload.brief.knowledge, outlines: workload.outlines)
     let isElastic = offering.has(.serverless) && offering.shard.isEmpty && !placement.isSharded
     // Shards of an engine would not share one order.
-    guard !isElastic, ![.engine, .device].contains(placement.archetype.kind),
+    guard !isElastic, !offering.isVendorFree,
+      ![.engine, .device].contains(placement.archetype.kind),
       placement.isSharded || !placement.hasSinglePrimary
     else { return nil }
     let count = min(

@@ -25,6 +25,10 @@ struct Brief: Sendable {
 
   /// The options that may not be used for a subject, because what they added failed the analysis.
   var withheld: Set<[String]> = []
+  /// Whether the stores are reference algorithms, from which the approach is chosen.
+  private(set) var isVendorFree = false
+  /// The scheme that the approach gives each item, which its product must implement.
+  var schemes: [String: Scheme] = [:]
   /// The results of `placements`, which every candidate asks for.
   let knownPlacements = Memo<[String?], [Placement]>()
   private let regionClasses = Memo<String, Int>()
@@ -44,6 +48,30 @@ struct Brief: Sendable {
   var topology: Topology { spec.topology?.value ?? Topology() }
   var constraints: Constraints { spec.constraints?.value ?? Constraints() }
   var team: Team { spec.team?.value ?? Team() }
+
+  /// Whether the system has no architecture yet.
+  var isNew: Bool { analysis.facts.graph.isUnbuilt }
+
+  /// The same spec, to be designed without products.
+  var vendorFree: Brief {
+    var brief = self
+    brief.isVendorFree = true
+    return brief
+  }
+
+  /// The same spec with products, if it is vendor-free.
+  var withProducts: Brief {
+    var brief = self
+    brief.isVendorFree = false
+    return brief
+  }
+
+  /// The brief for a variant of the spec, with the same approach.
+  func rebased(on variant: Analysis) -> Brief? {
+    guard var brief = Brief(variant) else { return nil }
+    (brief.isVendorFree, brief.schemes) = (isVendorFree, schemes)
+    return brief
+  }
 
   /// Returns `nil` if the spec leaves nothing to choose.
   init?(_ analysis: Analysis) {
@@ -170,6 +198,22 @@ struct Brief: Sendable {
 extension SystemDescription {
   /// Whether the operations are still to be built, so that the spec has no code to fix.
   package var isNew: Bool { [.greenfield, .legacy].contains(system.value.stage?.value) }
+
+  /// Whether the user has chosen a product, which a proposal then keeps even if it misses a requirement.
+  package var namesProduct: Bool { constraints?.value.required.isEmpty == false || declaresProduct }
+
+  /// Whether one of the user's own stores has a product.
+  var declaresProduct: Bool {
+    stores.entries.contains {
+      $0.value.product != nil && blueprints.owner(of: $0.name, in: "stores") == nil
+    }
+  }
+
+  /// Whether the spec names a provider, a product or a budget, so that a report sizes and prices its stores.
+  package var asksForPrice: Bool {
+    namesProduct || constraints?.value.budget != nil
+      || (topology?.value.regions.entries ?? []).contains { provider(of: $0.name) != nil }
+  }
 
   /// The factor by which the load grows in a year.
   var growth: Double { max(1, system.value.scale?.value.growth?.value.perYear ?? 1) }

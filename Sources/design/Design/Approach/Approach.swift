@@ -1,0 +1,54 @@
+import Analysis
+import Knowledge
+import SystemModel
+
+/// The name of `Decision` within `Approach`, which has a type of the same name.
+typealias AnalyzedDecision = Decision
+
+/// The decisions of a design on consistency, replication, transactions, clocks and failure detection,
+/// without any product.
+///
+/// The topics of the knowledge base make the decisions. This value reads them from the analysis of a
+/// complete spec, so it describes a proposal and an existing system alike.
+package struct Approach: Sendable {
+  /// An option of a topic, and the subjects that use it.
+  package struct Decision: Sendable {
+    package let aspect: DesignTopic
+    package let topic: DecisionTopic
+    package let option: DecisionOption
+    package let subjects: [String]
+    /// Whether the spec lacks the steps of the pattern, so that nothing about it is checked.
+    package let isToImplement: Bool
+    package let summary: BoundText
+    /// The strongest reason comes first.
+    package var reasons: [Reason]
+    /// Its configuration on the spec's topology, as sentences.
+    package let parameters: [String]
+    package let alternative: String?
+    package let steps: [String]
+    /// The condition that shows that the steps are done, as a clause.
+    package let test: String?
+    package let costs: [BoundText]
+    /// The conditions under which to decide again.
+    package let revisit: [BoundText]
+
+    package var phrase: String? { option.recipe.phrase }
+  }
+
+  package enum Reason: Sendable {
+    /// An argument of the topic that holds for the subject.
+    case argument(BoundText)
+    /// A stated requirement that the option meets.
+    case requirement(RequirementKind, text: String)
+    /// No requirement calls for more.
+    case simplest
+  }
+
+  /// The decisions, with the one that shapes the system most first.
+  package let decisions: [Decision]
+  package let operations: [OperationBehavior]
+
+  package func decisions(on aspect: DesignTopic) -> [Decision] {
+    decisions.filter { $0.aspect == aspect }
+  }
+}

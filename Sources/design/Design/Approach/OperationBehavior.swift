@@ -1,0 +1,127 @@
+import Analysis
+import Consistency
+import SystemGraph
+import SystemModel
+
+/// The consistency that an operation gets, and what it does in a network partition.
+package struct OperationBehavior: Sendable {
+  package enum Stance: String, Sendable {
+    case consistent = "CP"
+    case available = "AP"
+  }
+
+  package let name: String
+  package let writes: Bool
+  /// The ID of the consistency model; `nil` if it is unknown.
+  package let model: String?
+  /// Whether the model depends on a protocol that the application has yet to implement.
+  package let isToImplement: Bool
+  package let stance: Stance?
+  /// What it does on the wrong side of a partition, as a predicate.
+  package let inPartition: String?
+
+  /// Whether its model needs coordination between replicas.
+  package var isCoordinated: Bool {
+    model.flatMap { ConsistencyModel($0) }?.availability == .unavailable
+  }
+
+  package init(_ analysis: Analysis, at index: Int, in proposal: TargetDesign? = nil) {
+    let node = analysis.facts.graph.operations[index]
+    let outline = proposal?.choices.providing(.consistency, for: node.name)
+    let promised = outline.flatMap { _ in node.plan.requirements.statement(of: .consistency)?.value
+    }
+    (name, writes, isToImplement) = (node.name, node.hasEffects, promised != nil)
+    model = promised ?? Self.model(node, analysis.operations[index])
+    // A commit that needs the vote of every participant cannot go on without one of them.
+    let isUnanimous = proposal?.choices.providing(.atomicity, for: node.name) != nil
+    let partition =
+      isUnanimous
+      ? (.consistent, "aborts, or blocks if prepared")
+      : Self.partition(node, model, analysis.numbers.operations[index])
+    (stance, inPartition) = (partition?.stance, partition?.behavior)
+  }
+
+  /// The model that the operation gets, by the name that the spec uses; `nil` if it is unknown.
+  private static func model(_ node: OperationNode, _ operation: OperationAnalysis) -> String? {
+    let models = (operation.provided ?? []).compactMap { ConsistencyModel($0) }
+    // Each share of an escrowed amount is exact, but their sum is only eventually known.
+    let isCurrent = !node.isOffline && !node.readsGlobalIndex && !node.usesOnlyShares
+    if isCurrent, let causal = models.first(where: { $0.id.hasPrefix("causal") }),
+      !models.contains(where: { $0.availability == .unavailable })
+    {
+      return causal.id
+    }
+    let isEventual = !isCurrent || models.contains { $0.id == "eventual" }
+    let strong = models.filter { $0.availability == .unavailable }
+    let stated = node.plan.requirements.statement(of: .consistency)?.value
+    return isEventual
+      ? "eventual" : (strong.first { $0.id == stated } ?? strong.first ?? models.first)?.id
+  }
+
+  /// What the operation does on the wrong side of a network partition. It is `nil` if that is
+  /// unknown, or if no replicated store is involved. The stance is `nil` if the operation is neither
+  /// strongly consistent nor available.
+  private static func partition(
+    _ node: OperationNode, _ model: String?, _ numbers: OperationNumbers
+  ) -> (stance: Stance?, behavior: String)? {
+    if node.isOffline { return (.available, "works offline") }
+    if node.isInProcess { return (.available, "uses only process memory") }
+    let stores = node.stores.filter { !$0.isLocal }
+    guard let model = model.flatMap({ ConsistencyModel($0) }),
+      stores.contains(where: { $0.nodes.nodes.count > 1 || $0.product?.managed == .only })
+        || numbers.cutOff.count > 1
+    else { return nil }
+    let isStrong = model.availability == .unavailable
+    let hasLeader = stores.contains(where: \.scheme.hasLeader)
+    let isAlone = stores.contains { $0.nodes.nodes.count == 1 && $0.provided.has(.oneZone) }
+    let waiting =
+      numbers.needsRestart
+      ? "down until restarted" : hasLeader && !isAlone ? "waits for failover" : "rejects requests"
+    let worst = numbers.cutOff.count > 1 ? numbers.cutOff.map(\.outcome.state).max() : nil
+    switch worst {
+    case .unknown: return nil
+    case .refuses: return (isStrong ? .consistent : nil, "rejects requests")
+    case .pauses: return (isStrong ? .consistent : nil, waiting)
+    case .goesOn where node.writes.contains { $0.value.escrow?.value == true }:
+      return (.available, "stays available within its share")
+    // Clients that are next to the leader survive a partition between regions, but not every one.
+    case _ where isStrong: return (.consistent, waiting)
+    case .goesOn: return (.available, "stays available")
+    case .ageing: return (.available, "serves stale data")
+    case nil:
+      let acceptsWrites = node.writtenStores.allSatisfy { $0.provided[.minorityWrites] == "accept" }
+      guard node.writes.isEmpty ? node.readsFromNonLeader : acceptsWrites else {
+        return hasLeader ? (nil, waiting) : nil
+      }
+      return (.available, node.writes.isEmpty ? "serves stale data" : "stays available")
+    }
+  }
+}
+
+extension OperationNode {
+  fileprivate var hasEffects: Bool { !writes.isEmpty || !effects.isEmpty }
+
+  fileprivate var usesOnlyShares: Bool {
+    let items = reads + writes
+    return !items.isEmpty && items.allSatisfy { $0.value.escrow?.value == true }
+  }
+
+  /// Whether the operation uses only a local copy, which is reconciled with its source later.
+  fileprivate var isOffline: Bool {
+    let items = writes.isEmpty ? reads : writes
+    return !items.isEmpty && plan.requirements.onPartition?.value == .continue
+      && items.allSatisfy { !$0.value.derivedFrom.isEmpty }
+      && (writes.isEmpty ? readStores : writtenStores).allSatisfy {
+        $0.value.per != nil
+      }
+  }
+
+  /// In a store that is partitioned by key, an index under another key is updated asynchronously.
+  package var readsGlobalIndex: Bool {
+    writes.isEmpty
+      && plan.reads.contains { read in
+        read.query.value == .list && read.primary?.product?.family == .keyValue
+          && !TableLayout(read.item, choices: []).indexes.isEmpty && !read.queryFields.isEmpty
+      }
+  }
+}

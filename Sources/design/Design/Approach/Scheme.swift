@@ -1,0 +1,79 @@
+import Knowledge
+import SystemGraph
+import SystemModel
+
+/// How a group of data is replicated: an option of the topic `replication`, in a layout.
+struct Scheme: Sendable {
+  let option: DecisionOption
+  let layout: StoreLayout
+  /// Whether it comes with a store for special data, and was not chosen by the topic.
+  var isImplied = false
+
+  static let topic = "replication"
+
+  /// Whether several replicas accept writes to the same item.
+  var merges: Bool { option.isMerging }
+
+  /// Whether a product in a layout can stand in for the vendor-free store of this scheme.
+  func isImplemented(by product: Placement) -> Bool {
+    // A store for special data comes with its own protocol, but it must not change who may write.
+    guard product.archetype.replication == nil, !isImplied else {
+      return product.layout.has(.localWrites) == layout.has(.localWrites)
+    }
+    guard product.layout.id == layout.id || layout.substitutes.contains(product.layout.id) else {
+      return false
+    }
+    if merges {
+      return product.layout.has(.localWrites) || product.offering.has(.ring)
+    }
+    let kinds = option.recipe.implementedBy
+    let ordersWrites = !product.offering.has(.ring) || product.offers("invariants")
+    return ordersWrites && (kinds.isEmpty || kinds.contains(product.archetype.id))
+  }
+}
+
+extension DecisionOption {
+  /// Whether it is a replication scheme in which several replicas accept writes to the same item.
+  package var isMerging: Bool { recipe.reference?.has(.ring) == true }
+}
+
+extension Brief {
+  /// The vendor-free store of a scheme; `nil` if the option has no such layout.
+  func reference(_ archetype: Archetype, _ option: DecisionOption, in layout: StoreLayout)
+    -> Placement?
+  {
+    guard let offering = option.recipe.reference, offering.layouts[layout.id] != nil,
+      regions.count >= layout.fewestRegions || layout.has(.separate)
+        || layout.id == "quorum" && regions.count == 2 && offeredWitness(for: regions) != nil
+    else { return nil }
+    return Placement(
+      archetype: archetype, offering: offering, variant: option.id, layout: layout,
+      scheme: Scheme(
+        option: option, layout: layout,
+        isImplied: archetype.replication != nil
+          && !["ledger", "coordination"].contains(archetype.id)))
+  }
+
+  /// The witness that some product of the cloud adds to two regions.
+  func offeredWitness(for pair: [String]) -> WitnessRegion? {
+    guard let layout = catalog.layout("quorum") else { return nil }
+    return catalog.archetypes.lazy.filter(\.isGeneral).flatMap {
+      withProducts.placements(of: $0, in: layout)
+    }.compactMap { witness(of: $0, for: pair) }.first
+  }
+
+  func replicationOption(_ id: String) -> DecisionOption? {
+    knowledge.topics.first { $0.id == Scheme.topic }?.options.first { $0.id == id }
+  }
+}
+
+extension Sketch {
+  /// The scheme of each item that a new store holds.
+  var schemes: [String: Scheme] {
+    let pairs = data.names.compactMap { item in
+      let home = data[item]["store"] ?? data[item]["stores"]?.items.first
+      return placement(of: home?.text)?.scheme.map { (item, $0) }
+    }
+    return Dictionary(uniqueKeysWithValues: pairs)
+  }
+}

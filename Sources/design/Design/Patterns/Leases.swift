@@ -1,0 +1,76 @@
+import YAMLDocument
+import Analysis
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// Completes a lock or an election for which a new system states only the purpose.
+enum Leases {
+  /// The shortest and the usual lease, in seconds. A holder renews it after a third of its time.
+  private static let term = (shortest: 3.0, usual: 15.0)
+
+  /// Keeps the lease in a row of a store that can check it in the transaction of a write.
+  static let inRow: Rewrite = { name, sketch, workload in
+    guard let lock = openLock(name, workload) else { return nil }
+    let stores = protectedStores(of: lock, workload) + workload.graph.stores
+    guard let store = stores.first(where: { ordersWrites($0, sketch) }) else { return nil }
+    sketch.tree.rest.fill(["coordination": [name: ["mechanism": "database-row"]]])
+    return declare(lock, in: store.name, &sketch, workload)
+  }
+
+  /// Keeps the lease in a coordination store, and adds one if there is none.
+  static let inCoordinationStore: Rewrite = { name, sketch, workload in
+    guard let lock = openLock(name, workload),
+      let store = sketch.supportingStore(
+        ["coordination"], role: "coordination", in: [workload.brief.regions[0]], workload)
+    else { return nil }
+    return declare(lock, in: store, &sketch, workload)
+  }
+
+  private static func openLock(_ name: String, _ workload: Workload) -> CoordinationNode? {
+    guard workload.brief.isNew else { return nil }
+    return workload.graph.coordination.first {
+      $0.name == name && $0.value.store == nil && $0.value.mechanism == nil
+    }
+  }
+
+  private static func holders(of lock: CoordinationNode, _ workload: Workload) -> [OperationNode] {
+    workload.graph.operations.filter { $0.plan.lock.value === lock }
+  }
+
+  private static func protectedStores(of lock: CoordinationNode, _ workload: Workload)
+    -> [StoreNode]
+  {
+    unique(lock.protectedStores + holders(of: lock, workload).flatMap(\.writtenStores))
+  }
+
+  private static func ordersWrites(_ store: StoreNode, _ sketch: Sketch) -> Bool {
+    guard let placement = sketch.placement(of: store.name) else { return false }
+    return placement.archetype.replication == nil && !placement.merges
+      && !placement.layout.has(.separate) && placement.offers("transactions")
+  }
+
+  private static func declare(
+    _ lock: CoordinationNode, in store: String, _ sketch: inout Sketch, _ workload: Workload
+  ) -> Figures {
+    let holders = holders(of: lock, workload)
+    let protected = protectedStores(of: lock, workload).map(\.name)
+    // The lease outlasts a pause, unless a takeover would then use more than half of the recovery time.
+    let pause = workload.brief.topology.pauses?.value.max?.value.inSeconds ?? 0
+    let recovery = holders.compactMap { $0.plan.requirements.recoveryTime?.value.inSeconds }.min()
+    let wanted = min(max(term.usual, 3 * pause), (recovery ?? .infinity) / 2)
+    let renewal = (max(term.shortest, wanted) / 3).rounded(.down)
+    let lease: YAMLValue = [
+      "ttl": .time(3 * renewal), "renew_every": .time(renewal), "clock": "server",
+    ]
+    let isFenced = lock.value.purpose?.value != .efficiency && !protected.isEmpty
+    let keys: YAMLValue = [
+      "store": .text(store), "lease": lock.value.lease == nil ? lease : nil,
+      "fencing": isFenced ? "token" : nil,
+      "protects": isFenced && lock.value.protects.isEmpty ? .texts(protected) : nil,
+      "on_loss": "exit",
+    ]
+    sketch.tree.rest.fill(["coordination": [lock.name: keys]])
+    return [:]
+  }
+}

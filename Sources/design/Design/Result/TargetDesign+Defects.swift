@@ -1,0 +1,92 @@
+import Analysis
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// What keeps the products of a proposal from standing for its approach.
+extension TargetDesign {
+  /// The requirements that a replication scheme decides, whatever the load and the price.
+  private static let guarantees: [RequirementKind] = [
+    .consistency, .ordering, .onPartition, .survive, .dataLoss, .recoveryTime, .tolerateFaults,
+    .byzantine,
+  ]
+
+  /// Why a proposal should keep its vendor-free stores; `nil` if its products implement the approach.
+  var productDefect: String? {
+    // A vendor-free store would replace a product that the user has declared.
+    guard let approachScore, !source.description.declaresProduct else { return nil }
+    guard obstacles.isEmpty else { return isChanged ? nil : obstacles.joined(separator: " ") }
+    return ownDefect ?? (source.description.namesProduct ? nil : lostGuarantee(of: approachScore))
+  }
+
+  /// Whether a proposal has a defect that its spec does not force.
+  package var hasOwnDefect: Bool { isProposal && ownDefect != nil }
+
+  /// The first stated guarantee that the vendor-free stores give and the products do not, as a sentence.
+  private func lostGuarantee(of approach: Score) -> String? {
+    let lost = score.misses.first { miss in
+      miss.size > 0 && !miss.stated.isEmpty && source.description.operations[miss.subject] != nil
+        && Self.guarantees.contains { $0.rawValue == miss.requirement }
+        && !approach.misses.contains { $0.isSame(as: miss) && $0.size > 0 }
+    }
+    return lost.map {
+      "With \(English.list(unique(stores.map(\.product)))), which ranks best, \($0.clause)."
+    }
+  }
+
+  /// The first defect of the deployment that the spec does not force, as a sentence.
+  private var ownDefect: String? {
+    guard isChanged else { return nil }
+    let table = NeedsTable(target: self, findings: [])
+    let misplaced = source.facts.graph.data.filter { item in
+      !item.writingRegions.isEmpty && stores.contains { $0.items.contains(item.name) }
+        && analysis.facts.graph.item(item.name).flatMap(table.placement)?.status == .missed
+    }
+    if let items = codes(misplaced.map(\.name)) {
+      return
+        "The best deployment that dsdesign found does not keep \(items) where `written_in` and `home` put the writes."
+    }
+    let (spec, graph) = (source.description, analysis.facts.graph)
+    func isOwn(_ store: String) -> Bool {
+      let required = spec.constraints?.value.required.values ?? []
+      return spec.stores[store]?.value.product == nil
+        && !required.contains { analysis.stores(using: $0).contains(store) }
+    }
+    // A violation is the designer's if it chose the stores and guards, and the user gave no steps.
+    func isOwnViolation(_ finding: Finding) -> Bool {
+      guard let names = finding.violation?.operations else { return false }
+      return names.allSatisfy { name in
+        guard let operation = source.facts.graph.operation(name) else { return true }
+        return operation.value.steps.isEmpty && operation.value.guardKind == nil
+          && operation.calls.isEmpty && operation.stores.isEmpty
+      } && finding.rule.category == "check-then-act-race"
+    }
+    // The designer chose where the operation's data is, and no conflict of requirements forced that.
+    func isOwnPlacement(_ finding: Finding) -> Bool {
+      finding.rule.category == "availability-infeasible" && finding.choice == nil
+        && analysis.conflict(explaining: finding) == nil
+        && !analysis.clashes.contains { $0.subject == finding.subject.name }
+        && graph.operation(finding.subject.name).map {
+          $0.writes.isEmpty && $0.calls.isEmpty && $0.stores.allSatisfy { isOwn($0.name) }
+        } == true
+    }
+    let infeasible = Set(analysis.clashes.flatMap(\.requirements))
+    func isForced(_ finding: Finding) -> Bool {
+      analysis.knowledge.threatened(by: finding.rule).contains { infeasible.contains($0.rawValue) }
+    }
+    let finding = unexplainedFindings.first {
+      $0.rule.severity >= .high && !$0.isPresumed && !isForced($0)
+        && (isUsers($0.subject)
+          ? isOwnViolation($0) || isOwnPlacement($0)
+          : $0.subject.kind != .store || isOwn($0.subject.name))
+    }
+    let defect =
+      finding.map {
+        "\($0.quotedTopic) in \(code($0.subject.name))."
+      } ?? score.flaws.first { !$0.isFinding && $0.kind == .overloaded && isOwn($0.subject) }?.text
+    return defect.map {
+      "The best deployment that dsdesign found has a defect of its own: \(English.lowercasingFirst($0))"
+    }
+  }
+}
