@@ -13,6 +13,8 @@ package struct EvidenceSource {
 
   package init(_ report: Report) { self.report = report }
 
+  package init(_ analysis: Analysis) { report = Report(analysis) }
+
   /// The built-in system that faces each decision.
   package static func sample(seed: UInt64) throws -> EvidenceSource {
     let file = SourceFile(name: "sample.yaml", text: BuiltIn.template("bench/sample.yaml"))
@@ -23,6 +25,11 @@ package struct EvidenceSource {
 
   /// The analysis of the user's spec.
   package var analysis: Analysis { report.analysis }
+
+  /// The analysis on which the comparisons run: that of the proposal, if the system is new.
+  package var simulated: Analysis {
+    Designer.needsProposal(analysis) ? report.recommendations.analysis : analysis
+  }
 
   /// The analysis of the recommended design.
   package var design: Analysis {

@@ -83,9 +83,12 @@ extension Report {
   /// The proposed design, or else the steps of medium or higher severity with their patches.
   package var recommendations: Recommendations {
     if let target, target.isProposal {
-      let outlined = target.choices.filter { $0.outline != nil }.map(\.subject)
-      let design = target.undeployedReason == nil ? target.analysis : target.source
-      return Recommendations(proposed: design, outlined: Set(outlined))
+      // The vendor-free stores are the reference algorithms, unless the user has chosen a product.
+      let design =
+        target.source.description.namesProduct ? target : target.vendorFree ?? target
+      return Recommendations(
+        proposed: design.analysis, decisions: design.approach.leading,
+        outlined: Set(design.choices.filter { $0.outline != nil }.map(\.subject)))
     }
     let plan = plan()
     let steps = plan.steps.indices.prefix(MarkdownReport.rowLimit).flatMap {
@@ -93,6 +96,12 @@ extension Report {
     }.filter { !$0.isFollowUp }.map {
       Recommendations.Step(finding: $0.findings[0], fixes: $0.fixes.map(\.fix))
     }
-    return Recommendations(existing: analysis, steps: steps)
+    return Recommendations(existing: analysis, steps: steps, decisions: approach.approach.leading)
+  }
+}
+
+extension Approach {
+  fileprivate var leading: [Recommendations.Decision] {
+    decisions.map { .init(topic: $0.topic.id, option: $0.option.id, subjects: $0.subjects) }
   }
 }

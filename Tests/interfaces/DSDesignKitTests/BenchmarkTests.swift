@@ -108,9 +108,79 @@ import Testing
     #expect(comparison.rows[0].isInUse && comparison.setup.contains("assumed to be 20 ms away"))
   }
 
-  @Test func `a mechanism that no requirement depends on has no benchmark`() throws {
+  @Test func `a system without requirements has only the benchmark of its leading decision`() throws
+  {
     let spec = try text("decisions/consensus").replacing(/\nrequirements: .*/, with: "")
-    #expect(try comparisons(spec).isEmpty)
+    #expect(try comparisons(spec).map(\.topic) == [.replication])
+  }
+
+  /// The figures of each option, by its title, in the first comparison of a new system.
+  private func figures(_ body: String) throws -> [(title: String, values: [Double])] {
+    let spec = "dsdesign: 1\nsystem: Test\ntopology: {regions: {r: [a, b, c]}}\n\(body)"
+    return try #require(try comparisons(spec).first).rows.map {
+      ($0.title, $0.figures.map { $0?.value ?? .nan })
+    }
+  }
+
+  @Test func `a failover takes about as long as its timeout`() throws {
+    let rows = try figures("data: {x: {}}\noperations: {put: {writes: [x]}}")
+    #expect(
+      rows.map(\.title).joined().contains(
+        /standby, a timeout of 30 s.*Raft, 2 of 3, a timeout of 1 s/))
+    #expect(
+      (30_000...35_000).contains(rows[0].values[0]) && (1_000...2_500).contains(rows[1].values[0]))
+  }
+
+  @Test func `gossip sends a constant number of messages, and heartbeats one for each member`()
+    throws
+  {
+    let rows = try figures(
+      """
+      services: {agents: {instances: 501}}
+      data: {x: {}}
+      failure_detection: {alive: {watches: agents, on_suspect: evict}}
+      operations: {put: {service: agents, writes: [x]}}
+      """)
+    #expect(rows.map(\.title) == ["All-to-all heartbeats", "SWIM"])
+    #expect(abs(rows[0].values[2] - 500) < 25 && rows[1].values[2] < 3)
+    // The suspicion timeout is 12 s.
+    #expect(rows.allSatisfy { (10_000...20_000).contains($0.values[0]) })
+  }
+
+  @Test func `only a coordinator with a log finishes its transactions`() throws {
+    let rows = try figures(
+      """
+      services: {left: {}, right: {}}
+      data: {x: {}, y: {}}
+      operations:
+        both: {calls: [left, right], invokes: {one: 1, two: 1}, requirements: {atomicity: all-or-nothing}}
+        one: {service: left, writes: [x]}
+        two: {service: right, writes: [y]}
+      """)
+    #expect(
+      rows.map(\.title) == ["Two-phase commit without a coordinator log", "Two-phase commit"])
+    #expect(rows.map(\.values[1].isFinite) == [false, true] && rows[0].values[0] > 0)
+  }
+
+  @Test func `a fix of a store's failover timeout is benchmarked`() throws {
+    let spec = """
+      dsdesign: 1
+      system: Test
+      requirements: {recovery_time: 60s}
+      topology: {regions: {r: [a, b, c]}}
+      services: {app: {runs_in: [r/a, r/b, r/c], instances: 3}}
+      stores:
+        db:
+          product: patroni
+          replicas: [r/a, r/b, r/c]
+          settings: {synchronous_mode: quorum}
+          failover: {mode: automatic, timeout: 5m}
+      data: {x: {store: db}}
+      operations: {put: {service: app, writes: [x]}}
+      """
+    let rows = try #require(try comparisons(spec).first { $0.topic == .detection }).rows
+    let outages = rows.compactMap { $0.figures[0]?.value }
+    #expect(rows[0].isInUse && outages[0] > 300_000 && outages[1] < 60_000)
   }
 
   @Test func `a proposal has no option in use, and reproduces its benchmark`() throws {

@@ -63,10 +63,14 @@ extension SwimNode: DetectorProcess {
   static func disk() -> UInt64? { nil }
 
   static func make(_ run: ProtocolRun, id: NodeID, disk: UInt64?, seed: UInt64) -> SwimNode {
-    SwimNode(
+    // A suspicion lasts its periods once for each round in which gossip reaches the group.
+    let rounds = Nanoseconds(Int.bitWidth - run.deployment.nodes.count.leadingZeroBitCount)
+    let periods = run.settings.gossipTimeout.map { Int($0 / run.settings.interval / rounds) }
+    return SwimNode(
       id: id, members: run.deployment.nodes.count,
       settings: SwimSettings(
-        period: run.settings.interval, directTimeout: run.settings.interval * 3 / 10), disk: disk,
+        period: run.settings.interval, directTimeout: run.settings.interval * 3 / 10,
+        suspicionPeriods: periods ?? 3), disk: disk,
       seed: seed)
   }
 

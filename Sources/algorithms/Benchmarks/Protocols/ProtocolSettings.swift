@@ -104,8 +104,8 @@ package struct ProtocolSettings: Sendable, Hashable {
   package var interval: Nanoseconds = 1_000_000_000
   /// The number of consecutive missed heartbeats that triggers a suspicion.
   package var missed = 3
-  /// How long a gossiped heartbeat counter may stall. If `nil`, this is `missed` intervals plus the
-  /// time that gossip needs to reach every member.
+  /// How long a gossiped heartbeat counter may stall, or a SWIM member may stay suspected. If `nil`, this is
+  /// `missed` intervals plus the time that gossip needs to reach every member, or three periods.
   package var gossipTimeout: Nanoseconds?
   /// The φ threshold.
   package var phi = 8.0

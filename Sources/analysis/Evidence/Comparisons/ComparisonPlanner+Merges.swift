@@ -39,11 +39,15 @@ extension ComparisonPlanner {
 
   func keptMerge(_ item: DataInputs) -> PlannedComparison? {
     guard let kind = Self.mergeKind(of: item), keeps(.conflicts, of: item.name) else { return nil }
-    guard kind != .register else { return merges(of: item, .map, .sufficient(for: nil)) }
+    // A proposal stamps each field of a map.
+    let isPerField = recommendations.isProposal && item.type == .map
+    guard kind != .register || isPerField else {
+      return merges(of: item, .map, .sufficient(for: nil))
+    }
     let result = graph.item(item.name)?.writers.lazy.compactMap {
       met([.onPartition, .latency], by: $0.name)
     }.first
-    return merges(of: item, kind, .kept(for: result))
+    return merges(of: item, kind == .register ? .map : kind, .kept(for: result))
   }
 
   /// Compares a merge with last-writer-wins, while the replicas are connected and after a partition.

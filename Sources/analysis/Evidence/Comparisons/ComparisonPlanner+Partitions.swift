@@ -26,7 +26,7 @@ extension ComparisonPlanner {
           && operation.written.allSatisfy({ keeps(.conflicts, of: $0) }),
       let store = operation.writtenStores.compactMap(inputs.store).first(where: {
         RunBuilder.protocolKind(of: $0).isLeaderless
-      }), operation.unmodeledWait(in: operation.own(store)) == nil, !store.isOnlyAppended,
+      }), operation.unmodeledWait(in: operation.own(store)) == nil,
       let today = option(builder, store.name, name, isSpecified: true),
       Set(today.built.sites.map(\.region)).count > 1, today.built.clientRegions.count > 1
     else { return nil }
@@ -51,7 +51,9 @@ extension ComparisonPlanner {
       (option.built.statedRate, option.built.run.settings.failover) = (
         operation.ratePerSecond, .none
       )
-      if !option.built.hasStatedKeys, !option.built.run.settings.keepsSiblings {
+      if !option.built.hasStatedKeys, !option.built.run.settings.keepsSiblings,
+        !store.isOnlyAppended
+      {
         option.built.run.load.keys = 1
       }
       return option

@@ -44,7 +44,7 @@ extension ComparisonPlanner {
         topic: .fencing, subject: name,
         title: "The holder of \(marked(name)) pauses during a write",
         setup:
-          "A lease of \(BuiltRun.text(lock.term.milliseconds)), renewed every \(MetricValue.time(lock.renewal.milliseconds))\(lock.renewal.assumption == nil ? "" : " (assumed)").",
+          "Simulated with a lease of \(BuiltRun.text(lock.term.milliseconds)), renewed every \(MetricValue.time(lock.renewal.milliseconds))\(lock.renewal.assumption == nil ? "" : " (assumed)").",
         heading: "Lease", columns: columns.map(\.title),
         rows: rows(options, standing, columns, faults: []),
         conclusion: tradeOff.conclusion(standing) + statedPause, parameters: options.parameters,
@@ -61,8 +61,8 @@ extension ComparisonPlanner {
   }
 
   func keptDetector(_ name: String) -> PlannedComparison? {
-    guard keeps(.detection, of: name), let today = heartbeats(name, builder, isSpecified: true)
-    else { return nil }
+    guard keeps(.detection, of: name) else { return nil }
+    guard let today = heartbeats(name, builder, isSpecified: true) else { return membership(name) }
     return detectors(name, [today], .sufficient(for: nil))
   }
 

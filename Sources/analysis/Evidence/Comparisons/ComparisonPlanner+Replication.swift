@@ -118,6 +118,16 @@ extension ComparisonPlanner {
 
   // MARK: Mechanisms that stay
 
+  /// Compares a store's scheme with its main alternative. That is the other way to replace a leader,
+  /// unless the commit crosses regions, or the store exists and can change only its configuration.
+  func keptScheme(_ store: StoreInputs) -> PlannedComparison? {
+    let isOpen = recommendations.isProposal || graph.store(store.name)?.product == nil
+    let crosses = graph.store(store.name)?.commitsAcrossRegions == true
+    return isOpen && !crosses
+      ? succession(in: store.name) ?? keptReplication(store)
+      : keptReplication(store) ?? succession(in: store.name)
+  }
+
   /// Compares a commit that the report leaves as it is with the other one that the product offers.
   func keptReplication(_ store: StoreInputs) -> PlannedComparison? {
     guard keeps(.replication, of: store.name), let node = graph.store(store.name) else {
@@ -151,16 +161,10 @@ extension ComparisonPlanner {
           variant(of: today, on: builder.extended([leader], to: shape.nodes)), .kept(for: survival)
         )
       }
-      if shape.algorithm != nil {
-        return node.isService || survival == nil
-          ? nil : (variant(of: today, on: [leader]), .kept(for: survival))
-      }
-      guard isConfigurable else { return nil }
+      guard shape.algorithm == nil, isConfigurable, !node.isService else { return nil }
       let cheaper =
-        node.isService
-        ? variant(of: today, on: [leader], .asynchronous)
-        : shape.hasPrimary
-          ? variant(of: today, .asynchronous) : variant(of: today, nil, .init(.writeQuorum, 1))
+        shape.hasPrimary
+        ? variant(of: today, .asynchronous) : variant(of: today, nil, .init(.writeQuorum, 1))
       return (cheaper, .kept(for: isLossless ? loss : nil))
     }
   }

@@ -13,7 +13,7 @@ extension ComparisonPlanner {
       ![.localTransaction, .databaseTransaction, .tryConfirmCancel].contains(
         operation.coordination),
       graph.description.blueprints.owner(of: name, in: "operations") == nil,
-      !recommendations.outlined.contains(name)
+      kind != nil || !recommendations.outlined.contains(name)
     else { return nil }
     let declared: [StepCoordination?: ProtocolKind] = [
       .twoPhaseCommit: .twoPhaseCommit, .sagaChoreography: .choreography,
@@ -26,9 +26,11 @@ extension ComparisonPlanner {
       .twoPhaseCommit: "Two-phase commit", .saga: "Saga with durable progress",
       .choreography: "Choreographed saga", .stepAfterStep: "Steps without durable progress",
     ]
-    return ProtocolOption(
-      builder, RunTarget(.steps(operation: name), kind ?? own), isSpecified: isSpecified
-    )?.titled(titles[kind ?? own] ?? "")
+    let option = ProtocolOption(
+      builder, RunTarget(.steps(operation: name), kind ?? own), isSpecified: isSpecified)
+    let isForgetful = option?.built.run.settings.persistsDecision == false
+    return option?.titled(
+      isForgetful ? "Two-phase commit without a coordinator log" : titles[kind ?? own] ?? "")
   }
 
   /// The assumed time until a crashed process, or its replacement, runs again.
@@ -37,7 +39,8 @@ extension ComparisonPlanner {
   private func coordination(
     of name: String, _ first: ProtocolOption?, _ second: ProtocolOption?, _ standing: Standing
   ) -> PlannedComparison? {
-    guard let first, let second, first.kind != second.kind, let operation = inputs.operation(name),
+    guard let first, let second, first.title != second.title,
+      let operation = inputs.operation(name),
       let region = [first, second].clientRegions.first
     else { return nil }
     let options = [first, second]
@@ -52,14 +55,20 @@ extension ComparisonPlanner {
         if !built.hasStatedKeys { built.run.load.keys = 1 }
         return faultTrial(built)
       }
-      let works = trials.map { $0.interruptedWork(downtime: Self.downtime) }
+      let hasLog = options.map(\.built.run.settings.persistsDecision)
+      let works = zip(trials, hasLog).map { trial, hasLog in
+        var work = trial.interruptedWork(downtime: Self.downtime)
+        if !hasLog { work.abandoned = work.stuck }
+        return work
+      }
       let locks = options.map { $0.kind == .twoPhaseCommit }
       let states = zip(works, locks).map { work, locks in
         var time = Comparison.MeasuredValue(
           id: "stuck_for", nanoseconds: work.abandoned.value > 0 ? nil : work.duration)
         time.text =
           time.value.isInfinite
-          ? "partial until repaired" : "\(locks ? "locked" : "visibly partial") for \(time.text)"
+          ? "\(locks ? "in doubt" : "partial") until repaired"
+          : "\(locks ? "locked" : "visibly partial") for \(time.text)"
         return time
       }
       var columns = [
@@ -68,11 +77,15 @@ extension ComparisonPlanner {
       ]
       var tradeOff = TradeOff(
         option: locks[1]
-          ? "two-phase commit" : first.kind == .stepAfterStep ? "durable progress" : "a saga")
+          ? locks[0] ? "a durable coordinator" : "two-phase commit"
+          : first.kind == .stepAfterStep ? "durable progress" : "a saga")
       tradeOff.weigh(
         harm: works.map { .init(id: "", $0.abandoned) }, "abandoned requests per crash")
       var remark = ""
-      if locks.contains(true) {
+      if hasLog.contains(false) {
+        remark =
+          " Without a log, a restart cannot tell which participants may commit, so a person must."
+      } else if locks.contains(true) {
         let isRange = !first.built.hasStatedKeys
         let blocked = options.indices.map {
           Comparison.MeasuredValue(
@@ -115,6 +128,32 @@ extension ComparisonPlanner {
     let isStated = operation?.progress != nil || operation?.coordination != nil
     return coordination(
       of: name, steps(builder, name, isSpecified: isStated), steps(fixed, name), .fix)
+  }
+
+  /// Compares the pattern of an operation with the one that it improves on.
+  func pattern(_ option: String, of operation: OperationInputs) -> PlannedComparison? {
+    let name = operation.name
+    let standing = Standing.kept(for: met([.atomicity], by: name))
+    let isOutlined = recommendations.outlined.contains(name)
+    guard option == "two-phase-commit" else {
+      guard isOutlined else { return keptTransaction(operation) }
+      let titles =
+        option == "saga-orchestration" ? nil : ["A call without a record", "A recorded intent"]
+      let canPrepare = titles == nil && RunBuilder.externalParticipants(operation).isEmpty
+      let kinds: [ProtocolKind] = [canPrepare ? .twoPhaseCommit : .stepAfterStep, .saga]
+      let options = kinds.enumerated().map { index, kind in
+        steps(builder, name, kind).map { $0.titled(titles?[index] ?? $0.title) }
+      }
+      return coordination(of: name, options[0], options[1], standing)
+    }
+    guard isOutlined || keeps(.transaction, of: name),
+      let durable = steps(builder, name, .twoPhaseCommit, isSpecified: !isOutlined),
+      durable.built.run.settings.persistsDecision
+    else { return nil }
+    var forgetful = durable.builder
+    forgetful.forgetsDecisions = true
+    return coordination(
+      of: name, steps(forgetful, name, .twoPhaseCommit), durable, standing)
   }
 
   /// Compares the protocol that gives an operation its required atomicity with the next best one.

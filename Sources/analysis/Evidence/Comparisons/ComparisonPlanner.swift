@@ -17,20 +17,38 @@ package struct Recommendations: Sendable {
     }
   }
 
+  /// An option that the design uses.
+  package struct Decision: Sendable {
+    let topic: String
+    let option: String
+    let subjects: [String]
+
+    /// Whether it completes the choice to accept writes at several replicas.
+    var isAboutMerging: Bool { [.conflicts, .clock].contains(ComparisonTopic(rawValue: topic)) }
+
+    package init(topic: String, option: String, subjects: [String]) {
+      (self.topic, self.option, self.subjects) = (topic, option, subjects)
+    }
+  }
+
   /// The analysis of the existing system, or of the proposed one.
   package let analysis: Analysis
   /// The steps, with the most important first.
   let steps: [Step]
+  /// The decisions of the approach, with the leading one first.
+  let decisions: [Decision]
   let isProposal: Bool
   /// The operations whose protocol is only outlined, so that their steps do not describe it.
   let outlined: Set<String>
 
-  package init(existing analysis: Analysis, steps: [Step] = []) {
+  package init(existing analysis: Analysis, steps: [Step] = [], decisions: [Decision] = []) {
     (self.analysis, self.steps, isProposal, outlined) = (analysis, steps, false, [])
+    self.decisions = decisions
   }
 
-  package init(proposed analysis: Analysis, outlined: Set<String>) {
+  package init(proposed analysis: Analysis, decisions: [Decision], outlined: Set<String>) {
     (self.analysis, steps, isProposal, self.outlined) = (analysis, [], true, outlined)
+    self.decisions = decisions
   }
 }
 
@@ -81,8 +99,10 @@ package struct ComparisonPlanner: Sendable {
     var settled: Set<[String]> = []
     for (topic, plan) in candidates where runsAll || report.comparisons.count < Self.limit {
       guard !settled.contains([topic.decisions[0]]), let planned = plan(),
-        runsAll || planned.standing.decides(isProposal: recommendations.isProposal),
-        settled.insert(runsAll ? [topic.rawValue, planned.subject] : [topic.decisions[0]]).inserted
+        settled.insert(
+          runsAll
+            ? [topic.rawValue, planned.subject, "\(planned.standing.chosen)"] : [topic.decisions[0]]
+        ).inserted
       else { continue }
       if planned.estimatedEvents > min(left, ceiling) {
         report.leftOut.append("\(topic.rawValue)/\(planned.subject)")
@@ -129,6 +149,14 @@ package struct ComparisonPlanner: Sendable {
         add(topic, [Array(edit.keys.prefix(2))]) { changed(topic, at: $0) }
       }
     }
+    for (index, decision) in recommendations.decisions.enumerated() {
+      // Any other decision is worth a table only if a stated requirement depends on it.
+      let isLeading = recommendations.steps.isEmpty && (index == 0 || decision.isAboutMerging)
+      for (topic, plan) in comparisons(of: decision) {
+        all.append((topic, { plan().flatMap { isLeading || $0.standing.decides ? $0 : nil } }))
+      }
+    }
+    guard runsAll else { return all }
     let operations = inputs.operations.sorted { $0.ratePerSecond ?? 0 > $1.ratePerSecond ?? 0 }
     let stores = builder.storesByImportance.filter(\.isMain)
     add(.consensus, stores) { consensus(in: $0.name) }
@@ -148,11 +176,35 @@ package struct ComparisonPlanner: Sendable {
     return all
   }
 
+  /// The comparisons of a decision of the approach with its main alternative.
+  private func comparisons(of decision: Recommendations.Decision) -> [Candidate] {
+    decision.subjects.prefix(Self.subjectLimit).flatMap { name -> [Candidate] in
+      switch ComparisonTopic(rawValue: decision.topic) {
+      case .replication where decision.option == "byzantine":
+        [(.consensus, { consensus(in: name) })]
+      case .replication:
+        (graph.store(name)?.writers ?? []).prefix(Self.subjectLimit).map { writer in
+          (.partition, { stance(of: writer.name) })
+        } + [(.replication, { inputs.store(name).flatMap(keptScheme) })]
+      case .transaction:
+        [(.transaction, { inputs.operation(name).flatMap { pattern(decision.option, of: $0) } })]
+      case .publication: [(.publication, { publication(of: name) })]
+      case .fencing: [(.fencing, { fencing(of: name) })]
+      case .conflicts:
+        [(.conflicts, { inputs.data.first { $0.name == name }.flatMap(keptMerge) })]
+      case .clock: [(.clock, { keptClock(of: name, isData: false) })]
+      case .detection: [(.detection, { keptDetector(name) })]
+      case .partition, .consensus, nil: []
+      }
+    }
+  }
+
   /// The decision that an edit changes.
   private static func topic(of edit: SpecEdit, fixing finding: Finding) -> ComparisonTopic? {
     let keys = edit.keys
     guard keys.count > 2 else { return nil }
     switch (keys[0], keys[2]) {
+    case ("stores", "failover") where keys.last == "timeout": return .detection
     case ("stores", "settings"), ("stores", "replicas"):
       return ComparisonTopic.replication.categories.contains(finding.rule.category)
         ? .replication : nil
@@ -187,6 +239,7 @@ package struct ComparisonPlanner: Sendable {
     case .transaction: changedTransaction(of: path[1], in: fixed)
     case .conflicts: changedMerge(of: path[1], in: fixed)
     case .clock: changedClock(of: path[1], isData: path[0] == "data", in: fixed)
+    case .detection where path[0] == "stores": changedTimeout(of: path[1], in: fixed)
     case .detection: changedDetector(path[1], in: fixed)
     case .partition: changedStance(at: path, in: fixed)
     case .publication:

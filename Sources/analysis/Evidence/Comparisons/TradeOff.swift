@@ -13,13 +13,11 @@ enum Standing {
 
   var chosen: Int { if case .sufficient = self { 0 } else { 1 } }
 
-  /// Whether a finding or a stated requirement depends on the choice. A proposal must also justify
-  /// what it adds for an inferred one.
-  func decides(isProposal: Bool) -> Bool {
+  /// Whether a finding or a stated requirement depends on the choice.
+  var decides: Bool {
     switch self {
     case .fix: true
-    case .kept(let result): result.map { $0.isStated || isProposal } ?? false
-    case .sufficient(let result): result?.isStated == true
+    case .kept(let result), .sufficient(let result): result?.isStated == true
     }
   }
 }

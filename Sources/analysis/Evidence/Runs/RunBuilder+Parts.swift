@@ -52,8 +52,9 @@ extension RunBuilder {
     settings.steps = operation.commands.compactMap { command in
       places[command.participant].map { .init(node: $0, canBeUndone: command.canBeUndone) }
     }
-    if kind == .twoPhaseCommit, described == kind {
-      settings.persistsDecision = !operation.losesProgress
+    if kind == .twoPhaseCommit {
+      settings.persistsDecision =
+        !forgetsDecisions && (described != kind || !operation.losesProgress)
     }
     var built = BuiltRun(
       run: ProtocolRun(kind, on: plan.site, settings: settings),
@@ -173,7 +174,7 @@ extension RunBuilder {
       throw RunError("'\(name)' does not monitor a component with a location")
     }
     var plan = SiteBuilder(inputs)
-    var members = detection.places
+    var members = placement ?? detection.places
     for place in inputs.zones(nearest: first) where members.count < 3 && !members.contains(place) {
       members.append(place)
     }
@@ -191,7 +192,7 @@ extension RunBuilder {
       case .gossip?: .gossip
       default: .heartbeat
       }
-    if described == .gossip {
+    if [.gossip, .swim].contains(described) {
       settings.gossipTimeout = detection.timeoutMilliseconds.map(nanoseconds)
     }
     var built = BuiltRun(

@@ -16,10 +16,12 @@ import SystemModel
 package struct RunBuilder: Sendable {
   let inputs: SimulationInputs
   let graph: Graph
-  /// The replicas on which a store runs, in place of those in the spec.
+  /// The replicas of a store or the members of a group, in place of those in the spec.
   var placement: [Place]?
   /// Whether external services respond at once. Their variance would hide the cost of coordination.
   var omitsExternalTime = false
+  /// Whether the coordinator of a two-phase commit keeps no log, whatever the spec says.
+  var forgetsDecisions = false
   /// Whether a ledger runs as specified even if it tolerates no fault.
   var allowsTooFewValidators = false
 
@@ -189,7 +191,7 @@ package struct BuiltRun: Sendable {
     case .phiAccrual: return settings.phiSilence / 2 * 3 + 5 * settings.interval + trip
     case .heartbeat:
       return Nanoseconds(settings.missed + 8) * settings.interval + trip + 1_000_000_000
-    case .swim: return 30 * settings.interval + trip
+    case .swim: return 30 * settings.interval + (settings.gossipTimeout ?? 0) + trip
     default: return trip + 3_000_000_000
     }
   }

@@ -87,7 +87,7 @@ struct SimulateRun: ParsableCommand {
 
   func run() throws {
     common.apply()
-    let analysis = try common.analyze(file).analysis
+    let analysis = try EvidenceSource(common.analyze(file).analysis).simulated
     if let replay { return try self.replay(replay, analysis) }
     let target = try target(analysis)
     let builder = RunBuilder(analysis)

@@ -1,0 +1,72 @@
+import Analysis
+import Benchmarks
+import Simulation
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+extension ComparisonPlanner {
+  /// All-to-all heartbeats make a larger group slow to simulate.
+  private static let simulatedMembers = 12
+
+  private func seeded(_ option: ProtocolOption) -> ProtocolRun {
+    var run = option.built.run
+    run.seed = seed
+    return run
+  }
+
+  /// Compares all-to-all heartbeats with the gossip that a detector uses.
+  func membership(_ name: String) -> PlannedComparison? {
+    guard let detector = inputs.detection(name), [.swim, .gossip].contains(detector.method),
+      !detector.places.isEmpty
+    else { return nil }
+    let members = max(
+      detector.places.count, detector.watched.flatMap(graph.service)?.value.instances?.value ?? 0)
+    var builder = builder
+    builder.placement = (0..<min(members, Self.simulatedMembers)).map {
+      detector.places[$0 % detector.places.count]
+    }
+    guard let gossip = ProtocolOption(builder, RunTarget(.detection(name)), isSpecified: true),
+      let all = ProtocolOption(builder, RunTarget(.detection(name), .heartbeat))
+    else { return nil }
+    let options = [
+      all.titled("All-to-all heartbeats"), gossip.titled(gossip.kind == .swim ? "SWIM" : "Gossip"),
+    ]
+    let simulated = gossip.built.sites.count
+    let standing = Standing.kept(for: nil)
+    return PlannedComparison(
+      subject: name, standing: standing, estimatedEvents: events(of: options)
+    ) {
+      let messages = steady([.messages], of: options)[0]
+      // A member sends a heartbeat to every other one, whereas it probes only one.
+      let growth = [Double(members - 1) / Double(simulated - 1), 1]
+      var columns = [
+        Column(
+          "Crash detected after",
+          options.map {
+            .init(
+              id: "reaction",
+              milliseconds: PauseTrial(seeded($0)).detection(within: $0.built.recovery).reaction)
+          }),
+        Column("Messages per member per second", messages),
+      ]
+      if members > simulated {
+        columns.append(
+          Column(
+            "Scaled to \(BenchmarkNumber.grouped(members)) members",
+            zip(messages, growth).map { .init(id: "messages_at_scale", SampleMean($0.value * $1)) })
+        )
+      }
+      var tradeOff = TradeOff(option: "gossip")
+      tradeOff.weigh(columns[columns.count - 1].figures, "the messages of each member")
+      tradeOff.weigh(columns[0].figures, "the detection time")
+      return Comparison(
+        topic: .detection, subject: name, title: "A member that \(marked(name)) watches crashes",
+        setup:
+          "Simulated with \(simulated) members and a period of \(BuiltRun.text(detector.interval.milliseconds)). Gossip takes longer in a larger group.",
+        heading: "Detector", columns: columns.map(\.title),
+        rows: rows(options, standing, columns, faults: [.leaderPause, .leaderCrash]),
+        conclusion: tradeOff.conclusion(standing), parameters: options.parameters)
+    }
+  }
+}
