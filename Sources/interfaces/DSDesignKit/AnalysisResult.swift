@@ -29,7 +29,7 @@ public struct AnalysisResult: Sendable {
   public var verdict: String {
     let report = Report(analysis)
     let proposal = Designer.needsProposal(analysis) ? TargetSections(report) : nil
-    return proposal.map { $0.verdict(withPrice: $0.isPriceWanted) }
+    return proposal?.verdict
       ?? FindingSummary.verdict(of: report)
   }
 

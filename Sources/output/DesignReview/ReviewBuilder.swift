@@ -32,8 +32,7 @@ extension Review {
     recommendation =
       report.isProposal ? nil : PlanText(report).recommendation(builder.document.steps)
     target = sections?.view.templateValue
-    decisionTable =
-      DecisionTable(report, steps: builder.document.steps, isFull: isFull).markdown
+    decisionTable = builder.document.decisions
     failures = view["failures"]?.templateValue
 
     proposal = builder.proposal?.templateValue
@@ -41,7 +40,7 @@ extension Review {
     hasTopology =
       !layout.regions.isEmpty
       && (!isProposal
-        || report.target?.obstacles.isEmpty == true && report.target?.undeployedReason == nil)
+        || report.target?.obstacles.isEmpty == true)
     (topology, topologyChanges) = (layout.diagram, layout.changes)
     dataFlow = Diagram(dataFlow: .dataFlow(of: analysis))
     architecture = builder.architecture

@@ -36,7 +36,7 @@ struct SummarySection {
   /// The decision that is asked for, followed by the report's verdict.
   private var verdict: String {
     let own =
-      proposal.map { $0.verdict(withPrice: builder.isFull || $0.isPriceWanted) }
+      proposal?.verdict
       ?? FindingSummary.verdict(of: builder.report)
     let work = gaps.isEmpty ? "" : " The checklist adds \(Phrasing.count(gaps.count, "step"))."
     return "**\(decision).** \(own.replacing("**", with: "", maxReplacements: 2))\(work)"

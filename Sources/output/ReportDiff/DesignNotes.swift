@@ -18,14 +18,6 @@ package struct DesignNotes: Sendable {
 
   /// What a user must know before using the target.
   package var markdown: String {
-    if let reason = target.undeployedReason {
-      let lead = "**The deployment is not designed, so do not build this target.** \(reason)\n"
-      let rows = target.placements.map {
-        "- \($0.items.map(MarkdownText.code).joined(separator: ", ")): \($0.decision). \($0.kind).\n"
-      }
-      return (unmet.map { $0.markdown + "\n" } + [lead, rows.joined()] + answer).joined(
-        separator: "\n")
-    }
     let open = (target.verdict?.findings ?? []).prefix(10).map {
       "Open (\($0.rule.severity.rawValue)): \($0.label.phrase)"
     }
@@ -36,7 +28,7 @@ package struct DesignNotes: Sendable {
       departures + sections.relaxations + (target.isProposal ? [] : sections.atRisk) + open
     let headline =
       target.isProposal
-      ? "\(sections.verdict(withPrice: true)) \(sections.summary)" : sections.summary
+      ? "\(sections.verdict) \(sections.summary)" : sections.summary
     let list = lines.isEmpty ? [] : [lines.map { "- \($0)\n" }.joined()]
     return
       ((unmet.map(\.markdown) + [headline]).map { $0 + "\n" }

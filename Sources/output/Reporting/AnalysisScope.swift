@@ -89,7 +89,7 @@ package struct AnalysisScope {
 
   private func unchecked(in proposal: TargetDesign) -> [String?] {
     [
-      proposal.undeployedReason.map { _ in "the deployment, its price and its availability" },
+      proposal.noProductReason.map { _ in "any product, its capacity and its price" },
       clause(proposal.choices.outlinedOperations) {
         "races with \($0), until the spec has the steps"
       },

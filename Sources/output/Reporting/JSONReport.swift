@@ -1,4 +1,5 @@
 import Analysis
+import Design
 import Diagnostics
 import Evidence
 import Expressions
@@ -17,14 +18,12 @@ package final class JSONReport: Sendable {
   private let verification: VerificationReport
   private let fixes: FixJSON?
   private let target: TargetSections?
-  private let recommendations: StanceRecommendations
 
   /// - Parameter comparison: The comparison with a baseline report, if any.
   package init(_ report: Report, comparison: BaselineJSON? = nil, withFixes: Bool = true) {
     fixes = withFixes ? FixJSON(report) : nil
     target = report.describesTarget ? TargetSections(report) : nil
     (self.report, analysis) = (report, report.analysis)
-    recommendations = StanceRecommendations(analysis, design: target?.target.analysis ?? analysis)
     numbers = NumbersJSON(analysis: analysis)
     evidence = report.evidence
     verification = report.verification
@@ -78,6 +77,10 @@ package final class JSONReport: Sendable {
     sections.append(("labels", SpecLabels.json(analysis)))
     addAll("products", analysis.productNotes()) { self.product($0) }
     if let target { add("target", target.json) }
+    if let design = target?.target {
+      add(
+        "approach", report.approach.json(stores: design.isProposal ? design.presented.stores : []))
+    }
     addAll("decisions", analysis.decisions) { self.decision($0) }
     if let comparison { add("baseline", comparison.value(analysis.findings)) }
     addAll("findings", analysis.findings) {
@@ -110,6 +113,37 @@ package final class JSONReport: Sendable {
       "file": .string(analysis.facts.file.name),
       "stage": text(analysis.description.system.value.stage?.value.rawValue),
       "seed": .int(Int64(clamping: analysis.options.seed)),
+    ]
+  }
+
+  /// The stance and the consistency model of an operation in the target design. If the stores do not
+  /// determine them, they are the weakest that its needs allow.
+  private func recommended(for name: String) -> JSONValue? {
+    let design = target?.target.presented
+    let built = design?.analysis ?? analysis
+    guard let index = built.description.operations.position(of: name) else { return nil }
+    let (behavior, operation) = (
+      OperationBehavior(built, at: index, in: design), built.operations[index]
+    )
+    let usesCopies = built.facts.graph.operations[index].stores.contains {
+      $0.nodes.nodes.count != 1 || $0.isCache && operation.needs.age != nil
+    }
+    guard behavior.inPartition != nil || operation.touchesData && usesCopies else { return nil }
+    let needs = operation.needs
+    let isAvailable =
+      behavior.inPartition != nil
+      ? behavior.stance == .available
+      : needs.partition == .continue
+        || needs.partition != .refuse && !needs.needsCoordination && !behavior.isCoordinated
+    let reason =
+      behavior.inPartition.map { "During a network partition, the operation \($0)." }
+      ?? "The stores do not determine its behavior in a network partition, so this follows from its needs."
+    return [
+      "cap": isAvailable ? "AP" : "CP",
+      "consistency": .string(
+        behavior.model ?? needs.consistency.first?.id ?? (isAvailable ? "eventual" : "linearizable")
+      ),
+      "because": .string(reason),
     ]
   }
 
@@ -200,7 +234,7 @@ package final class JSONReport: Sendable {
       statuses[kind.rawValue] = .string(result.projection.rawValue)
     }
     object["verdicts"] = .object(statuses)
-    object["recommended"] = recommendations[index]?.json
+    object["recommended"] = recommended(for: analysis.operations[index].subject.name)
     object["consistency"] = .object(consistency)
     object["needs"] = [
       "atomicity": .bool(needs.atomicity), "durability": .bool(needs.durability),

@@ -51,7 +51,7 @@ package struct MarkdownReport {
   package var view: TemplateParts {
     let name = MarkdownText.inline(analysis.description.system.value.name.value)
     var view: TemplateParts = ["title": isForPage ? name : "Distributed Systems Designer Analysis"]
-    view["verdict"] = proposal?.verdict(withPrice: showsPrice) ?? FindingSummary.verdict(of: report)
+    view["verdict"] = proposal?.verdict ?? FindingSummary.verdict(of: report)
     if isForPage { view["figure"] = TemplateParts(PageAnchor.figures) }
     if let proposal, !proposal.target.obstacles.isEmpty {
       view["context"] = [ContextParagraph(analysis: analysis).text]
@@ -68,7 +68,7 @@ package struct MarkdownReport {
     return view
   }
 
-  var showsPrice: Bool { isFull || sections?.isPriceWanted == true }
+  var showsPrice: Bool { isFull || sections?.target.source.description.asksForPrice == true }
 
   /// A limit of the default report.
   func limit(_ count: Int) -> Int { isFull ? Self.rowLimit : count }

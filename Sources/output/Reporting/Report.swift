@@ -36,6 +36,7 @@ package struct Report: Sendable {
   private let lazyVerdict: Once<Verdict>
   private let lazySimpler: Once<SimplerDesign?>
   private var lazyTarget: Once<TargetDesign?>
+  private var lazyApproach: Once<ApproachText>
   /// The name of the user's spec, which differs from that of the analysis in a proposal.
   package private(set) var sourceName: String
   /// Where the lines of the analyzed spec come from; `nil` if it is the user's own.
@@ -93,6 +94,7 @@ package struct Report: Sendable {
     )
     lazyVerdict = Once { Verdict(analysis) }
     lazyTarget = Once { hasSpec ? Designer.target(of: analysis, plan: first) : nil }
+    lazyApproach = Once { ApproachText(Approach(analysis), of: analysis) }
     lazySimpler = Once { hasSpec ? SimplerDesign(analysis) : nil }
     sourceName = analysis.facts.file.name
     applicableDecisions = analysis.decisions
@@ -108,6 +110,9 @@ package struct Report: Sendable {
   /// - Complexity: The first call can run the designer.
   var simplerDesign: SimplerDesign? { isProposal ? nil : lazySimpler.value }
 
+  /// The decisions of the proposal, or those that the existing system has made.
+  var approach: ApproachText { lazyApproach.value }
+
   /// Whether the report proposes an architecture for a system that has none.
   package var isProposal: Bool { describesTarget && target?.isProposal == true }
 
@@ -118,7 +123,8 @@ package struct Report: Sendable {
   package func describingTarget(replacesSpec: Bool = true) -> Report {
     let settled =
       replacesSpec && hasSpec ? Designer.settledTarget(of: analysis, stated: lazyTarget) : nil
-    guard let target = settled ?? target else { return self }
+    guard let design = settled ?? target else { return self }
+    let target = replacesSpec ? design.presented : design
     var report = self
     if target.isProposal, replacesSpec {
       report = Report(target.analysis, evidence: evidence, diagramStyle: diagramStyle)
@@ -127,10 +133,28 @@ package struct Report: Sendable {
         report.sourceMap = SourceMap(from: target.analysis.facts.file, to: analysis.facts.file)
       }
     }
+    if target.isProposal {
+      report.lazyApproach = Once {
+        let shown = design.presented
+        return ApproachText(shown.approach, of: shown.analysis)
+      }
+    }
+    if target.isProposal, target.isChanged {
+      report.analysis = report.analysis.settlingClashes { name in
+        target.score.misses.filter { $0.subject == name }.map(\.requirement)
+      }
+    }
     // If requirements conflict, the recommended way decides, and not what the target still does.
     let conflicted = Set(report.analysis.choices.joined().map(\.subject.path))
-    report.analysis = target.withDecisions(report.analysis).choosing {
-      $0.topic.decides != nil && conflicted.contains($0.subject.path) ? nil : $0.choice
+    let used = Dictionary(grouping: target.analysis.decisions, by: \.subject.path)
+    let outlined = target.isProposal ? report.approach.explained.filter(\.isToImplement) : []
+    report.analysis = report.analysis.choosing { decision in
+      let (topic, subject) = (decision.topic, decision.subject)
+      if topic.decides != nil, conflicted.contains(subject.path) { return nil }
+      if topic.isGuidance { return decision.choice }
+      let pattern = outlined.first { $0.topic === topic && $0.subjects.contains(subject.name) }
+      return topic.options.firstIndex { $0 === pattern?.option }
+        ?? used[subject.path]?.first { $0.topic === topic }?.optionInUse
     }
     report.decisionGroups = DecisionGroup.groups(report.analysis.decisions)
     report.describesTarget = true

@@ -139,7 +139,9 @@ package struct RequirementTable {
     var object: JSONObject = [
       "path": .string(row.path.joined(separator: ".")),
       "requirement": .string(CodeSpans.removed(from: row.text)),
-      "result": .string(row.status.label.replacing(" ", with: "-")),
+      "result": .string(
+        row.status == .yoursToBuild
+          ? row.status.rawValue : row.status.label.replacing(" ", with: "-")),
       "reason": .string(CodeSpans.removed(from: row.answer.how)),
       "accepted": .bool(row.stated?.isAccepted == true),
     ]
@@ -157,7 +159,7 @@ extension Answer.Status {
     switch self {
     case .met: "met"
     case .metIf: "met if"
-    case .yoursToBuild: "yours to build"
+    case .yoursToBuild: "to implement"
     case .notDesigned: "not shown"
     case .missed: "not met"
     }

@@ -72,7 +72,7 @@ import Testing
       "constraints: {forbidden: [cometbft, fabric]}", data: "x: {class: money}",
       operations: "put: {writes: [x], requirements: {byzantine: true}}")
     let outcome = try Tool.run("design", "-", input: text)
-    #expect(outcome.code == 1 && outcome.output.isEmpty)
+    #expect(outcome.code == 1 && outcome.output.contains("product: custom"))
     #expect(outcome.errors.contains("Byzantine") && outcome.errors.contains("forbidden"))
   }
 

@@ -1,3 +1,4 @@
+import Design
 import Knowledge
 import TestScale
 import Testing
@@ -20,7 +21,6 @@ struct DecisionTableTests {
   @Test(arguments: [
     (DesignTopic.partitions, "partitions", "CP, `on_partition: refuse`"),
     (.consistency, "consistency", "read current data"),
-    (.replication, "consensus", "Keep"),
     (.transactions, "transactions", "saga"),
     (.election, "election", "fence the previous holder"),
     (.clocks, "clocks", "wall clocks"),
@@ -45,14 +45,9 @@ struct DecisionTableTests {
     for match in rows.values.map({ $0[1] }).joined().matches(of: /steps? ([0-9]+)/) {
       #expect(text.contains("\n### \(match.1). "), "\(spec)")
     }
-    let topics = [
-      "on_partition": DesignTopic.partitions, "consistency": .consistency,
-      "staleness": .consistency,
-      "survive": .replication, "data_loss": .replication, "recovery_time": .detection,
-    ]
-    for kind in report.analysis.findings.compactMap(\.broken) {
-      let row = topics[kind.rawValue].flatMap { rows[$0.title] }
-      #expect(row?[1] != "Keep", "\(kind) in\n\(spec)")
+    let broken = report.analysis.findings.compactMap(\.broken)
+    for kept in MarkdownReport(report).keptDecisions {
+      #expect(!kept.aspect.kinds.contains(where: broken.contains), "\(kept.option.id) in\n\(spec)")
     }
   }
 
@@ -76,22 +71,30 @@ struct DecisionTableTests {
       """)
     let rows = try Self.rows(report)
     #expect(rows["Network partitions"]?[1].contains("(\(choice.stance), ") == true)
-    #expect(choice.stance == "CP" || rows["Consistency"]?[1] != "Keep")
+    #expect(
+      choice.stance == "CP"
+        || !MarkdownReport(report).keptDecisions.contains { $0.aspect == .consistency })
   }
 
-  @Test func `a topic that does not apply gets a sentence`() throws {
+  @Test func `a sound system gets its options, their costs and when to revisit them`() throws {
     let report = try Sample.report(
       """
       dsdesign: 1
       system: Notes
-      topology: {regions: {r: [a]}}
-      stores: {db: {product: postgresql, replicas: [r/a]}}
+      requirements: {survive: zone, consistency: linearizable}
+      topology: {regions: {r: [a, b, c]}}
+      services: {app: {runs_in: [r/a, r/b, r/c], instances: 3}}
+      stores: {db: {product: etcd, role: source-of-truth, replicas: [r/a, r/b, r/c]}}
       data: {note: {store: db}}
-      operations: {save: {writes: note}, show: {reads: note}}
+      operations: {save: {service: app, writes: note}, show: {service: app, reads: note}}
       """)
     let text = try Sample.short(report)
-    #expect(try Array(Self.rows(report).keys) == [DesignTopic.replication.title])
-    #expect(text.contains("Not at issue: CAP") && text.contains("logical clocks and CRDTs"))
+    #expect(try Self.rows(report).isEmpty)
+    #expect(
+      text.contains("**Consensus replication** for `db`.") && text.contains("needs 2 of 3"),
+      "\(text)")
+    #expect(
+      text.contains("- **Consensus replication.** Each write") && text.contains("Think again if"))
   }
 
   @Test(arguments: ["cache", "[cache, broker]"], ["", ", reads_from: cache"])
@@ -109,6 +112,6 @@ struct DecisionTableTests {
       operations: {show: {reads: page\(source)}, edit: {writes: page}}
       """)
     #expect(report.analysis.operations[0].provided?.contains("linearizable") == false)
-    #expect(try Self.rows(report)["Consistency"]?[0].contains("`show`: from a cache") == true)
+    #expect(report.approach.approach.operations[0].model != "linearizable")
   }
 }

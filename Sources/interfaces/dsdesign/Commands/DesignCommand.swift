@@ -85,7 +85,7 @@ struct DesignCommand: ParsableCommand {
     }
     Terminal.printError(Terminal.formattedForTerminal(design.notes.markdown))
     let isSerious =
-      design.target.undeployedReason != nil
+      design.target.noProductReason != nil || design.target.hasOwnDefect
       || design.target.unexplainedFindings.contains {
         $0.rule.severity >= .high && !$0.isPresumed
       }

@@ -1,59 +1,57 @@
 import SystemModel
 import Analysis
+import Design
 import Knowledge
 import Markup
 import SystemGraph
 import TextFormatting
 
-/// The decisions on CAP, consistency, consensus, transactions, clocks and failure detection.
+/// The decisions that the plan changes, and those of the user's own topics.
 ///
-/// It decides nothing. What a system does comes from `TopicFacts`, and what must change comes from the
-/// steps and the choices.
+/// It decides nothing. The approach says what a system does, and the steps say what must change.
 package struct DecisionTable {
   private typealias Change = (step: Int, finding: Finding, direction: Direction)
 
   private let report: Report
   private let steps: [PresentedFinding]
-  private let facts: TopicFacts
   private let prose: Prose
   private let isFull: Bool
-
   private var analysis: Analysis { report.analysis }
 
-  package init(
-    _ report: Report, steps: [PresentedFinding], isFull: Bool = false
-  ) {
+  package init(_ report: Report, steps: [PresentedFinding], isFull: Bool = false) {
     (self.report, self.isFull) = (report, isFull)
     self.steps = report.isProposal ? [] : steps.filter { $0.severity >= .medium }
-    facts = TopicFacts(report, limit: isFull ? 12 : 3)
     prose = Prose(report.analysis)
   }
 
-  /// The table, and a sentence on the topics that do not apply.
+  /// `nil` if no decision changes.
   package var markdown: String? {
     let changes = changes
-    var (rows, omitted): ([[String]], [DesignTopic]) = ([], [])
-    for topic in DesignTopic.allCases {
-      if let row = row(topic, changes.filter { $0.direction.topic == topic }) {
-        rows.append(row)
-      } else {
-        omitted.append(topic)
-      }
+    let rows = DesignTopic.allCases.compactMap { topic in
+      row(topic, changes.filter { $0.direction.topic == topic })
     }
-    let titles = ["decision", "today", "recommended", "why"]
-    let lines = ([titles] + rows + ownTopics).map { cells in
+    let lines = ([["decision", "today", "recommended", "why"]] + rows + ownTopics).map { cells in
       cells.enumerated().filter { !report.isProposal || $0.offset != 1 }.map {
         MarkdownText.cell($0.element)
       }
     }
-    let blocks = [
-      MarkdownText.table(lines[0], Array(lines.dropFirst())), facts.clauses(for: omitted),
-    ]
-    .compactMap(\.self)
-    return blocks.isEmpty ? nil : blocks.joined(separator: "\n\n")
+    return MarkdownText.table(lines[0], Array(lines.dropFirst()))
   }
 
-  var hasPartitions: Bool { facts.applies(.partitions) }
+  /// Whether a step questions a decision: it concerns the same topic, or is about one of its subjects.
+  func changes(_ decision: Approach.Decision) -> Bool {
+    steps.flatMap(\.findings).prefix(10 * MarkdownReport.rowLimit).contains { finding in
+      finding.rule.severity >= .medium
+        && (analysis.direction(of: finding)?.topic == decision.aspect
+          || finding.broken.map(decision.aspect.kinds.contains) == true
+          || finding.culprits.contains(where: decision.subjects.contains)
+            && (finding.choice != nil || finding.subject.kind != .operation))
+    }
+  }
+
+  private func names(_ names: [String]) -> String {
+    Phrasing.subjects(names, limit: isFull ? 12 : 3, style: MarkdownText.code)
+  }
 
   private var changes: [Change] {
     steps.indices.flatMap { index in
@@ -80,68 +78,59 @@ package struct DecisionTable {
   }
 
   private func row(_ topic: DesignTopic, _ changes: [Change]) -> [String]? {
-    guard !changes.isEmpty || facts.applies(topic) else { return nil }
-    let description = facts.description(
-      of: topic, stressing: Set(changes.flatMap(\.finding.culprits)))
-    let asked = facts.requirements(of: topic)
-    let today = Phrasing.capitalized(description ?? "–")
-    let purpose = asked.isEmpty ? nil : "For \(facts.names(unique(asked.entries.map(\.text))))"
-    let kept =
-      [report.isProposal ? purpose : asked.summary].compactMap(\.self) + facts.reasons(for: topic)
-    let why = kept.isEmpty ? "No stated requirement needs more" : kept.joined(separator: ". ")
-    if report.isProposal {
-      let decision = [description, facts.shortfall(of: topic)].compactMap(\.self)
-      return decision.isEmpty
-        ? nil : [topic.title, "", Phrasing.capitalized(decision.joined(separator: ". ")), why]
+    guard !changes.isEmpty else { return nil }
+    let unmet = analysis.requirements.stated.filter {
+      topic.kinds.contains($0.kind) && !$0.conclusion.holds
     }
-    guard changes.isEmpty else {
-      // What a stated requirement needs decides the topic.
-      let isRequired = { (change: Change) in
-        steps[change.step].findings.contains(where: asked.findings.contains(identical:))
-      }
-      let ranked = changes.filter(isRequired) + changes.filter { !isRequired($0) }
-      let reasons = unique(ranked.map(\.direction.why)).prefix(isFull ? 12 : 1)
-      return [
-        topic.title, today, recommended(ranked),
-        ([asked.shortfall].compactMap(\.self) + reasons).joined(separator: ". "),
-      ]
+    let threats = unmet.flatMap(\.results).compactMap(\.finding)
+    // What a stated requirement needs decides the topic.
+    let isRequired = { (change: Change) in
+      steps[change.step].findings.contains(where: threats.contains(identical:))
     }
-    let others = steps.indices.filter { index in
-      steps[index].findings.contains {
-        asked.findings.contains(identical: $0) || affects(topic, $0)
-      }
+    let ranked = changes.filter(isRequired) + changes.filter { !isRequired($0) }
+    let shortfall = unmet.max { $0.status < $1.status }.map { worst in
+      let texts = unique(unmet.filter { $0.status == worst.status }.map(\.text))
+      return
+        "\(names(texts)) \(texts.count == 1 ? "is" : "are") \(Answer(worst.conclusion).status.label)"
     }
-    guard others.isEmpty else {
-      return [
-        topic.title, today, "See \(Phrasing.steps(others))",
-        asked.shortfall ?? steps[others[0]].name,
-      ]
-    }
-    guard let gap = asked.shortfall else {
-      return description == nil ? nil : [topic.title, today, "Keep", why]
-    }
-    let isAccepted = asked.entries.allSatisfy { $0.conclusion.holds || $0.isAccepted }
+    let reasons = unique(ranked.map(\.direction.why)).prefix(isFull ? 12 : 1)
     return [
-      topic.title, today, isAccepted ? "Accepted as it is" : "Open: see the requirements above",
-      gap,
+      topic.title, today(topic, for: ranked.map(\.finding)), recommended(ranked),
+      ([shortfall].compactMap(\.self) + reasons).joined(separator: ". "),
     ]
   }
 
-  /// Whether a finding about another topic rules out keeping this one as it is.
-  private func affects(_ topic: DesignTopic, _ finding: Finding) -> Bool {
-    if finding.choice?.way.gives.contains(where: topic.kinds.contains) == true { return true }
-    if finding.rule.severity >= .medium, analysis.direction(of: finding)?.topic == topic {
-      return true
+  /// The options that the subjects of some findings use, including those that an argument rules out.
+  private func today(_ topic: DesignTopic, for findings: [Finding]) -> String {
+    let subjects = Set(findings.flatMap { $0.culprits + [$0.subject.name] })
+    let related = subjects.union(
+      findings.flatMap { finding in
+        ["stores", "writes", "writers"].flatMap(finding.subject.names(of:))
+      })
+    let decisions = report.applicableDecisions.filter { Approach.aspect(of: $0.topic) == topic }
+    let uses = [subjects, related].lazy.map { names in
+      decisions.filter { names.contains($0.subject.name) }.prefix(MarkdownReport.rowLimit)
+        .compactMap { decision in practice(decision).map { (name: decision.subject.name, text: $0) }
+        }
+    }.first { !$0.isEmpty }
+    let cells = (uses ?? []).groups(by: \.text).prefix(isFull ? 12 : 2).map {
+      "\(names(unique($0.map(\.name)))): \(English.lowercasingFirst($0[0].text))"
     }
-    return switch topic {
-    case .partitions:
-      analysis.knowledge.category(of: finding.rule)?.harm == .twoLeaders
-        || finding.rule.category == "invariant-not-mergeable"
-    case .clocks, .conflicts:
-      [.clocks, .conflicts].contains(analysis.direction(of: finding)?.topic)
-        && facts.describes(finding.culprits, in: topic)
-    default: false
+    return cells.isEmpty ? "–" : cells.joined(separator: "; ")
+  }
+
+  private func practice(_ decision: Decision) -> String? {
+    let (name, bindings) = (decision.subject.name, analysis.facts.bindings(decision.subject))
+    if decision.topic.decides == .partition {
+      return report.approach.approach.operations.first { $0.name == name }?.inPartition
     }
+    let text =
+      decision.topic.today.first { $0.when.evaluate(bindings).isTrue }.map {
+        prose.part($0.text, bindings)
+      } ?? decision.current.map { MarkdownText.fragment(decision.topic.options[$0].title) }
+    let nodes =
+      decision.subject.kind == .store ? analysis.facts.graph.store(name)?.nodes.nodes.count : nil
+    return text.map { $0 + (nodes ?? 0 > 1 ? " (\(nodes ?? 0) nodes)" : "") }
   }
 
   private func recommended(_ changes: [Change]) -> String {
@@ -156,7 +145,7 @@ package struct DecisionTable {
       let subjects = unique(
         alike.filter { $0.finding.subject.kind != .system }.flatMap(\.finding.culprits))
       let condition = alike.allSatisfy(\.finding.isPresumed) ? ", to verify" : ""
-      return (subjects.isEmpty ? "" : "\(facts.names(subjects)): ")
+      return (subjects.isEmpty ? "" : "\(names(subjects)): ")
         + "\(decision(alike[0])) (\(Phrasing.steps(unique(alike.map(\.step))))\(condition))"
     }
     let limit = isFull ? cells.count : 3

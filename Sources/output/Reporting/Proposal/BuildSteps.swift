@@ -1,5 +1,6 @@
 import Analysis
 import Design
+import Knowledge
 import Markup
 import StoreSchemas
 import SystemGraph
@@ -13,9 +14,12 @@ package struct BuildSteps {
     /// Blocks of Markdown.
     package let body: String
 
-    fileprivate init?(_ title: String, _ blocks: [String?]) {
-      (self.title, body) = (title, blocks.compactMap(\.self).joined(separator: "\n\n"))
-      if body.isEmpty { return nil }
+    /// - Parameter tests: The conditions that show that the step is done, as clauses.
+    fileprivate init?(_ title: String, _ blocks: [String?], tests: [String?] = []) {
+      let (blocks, tests) = (blocks.compactMap(\.self), unique(tests.compactMap(\.self)))
+      guard blocks.contains(where: { !$0.isEmpty }) else { return nil }
+      let done = tests.isEmpty ? [] : ["*Done when* \(tests.joined(separator: "; and "))."]
+      (self.title, body) = (title, (blocks + done).joined(separator: "\n\n"))
     }
   }
 
@@ -23,6 +27,7 @@ package struct BuildSteps {
 
   private let target: TargetDesign
   private let choices: [Choice]
+  private let approach: Approach
   private let isForPage: Bool
   private var graph: Graph { target.analysis.facts.graph }
   /// The choices that use one pattern. Those that solve a hard part come first.
@@ -37,10 +42,11 @@ package struct BuildSteps {
 
   package init(_ sections: TargetSections, isForPage: Bool = false) {
     self.isForPage = isForPage
-    (target, choices) = (sections.target, sections.choices)
+    (target, approach) = (sections.target, sections.approach.value.approach)
+    choices = target.choices.filter { !Approach.decides($0) }
     schemas = StoreSchema.all(of: target)
     blueprints = BlueprintSections(sections)
-    let groups = sections.choices.filter { $0.page != nil && !$0.steps.isEmpty }.groups {
+    let groups = choices.filter { $0.page != nil && !$0.steps.isEmpty }.groups {
       [$0.title] + ($0.outline == nil ? [] : [$0.instruction] + ($0.outline?.decisions ?? []))
         + ($0.outline?.isWhole == true ? [$0.subject] : [])
     }
@@ -50,7 +56,7 @@ package struct BuildSteps {
 
   package var all: [Step] {
     let steps =
-      [stores] + blueprints.steps.map { Step($0.title, [$0.body]) }
+      [stores] + mechanisms + blueprints.steps.map { Step($0.title, [$0.body]) }
       + patterns.map { $0[0].outline == nil ? step(for: $0) : outline($0) }
       + [transactions, safeguards]
     let migration = target.migration.enumerated().map { "\($0 + 1). \($1)" }.joined(separator: "\n")
@@ -65,10 +71,23 @@ package struct BuildSteps {
     lines.count < 2 ? lines.first : lines.map { "- \($0)" }.joined(separator: "\n")
   }
 
+  /// The merges, clocks, leases and detectors, each of which builds on the earlier ones.
+  private var mechanisms: [Step?] {
+    [DesignTopic.conflicts, .clocks, .election, .detection].flatMap(approach.decisions(on:)).map {
+      decision in
+      let isBuilt = choices.contains {
+        $0.page != nil && $0.page == decision.option.recipe.page
+          && decision.subjects == [$0.subject]
+      }
+      return Step(
+        "\(MarkdownText.fragment(decision.option.title)) for \(names(decision.subjects))",
+        isBuilt ? [] : [bullets(decision.steps)], tests: [decision.test])
+    }
+  }
+
   // MARK: Stores
 
   private var stores: Step? {
-    guard target.undeployedReason == nil else { return nil }
     let tree = SpecTree(target.analysis.facts.file)
     let paragraphs = target.stores.map { store -> String in
       let settings =
@@ -83,9 +102,12 @@ package struct BuildSteps {
         + own.map(instruction)
       return sentences.filter { !$0.isEmpty }.joined(separator: " ")
     }
+    let schemes = approach.decisions(on: .replication)
     return Step(
-      "Set up the \(paragraphs.count == 1 ? "store" : "stores")", paragraphs + [tables] + keyLayouts
-    )
+      "Set up the \(paragraphs.count == 1 ? "store" : "stores")",
+      paragraphs + schemes.flatMap(\.steps) + [tables] + keyLayouts,
+      tests: schemes.isEmpty
+        ? ["an acknowledged write can still be read after you stop a node"] : schemes.map(\.test))
   }
 
   /// The keys, indexes and sizes. Items that need nothing special share a row.
@@ -170,7 +192,7 @@ package struct BuildSteps {
           "**You decide:**\(outline.decisions.count > 1 ? "\n\n" : " ")\($0)"
         },
         closing.isEmpty ? nil : closing.joined(separator: " "),
-      ])
+      ], tests: [choice.test])
   }
 
   private func example(of outline: Choice) -> String? {
@@ -203,7 +225,8 @@ package struct BuildSteps {
     let subjects = choices.filter { $0.path.count == 2 }.map(\.subject)
     let title =
       MarkdownText.fragment(choices[0].title) + (subjects.isEmpty ? "" : " for \(names(subjects))")
-    return Step(title, [bullets(notes(of: choices) + choices.compactMap(obstacle))])
+    return Step(
+      title, [bullets(notes(of: choices) + choices.compactMap(obstacle))], tests: [choices[0].test])
   }
 
   /// The steps of the uses of one pattern, each once. A step that only some subjects need names them.
@@ -221,7 +244,6 @@ package struct BuildSteps {
 
   /// The operations whose steps are known and do more than one thing.
   private var transactions: Step? {
-    guard target.undeployedReason == nil else { return nil }
     let outlined = Set(target.choices.outlinedOperations)
     let known = graph.operations.filter {
       !outlined.contains($0.name) && target.blueprints.owning($0.name) == nil
@@ -237,7 +259,7 @@ package struct BuildSteps {
       [diagram?.stepMarkdown(in: target.analysis, isForPage: isForPage)]
         + operations.filter(isUnsaid).map {
           ProtocolText(operation: $0, blueprints: target.blueprints).markdown
-        })
+        }, tests: ["a crash within a transaction leaves none of its writes"])
   }
 
   /// Whether neither the spec nor another step already says what the operation does.
@@ -276,7 +298,9 @@ package struct BuildSteps {
         "Run the blueprints' transactions at READ COMMITTED, and make no call inside one. Set `statement_timeout`, `idle_in_transaction_session_timeout` and `tcp_user_timeout` to 5 s, so that a frozen process cannot keep its locks.",
         "Run each job on at least two instances. Check that the caller owns the rows that a request names.",
       ] : []
-    return Step("Add the routine safeguards", [bullets(sessions + lines + advice)])
+    return Step(
+      "Add the routine safeguards", [bullets(sessions + lines + advice)],
+      tests: ["a load test with concurrent and repeated requests leaves the data correct"])
   }
 
   private func instruction(_ choice: Choice) -> String {

@@ -25,7 +25,7 @@ package struct DesignTradeOffs {
 
   /// The open problems, without the misses that the table of requirements has.
   var problems: [String] {
-    target.undeployedReason == nil ? (target.verdict?.flaws ?? []) + findings : []
+    (target.verdict?.flaws ?? []) + findings
   }
 
   /// What the design cannot guarantee.

@@ -33,7 +33,18 @@ package struct VerdictText {
     let toDecide = decisions.compactMap(\.self).joined(separator: ", and ")
     let rest = verdict.undecided.isEmpty ? verdict.outlined : []
     let problems = Set(verdict.findings.map(\.rule.id)).count + verdict.flaws.count
+    let isMet =
+      !verdict.rows.isEmpty && problems == 0 && verdict.outlined.isEmpty && verdict.declined.isEmpty
+      && verdict.undecidedChecks == 0
+      && verdict.rows.allSatisfy { [.met, .metIf, .yoursToBuild].contains($0.answer.status) }
+    let provisos = [
+      keys(.yoursToBuild).map { "once you implement \($0)" },
+      keys(.metIf).map { "with a condition on \($0)" },
+    ]
     let parts: [String?] = [
+      isMet
+        ? (["It meets every requirement"] + provisos.compactMap(\.self)).joined(separator: ", ")
+          + "." : nil,
       keys(.missed, isRelaxed: true).map { "That relaxes \($0)." },
       keys(.missed).map { "**It misses \($0).**" }
         ?? (problems == 0 ? nil : "**It has \(Phrasing.count(problems, "open problem")).**"),

@@ -21,7 +21,8 @@ extension MarkdownReport {
       isFull ? Coverage(analysis.verification).sentence : nil,
     ]
     lines += shown.map(Optional.some) + [more, drill]
-    lines += (sections?.skillGaps ?? []).map(Optional.some) + [command]
+    lines += (sections?.skillGaps ?? []).map(Optional.some)
+    lines += [command, explainsDecisions ? report.approach.reading(on: keptDecisions) : nil]
     let all = lines.compactMap(\.self)
     view["next"] = TargetSections.list(
       all.isEmpty ? ["Go through `dsdesign checklist` before the next topology change."] : all)
@@ -55,7 +56,7 @@ extension MarkdownReport {
   }
 
   private var command: String? {
-    guard let sections, sections.target.undeployedReason == nil else { return nil }
+    guard let sections else { return nil }
     if report.isProposal || !sections.target.stores.isEmpty || !sections.target.blueprints.isEmpty {
       return sections.command
     }
@@ -150,14 +151,13 @@ extension MarkdownReport {
     }
     guard own.isEmpty else { return "**Drill,** in staging: \(own.joined(separator: ". Also "))." }
     let operations = analysis.facts.graph.operations
-    let isDeployed = sections?.target.undeployedReason == nil
     let levels = operations.compactMap { $0.plan.requirements.survive?.value.rawValue }
     let offline = analysis.operations.filter {
       $0.needs.isPartitionStated && $0.needs.partition == .continue
         && proposal?.isUsers(operation: $0.subject.name) != false
     }
     let exercises = [
-      ["region", "zone", "node"].first { levels.contains($0) && isDeployed }.map {
+      ["region", "zone", "node"].first { levels.contains($0) }.map {
         "shut down a \($0) under load, and compare the result with the failure table"
       },
       offline.isEmpty

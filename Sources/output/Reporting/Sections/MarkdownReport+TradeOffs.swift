@@ -6,14 +6,13 @@ import TextFormatting
 /// Trade-offs and Considerations: what each recommendation gives up, its evidence, and the failures.
 extension MarkdownReport {
   func addTradeOffs(to view: inout TemplateParts) {
-    let isDeployed = sections?.target.undeployedReason == nil
     let lines =
-      costsOfSteps + risks + minorFindings
+      costsOfSteps + costsOfDecisions + risks + minorFindings
       + (isForReview
         ? []
         : FindingSections(report: report, prose: prose, notes: notes).accepted(limit: limit(5)))
     let comparisons = ComparisonSection(report).full(isForPage: isForPage)
-    let failures = isDeployed ? FailureRows(report, isFull: isFull).view : nil
+    let failures = FailureRows(report, isFull: isFull).view
     view["risks"] = TargetSections.list(lines)
     view["comparisons"] = comparisons
     view["failures"] = failures
@@ -23,16 +22,20 @@ extension MarkdownReport {
     }
     guard let proposal else {
       if lines.isEmpty, comparisons == nil, failures == nil {
-        view["risks"] = TargetSections.list(["None."])
+        view["risks"] = TargetSections.list([
+          "The spec does not say how its data is replicated, so there is no decision to weigh. Add `replicas` to its stores."
+        ])
       }
       return
     }
     view["blueprintTradeOffs"] = BlueprintSections(proposal).tradeOffs
     // The verdict has the price. Its parts matter if they must fit a budget.
     let hasBudget = proposal.target.source.description.constraints?.value.budget != nil
-    guard isFull || hasBudget, isDeployed else { return }
-    let tradeOffs = DesignTradeOffs(report, proposal)
-    view["costs"] = tradeOffs.costs
+    guard isFull || hasBudget, let priced = proposal.priced else { return }
+    let tradeOffs = DesignTradeOffs(report, priced)
+    let example =
+      proposal.target.isVendorFree ? "**An example deployment.** \(priced.deployment)\n\n" : ""
+    view["costs"] = tradeOffs.costs.map { example + $0 }
     if isFull { view["candidates"] = tradeOffs.candidates }
   }
 
@@ -44,13 +47,20 @@ extension MarkdownReport {
     }
   }
 
+  private var costsOfDecisions: [String] {
+    let kept = explainsDecisions ? keptDecisions : []
+    let mechanisms = kept.filter {
+      $0.aspect != .consistency && $0.option.id != "local-transaction"
+    }
+    return report.approach.tradeOffs(
+      of: Array((mechanisms.isEmpty || isFull ? kept : mechanisms).prefix(limit(4))), isFull: isFull
+    )
+  }
+
   /// What the target design cannot guarantee, and when to design again.
   private var risks: [String] {
     guard let sections else { return [] }
     guard report.isProposal else { return withoutPrices(sections.rejected) + sections.revisit }
-    guard sections.target.undeployedReason == nil else {
-      return unique(sections.target.choices.flatMap(\.caveats))
-    }
     let isNear = sections.target.growth?.breaksAt ?? .infinity <= Self.nearGrowth
     return DesignTradeOffs(report, sections).risks + (isFull || isNear ? sections.revisit : [])
   }

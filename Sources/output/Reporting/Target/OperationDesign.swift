@@ -6,28 +6,20 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// How one operation of a design works: its mechanisms, its behavior in a partition and its latency.
+/// How one operation of a design works: its mechanisms and the scope of its guarantees.
 struct OperationDesign {
-  enum Stance: String {
-    case consistent = "CP"
-    case available = "AP"
-  }
-
   private let node: OperationNode
   private let operation: OperationAnalysis
-  private let numbers: OperationNumbers
-
-  /// What the spec's owners and merge rules decide, if the deployment is not designed.
-  private let plan: TargetDesign.PartitionPlan?
+  private let behavior: OperationBehavior
 
   init(_ analysis: Analysis, at index: Int, in proposal: TargetDesign? = nil) {
     node = analysis.facts.graph.operations[index]
     operation = analysis.operations[index]
-    numbers = analysis.numbers.operations[index]
-    plan = proposal?.partitionPlan(of: node.name)
+    behavior = OperationBehavior(analysis, at: index, in: proposal)
   }
 
   var name: String { node.name }
+  private var model: String? { behavior.model }
 
   var mechanisms: [String] {
     let (plan, value) = (node.plan, node.value)
@@ -66,7 +58,7 @@ struct OperationDesign {
       words.append("cached read")
     } else if let target = value.readsFrom?.value, node.writes.isEmpty {
       words.append(
-        readsGlobalIndex
+        node.readsGlobalIndex
           ? "index read" : target == .nearest ? "nearest replica" : "\(target.rawValue) read")
     }
     if words.isEmpty {
@@ -75,42 +67,16 @@ struct OperationDesign {
     return unique(words)
   }
 
-  /// Whether the operation uses only a local copy, which is reconciled with its source later.
-  private var isOffline: Bool {
-    let items = node.writes.isEmpty ? node.reads : node.writes
-    return !items.isEmpty && node.plan.requirements.onPartition?.value == .continue
-      && items.allSatisfy { !$0.value.derivedFrom.isEmpty }
-      && (node.writes.isEmpty ? node.readStores : node.writtenStores).allSatisfy {
-        $0.value.per != nil
-      }
-  }
-
   /// Whether the operation only updates derived data, in the background.
   private var isCopying: Bool {
     !node.isRequest && !node.writes.isEmpty
       && node.writes.allSatisfy { !$0.value.derivedFrom.isEmpty }
   }
 
-  /// In a store that is partitioned by key, an index under another key is updated asynchronously.
-  private var readsGlobalIndex: Bool {
-    node.writes.isEmpty
-      && node.plan.reads.contains { read in
-        read.query.value == .list && read.primary?.product?.family == .keyValue
-          && !TableLayout(read.item, choices: []).indexes.isEmpty && !read.queryFields.isEmpty
-      }
-  }
-
-  /// The strongest consistency model that the operation gets, or `nil` if it is unknown.
-  var model: String? {
-    let models = (operation.provided ?? []).compactMap { ConsistencyModel($0) }
-    let isEventual = isOffline || readsGlobalIndex || models.contains { $0.id == "eventual" }
-    return isEventual
-      ? "eventual" : (models.first { $0.availability == .unavailable } ?? models.first)?.id
-  }
-
   /// A qualifier for the model: separate commits are not isolated from each other, and
   /// derived data lags its source whatever its store guarantees.
   var scope: String {
+    guard !behavior.isToImplement else { return " (to implement)" }
     let pattern = node.value.coordinatedBy?.value
     let isSaga = pattern == .sagaOrchestration || pattern == .sagaChoreography
     let isStrong = model.flatMap { ConsistencyModel($0) }?.availability == .unavailable
@@ -126,49 +92,8 @@ struct OperationDesign {
       + (lagging.map { "; \(MarkdownText.tableCode($0.name)) lags" } ?? "")
   }
 
-  /// What the operation does on the wrong side of a network partition. It is `nil` if that is
-  /// unknown, or if no replicated store is involved. The stance is `nil` if the operation is neither
-  /// strongly consistent nor available.
-  var partition: (stance: Stance?, behavior: String)? {
-    if let plan { return (plan.isAvailable ? .available : .consistent, plan.behavior) }
-    if isOffline { return (.available, "works offline") }
-    if node.isInProcess { return (.available, "uses only process memory") }
-    let stores = node.stores.filter { !$0.isLocal }
-    guard let model = model.flatMap({ ConsistencyModel($0) }),
-      stores.contains(where: { $0.nodes.nodes.count > 1 || $0.product?.managed == .only })
-        || numbers.cutOff.count > 1
-    else { return nil }
-    let isStrong = model.availability == .unavailable
-    let hasLeader = stores.contains(where: \.scheme.hasLeader)
-    let isAlone = stores.contains { $0.nodes.nodes.count == 1 && $0.provided.has(.oneZone) }
-    let waiting =
-      numbers.needsRestart
-      ? "down until restarted" : hasLeader && !isAlone ? "waits for failover" : "rejects requests"
-    let worst = numbers.cutOff.count > 1 ? numbers.cutOff.map(\.outcome.state).max() : nil
-    switch worst {
-    case .unknown: return nil
-    case .refuses: return (isStrong ? .consistent : nil, "rejects requests")
-    case .pauses: return (isStrong ? .consistent : nil, waiting)
-    // Clients that are next to the leader survive a partition between regions, but not every one.
-    case _ where isStrong: return (.consistent, waiting)
-    case .goesOn: return (.available, "stays available")
-    case .ageing: return (.available, "serves stale data")
-    case nil:
-      let acceptsWrites = node.writtenStores.allSatisfy { $0.provided.has(.minorityWrites) }
-      guard node.writes.isEmpty ? node.readsFromNonLeader : acceptsWrites else {
-        return hasLeader ? (nil, waiting) : nil
-      }
-      return (.available, node.writes.isEmpty ? "serves stale data" : "stays available")
-    }
-  }
-
   /// The table of the user's operations. Operations that work alike share a row.
-  ///
-  /// - Parameter hasStances: Whether to say what each does in a partition.
-  static func table(_ sections: TargetSections, limit: Int, hasStances: Bool = true)
-    -> TemplateParts?
-  {
-    let target = sections.target
+  static func table(_ target: TargetDesign, limit: Int) -> TemplateParts? {
     let analysis = target.analysis
     let own = analysis.operations.indices.filter { target.isUsers(analysis.operations[$0].subject) }
     var patterns: [String: [String]] = [:]
@@ -181,7 +106,8 @@ struct OperationDesign {
         ? ["outline"] : design.entry(in: design.text.operations, for: operation.name).map { [$0] }
       if !operation.effects.isEmpty { outlined.append(operation.name) }
     }
-    for choice in target.choices where choice.page != nil && choice.outline?.isWhole != false {
+    for choice in target.choices
+    where choice.page != nil && choice.outline?.isWhole != false && !Approach.decides(choice) {
       let title =
         English.lowercasingFirst(choice.title) + (choice.outline == nil ? "" : " (outline)")
       for name in choice.operations { patterns[name, default: []].append(title) }
@@ -193,14 +119,15 @@ struct OperationDesign {
       let model: String? =
         if isCopying {
           OperationRows.words(forModel: "eventual")
-        } else if outlined.contains(design.name) {
+        } else if outlined.contains(design.name), !design.behavior.isToImplement {
           design.node.writes.isEmpty ? nil : "each step is atomic"
         } else {
-          design.plan?.consistency
-            ?? design.model.map { OperationRows.words(forModel: $0) + design.scope }
+          design.model.map { OperationRows.words(forModel: $0) + design.scope }
         }
-      let partition = design.partition.map { stance, behavior in
-        (stance.flatMap { isCopying && $0 == .consistent ? nil : "\($0.rawValue): " } ?? "")
+      let partition = design.behavior.inPartition.map { behavior in
+        (design.behavior.stance.flatMap {
+          isCopying && $0 == .consistent ? nil : "\($0.rawValue): "
+        } ?? "")
           + behavior
       }
       return (
@@ -209,7 +136,7 @@ struct OperationDesign {
           unique(patterns[design.name] ?? design.mechanisms).map {
             MarkdownText.cell(MarkdownText.fragment($0))
           }.joined(separator: ", "),
-          model ?? "–", hasStances ? partition ?? "–" : "",
+          model ?? "–", partition ?? "–",
         ]
       )
     }
@@ -225,7 +152,7 @@ struct OperationDesign {
         ]
       }
     ]
-    if hasStances { table["hasStances"] = "yes" }
+    if rows.contains(where: { $0.1[2] != "–" }) { table["hasStances"] = "yes" }
     let more = own.count - groups.reduce(0) { $0 + $1.count }
     if more > 0 {
       table["more"] = "The JSON report has \(Phrasing.count(more, "more operation"))."

@@ -8,13 +8,15 @@ import TextFormatting
 
 /// The texts about a target design that all formats share, as Markdown.
 package struct TargetSections: Sendable {
-  package let target: TargetDesign
+  package private(set) var target: TargetDesign
   /// The name of the spec that the target was designed from.
   let source: String
   /// The fingerprints of the findings that the report lists.
   private let listed: Set<String>
   private let status: Verdict.Status
   private let blueprintMisses: [String]
+  /// The decisions of a proposal.
+  let approach: Once<ApproachText>
   /// The numbered steps of the plan that the target follows; empty if it follows none.
   package let plan: Once<String>
 
@@ -24,6 +26,10 @@ package struct TargetSections: Sendable {
     source = report.sourceName
     status = report.verdict.status
     blueprintMisses = report.blueprintMisses
+    approach = Once {
+      target.isProposal && !report.describesTarget
+        ? ApproachText(target.approach, of: target.analysis) : report.approach
+    }
     plan = Once { target.followsPlan ? PlanText(report).outline : "" }
     listed = Set(report.analysis.findings.map(\.fingerprint))
   }
@@ -36,54 +42,45 @@ package struct TargetSections: Sendable {
   /// Whether the user's spec has the operation, as opposed to the design having added it.
   func isUsers(operation name: String) -> Bool { target.source.description.operations[name] != nil }
 
-  /// The choices to build. Without a deployment, those about what the design has added do not apply.
-  var choices: [TargetDesign.Choice] {
-    let spec = target.source.description
-    // These stages come after the stores, and so belong to a rejected candidate.
-    let placed = Set(
-      analysis.knowledge.topics.filter {
-        [.stores, .copies, .events, .reads, .sizing, .servers].contains($0.use?.stage)
-      }.map(\.id))
-    return target.choices.filter { target.undeployedReason == nil || !placed.contains($0.topic) }
-      .filter { choice in
-        target.undeployedReason == nil || choice.path.count < 2
-          || spec.operations[choice.subject] != nil || spec.data[choice.subject] != nil
-          || spec.services[choice.subject] != nil
-      }
-  }
-
-  /// Whether the spec names a provider or a budget, which the default report needs to give a price.
-  package var isPriceWanted: Bool {
-    let spec = target.source.description
-    return spec.constraints?.value.budget != nil
-      || (spec.topology?.value.regions.entries ?? []).contains {
-        ![nil, "own"].contains($0.value.provider?.value)
-      }
+  /// The same texts for the design with products; `nil` if none fit.
+  var priced: TargetSections? {
+    guard target.isVendorFree else { return self }
+    return target.withProducts.map { design in
+      var sections = self
+      sections.target = design
+      return sections
+    }
   }
 
   /// The first sentences of a report on a system that has no architecture yet.
-  package func verdict(withPrice: Bool) -> String {
+  package var verdict: String {
     let name = MarkdownText.inline(analysis.description.system.value.name.value)
     guard target.obstacles.isEmpty else {
       return "**\(name): dsdesign has no design for this spec.** "
         + target.obstacles.joined(separator: " ")
     }
-    if let reason = target.undeployedReason {
-      return "**\(name): the decisions are below, but the deployment is not designed.** \(reason)"
-    }
-    let cost = CostEstimate.rangeText(target.score.cost.total)
-    let price =
-      (cost.hasPrefix("$") ? "about " : "") + "\(cost) a month"
-      + target.score.cost.proviso(in: analysis.description)
     let open =
       target.verdict.map {
         VerdictText($0).sentences(
           choices: target.choicesOfRequirements.indices.dropFirst(target.settled?.ways.count ?? 0))
       }
       ?? []
-    return (["**\(name): \(condition)\(title)\(withPrice ? ",** for \(price)." : ".**")"] + open)
-      .joined(
-        separator: " ")
+    let stance = approach.value.stance.map { " (\($0))" } ?? ""
+    let products =
+      target.noProductReason.map {
+        "**No product in the catalog implements it, so its stores have none.** \($0)"
+      } ?? (target.isVendorFree ? nil : deployment)
+    let sentences =
+      ["**\(name): \(condition)use \(mechanisms)\(stance).**"] + open
+      + [approach.value.price, products].compactMap(\.self)
+    return sentences.joined(separator: " ")
+  }
+
+  /// The products and their price, as a sentence.
+  var deployment: String {
+    let cost = CostEstimate.rangeText(target.score.cost.total)
+    return "On \(products), it costs \(cost.hasPrefix("$") ? "about " : "")\(cost) a month"
+      + target.score.cost.proviso(in: analysis.description) + "."
   }
 
   private var condition: String {
@@ -105,32 +102,47 @@ package struct TargetSections: Sendable {
     return target.obstacles + (uses.isEmpty ? [] : ["**Use \(list).**"])
   }
 
-  /// The products and the patterns that solve the hard parts, as a noun phrase.
-  package var title: String {
-    // The store with the most items stands for the architecture, and the approach lists them all.
+  /// The products, as a noun phrase. The store with the most items stands for them all.
+  private var products: String {
     let stores = target.stores.sorted {
       ($0.kind == .device ? 0 : $0.items.count) > ($1.kind == .device ? 0 : $1.items.count)
     }
     let others = unique(stores.map(\.product)).dropFirst()
-    let products = Phrasing.joined(
+    guard let main = stores.first else { return "the existing stores" }
+    return Phrasing.joined(
       others.isEmpty
-        ? stores.prefix(1).map(\.title)
-        : [stores[0].product] + (others.count > 2 ? ["\(others.count) other products"] : others))
+        ? [main.title]
+        : [main.product] + (others.count > 2 ? ["\(others.count) other products"] : others))
+  }
+
+  /// The blueprints, and the patterns that solve the hard parts.
+  private var patterns: (blueprints: [String], others: [String]) {
     let blueprints = unique(
       target.blueprints.filter { $0.fit != .outline }.map(\.instance.blueprint.name))
     let named =
       "the \(Phrasing.joined(blueprints)) \(blueprints.count == 1 ? "blueprint" : "blueprints")"
-    let patterns =
-      (blueprints.isEmpty ? [] : [named])
-      + unique(
-        target.choices.filter { $0.page != nil && $0.problem != nil && $0.outline == nil }
-          .compactMap(
-            \.phrase))
-    let main = Phrasing.joined(Array(patterns.prefix(2)))
-    return products.isEmpty
-      ? "the existing stores"
-      : patterns.isEmpty
-        ? products : "\(products), \(products.contains(" with ") ? "plus" : "with") \(main)"
+    let hard = target.choices.filter {
+      $0.page != nil && ($0.problem != nil || $0.id == "cdn") && $0.outline == nil
+        && !$0.isPartOf(approach.value.approach)
+    }
+    return (blueprints.isEmpty ? [] : [named], unique(hard.compactMap(\.phrase)))
+  }
+
+  /// The approach, as a noun phrase.
+  private var mechanisms: String {
+    let all = patterns.blueprints + approach.value.phrases + patterns.others
+    let kinds = target.stores.compactMap(\.mustProvide.first).prefix(1).map {
+      $0.replacing(",", with: "")
+    }
+    let needsStore = approach.value.approach.decisions(on: .replication).isEmpty
+    return Phrasing.joined(Array(((needsStore ? kinds : []) + all).prefix(3)))
+  }
+
+  /// The products and the patterns, as a noun phrase.
+  package var title: String {
+    let main = Phrasing.joined(Array((patterns.blueprints + patterns.others).prefix(2)))
+    return patterns.blueprints.isEmpty && patterns.others.isEmpty
+      ? products : "\(products), \(products.contains(" with ") ? "plus" : "with") \(main)"
   }
 
   /// The design in a sentence or two.
@@ -173,9 +185,9 @@ package struct TargetSections: Sendable {
       } else if status != .nothingSerious, status != .nothingFound {
         sentences.append("**Resolve what the verdict names before you rely on this design.**")
       } else if analysis.findings.contains(where: { !$0.isAccepted && $0.rule.severity == .low }) {
-        sentences.append("**Change nothing in the architecture,** but read the minor findings.")
+        sentences.append("**\(foundation),** but read the minor findings.")
       } else {
-        sentences.append("**Change nothing.**")
+        sentences.append("**\(foundation).**")
       }
     }
     sentences += blueprintMisses
@@ -189,6 +201,14 @@ package struct TargetSections: Sendable {
     }
     if !new.isEmpty { sentences.append("The fixes leave \(new.phrase()).") }
     return sentences.joined(separator: " ")
+  }
+
+  /// What a system without a serious finding relies on.
+  private var foundation: String {
+    let phrases = approach.value.phrases.prefix(3)
+    return phrases.isEmpty
+      ? "The architecture needs no change"
+      : "The design rests on \(Phrasing.joined(Array(phrases))), and its architecture needs no change"
   }
 
   /// The phases of a migration, as a lead and a list.
@@ -251,8 +271,7 @@ package struct TargetSections: Sendable {
   /// The facts that the design takes for granted.
   package var assumptions: [String] {
     unique(
-      choices.filter { target.undeployedReason == nil || $0.topic != "placement" }.flatMap(
-        \.assumptions))
+      target.choices.flatMap(\.assumptions))
   }
 
   /// One instruction for each new store.
@@ -308,7 +327,7 @@ package struct TargetSections: Sendable {
         "Write your choices into the spec. \(MarkdownText.code("dsdesign design \(fileName)")) then prints this design; until then it keeps the stated requirements."
     }
     return
-      "\(MarkdownText.code("dsdesign design \(fileName)")) prints the target spec. Add `--format sql` for the schema and \(target.blueprints.isEmpty ? "the condition of each write" : "every procedure")."
+      "\(MarkdownText.code("dsdesign design \(fileName)")) prints the target spec\(target.withProducts == nil ? "" : " with a product for each store"). Add `--format sql` for the schema and \(target.blueprints.isEmpty ? "the condition of each write" : "every procedure")."
       + (target.keepsLayout ? "" : " It cannot keep the aliases, comments and layout of your file.")
   }
 
@@ -318,7 +337,7 @@ package struct TargetSections: Sendable {
     guard target.obstacles.isEmpty || !target.isProposal else { return view }
     view["blueprints"] = BlueprintSections(self).approach
     view["diagram"] = FlowDiagram.dataFlow(of: analysis).markdown
-    view["designs"] = OperationDesign.table(self, limit: MarkdownReport.rowLimit)
+    view["designs"] = OperationDesign.table(target, limit: MarkdownReport.rowLimit)
     view["relaxed"] = Self.list(relaxations)
     view["newStores"] = Self.list(storeSteps)
     view["migration"] = TemplateParts(numbering: target.migration)

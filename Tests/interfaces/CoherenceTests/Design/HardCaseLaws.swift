@@ -12,7 +12,7 @@ struct HardCaseLaws {
     let sample = try Sample("dsdesign: 1\nsystem: {name: Example, stage: greenfield}\n\(body)\n")
     let target = try #require(Report(sample.result.analysis).describingTarget().target)
     let verdict = try #require(target.verdict, "\(body)")
-    #expect(target.undeployedReason == nil, "\(body)")
+    #expect(target.noProductReason == nil, "\(body)")
     #expect(
       verdict.rows.filter { $0.answer.status == .missed && !$0.isRelaxed }.map(\.answer.how) == [],
       "\(body)")

@@ -52,11 +52,10 @@ struct ProposalLaws {
     #expect(report.contains(/\*\*It misses `|That relaxes `/) == (missed > 0))
     #expect(
       report.contains(/\| \*\*not met\*\* \| (?!Relaxed if)/) == report.contains("**It misses `"))
-    // Without a deployment, the headline gives only that reason.
-    let isDeployed = proposal.design.undeployedReason == nil
     let isOutlined = !json[at: "verdict"][at: "outlined"].list.isEmpty
-    #expect(report.contains(" only outlined.") == (isDeployed && isOutlined))
-    #expect(report.contains("the deployment is not designed.**") == !isDeployed)
+    #expect(report.contains(" only outlined.") == isOutlined)
+    #expect(
+      report.contains("No product in the catalog") == (proposal.design.noProductReason != nil))
     #expect(!report.contains(/checks hold/))
   }
 
@@ -67,8 +66,6 @@ struct ProposalLaws {
   {
     let proposal = try Self.designs[seed].get()
     let (design, target, report) = (proposal.design, proposal.target, proposal.markdown)
-    // The report proposes no deployment, so it does not list the findings of one.
-    guard design.undeployedReason == nil else { return }
     let serious = target.result.findings.filter {
       $0.rule.severity >= .high && !design.choices.cover($0)
     }
@@ -94,7 +91,10 @@ struct ProposalLaws {
       let inSpec = built.flatMap { built in built.current.map { built.topic.options[$0].id } }
       let chosen = design.choices.first { $0.topic == topic && $0.subject == subject }?.id
       let option = decision[at: "choice"].word
-      #expect(option == inSpec, "\(topic)@\(subject) in\n\(target.text)")
+      let outlined = design.approach.decisions.first {
+        $0.isToImplement && $0.topic.id == topic && $0.subjects.contains(subject)
+      }
+      #expect(option == outlined?.option.id ?? inSpec, "\(topic)@\(subject) in\n\(target.text)")
       #expect(option == chosen ?? option, "\(topic)@\(subject) in\n\(given.text)")
     }
     #expect(report[at: "target"][at: "files"].list.map { $0[at: "text"].word } == [target.text])

@@ -129,7 +129,7 @@ struct ProposalTextTests {
           """)
     ])
     let report = try result.report()
-    #expect(report.contains("3f + 1") && report.contains("| PBFT, 3 of 4 |"), "\(report)")
+    #expect(report.contains("3f + 1") && report.contains("| **PBFT, 3 of 4** |"), "\(report)")
     #expect(!report.contains(/row lock|lock and read|Lock the rows/))
   }
 
@@ -179,7 +179,7 @@ struct ProposalTextTests {
           find: {reads: {index: {query: text}}, rate: 1k/s}
         """))
     #expect(report.matches(of: /### \d+\. Projection/).count == 1, "\(report)")
-    #expect(report.contains("`find`: from a derived copy"), "\(report)")
+    #expect(report.contains(/\| `find` \|.*(eventually consistent|`index` lags)/), "\(report)")
   }
 
   @Test(arguments: [("10m", false), ("2h", true)])

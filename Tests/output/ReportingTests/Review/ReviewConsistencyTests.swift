@@ -126,7 +126,7 @@ import Testing
     let replication = review.decisions.settled.first {
       $0.topic == "Replication" && $0.subjects == "`feed-db`"
     }
-    #expect(replication?.choice == "leaderless quorum replication")
+    #expect(replication?.choice == "leaderless replication")
     #expect(replication?.status == "in use")
   }
 
