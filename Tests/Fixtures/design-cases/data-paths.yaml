@@ -447,8 +447,8 @@ logs of two regions merge as a set:
     data: {remarks: {class: content, type: log, written_in: [us, eu]}}
     operations:
       remark: {from: [us, eu], rate: 9/s, writes: [remarks], requirements: {consistency: eventual, on_partition: continue}}
-  uses: [regional-merge@remarks]
-  figures: {regional-merge: [grow-only set]}
+  uses: [union@remarks]
+  figures: {union: [globally unique ID]}
 
 clients beside the server need no device:
   spec:

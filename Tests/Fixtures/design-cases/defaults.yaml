@@ -9,7 +9,7 @@ managed services without a provider:
     operations: &both {put: {writes: [orders], rate: 50/s}, upload: {writes: [photos], rate: 1/s}}
   target: {stores: {db: {product: rds}, files: {product: s3}}}
   departures: {orders: none, photos: none}
-  placements: {orders: One primary in `main`}
+  approach: [sync-standbys@db]
 
 a relational database on the team's own hardware:
   spec:
@@ -44,26 +44,24 @@ a requirement is a reason:
     topology: {regions: {a: &zones {zones: [a, b, c]}, b: *zones, c: *zones}}
     data: *orders
     operations: *put
-  departures: {orders: It misses}
+  departures: {orders: The approach needs Raft consensus}
 
 a constraint is a reason:
   spec: {constraints: {required: [dynamodb]}, data: *orders, operations: *put}
   departures: {orders: constraints.required}
 
-rows that a site owns are not kept elsewhere:
+rows that a site owns get an outline, and their placement is a miss:
   spec:
     topology: {regions: {eu: {zones: [a, b, c]}, ship: {kind: site, count: 3}}}
     data: {tabs: {class: money, written_in: [ship], home: per-item}, prices: {written_in: [eu]}}
     operations:
       charge: {reads: [prices], writes: [tabs], from: [ship], rate: 5/s, requirements: {on_partition: continue}}
       reprice: {writes: [prices], from: [eu], rate: 1/min, requirements: {availability: 99%}}
-  undeployed: "`tabs`"
+  misses: [data_loss]
+  findings: [home-region-without-store]
   uses: [owned-rows@tabs]
   avoids: [offline-conflicts]
-  placements:
-    tabs: "One owner for each row: one `ship`; a read-only copy in `eu`"
-    prices: One primary in `eu`; a read-only copy in each `ship`
-  needs: {data.tabs.home: yours-to-build, operations.reprice.requirements.availability: not-designed}
+  needs: {data.tabs.home: missed}
 
 a few rows share a high rate:
   spec:

@@ -280,7 +280,6 @@ a stated saga records its calls:
         steps: [{do: rent, calls: hall, undo: free}, {do: hire, calls: band, undo: cancel}, {do: save, writes: [orders]}]
         requirements: {atomicity: eventual}
   uses: [recorded-steps@plan]
-  findings: [half-done-operation-forgotten] # The steps stay as the user wrote them.
 
 a ledger verifies what its submitter was told:
   spec:

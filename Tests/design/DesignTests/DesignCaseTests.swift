@@ -13,7 +13,7 @@ import YAMLDocument
 struct DesignCase: Sendable, CustomTestStringConvertible {
   private static let keys: Set = [
     "spec", "uses", "avoids", "stores", "target", "figures", "misses", "broken", "needs",
-    "findings", "departures", "undeployed", "placements", "costs_under",
+    "findings", "departures", "no_product", "approach", "stances", "costs_under",
   ]
   private static let header: YAMLValue = [
     "dsdesign": "1", "system": ["name": "Test", "stage": "greenfield"],
@@ -32,7 +32,9 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
   }
 
   /// The options that the case expects.
-  var options: [String] { list("uses").map { String($0.prefix { $0 != "@" }) } }
+  var options: [String] {
+    (list("uses") + list("approach")).map { String($0.prefix { $0 != "@" }) }
+  }
 
   private func list(_ key: String) -> [String] { entry[key]?.words ?? [] }
 
@@ -76,22 +78,17 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
         problems.append("\(part.key) departs: \(reason)")
       }
     }
-    for part in entry["placements"]?.entries ?? [] {
-      let row = target.placements.first { $0.items.contains(part.key) }
-      if row?.decision != part.value.text { problems.append("\(part.key): \(row?.decision ?? "")") }
-    }
+    problems += differences(fromApproachOf: target.vendorFree ?? target)
     if let limit = entry["costs_under"]?.text.flatMap({ Double($0) }),
       target.score.cost.total >= limit
     {
       problems.append("it costs \(target.score.cost.total)")
     }
-    if let expected = entry["undeployed"]?.text {
-      let isMet = proposal.needs.values.contains { $0.status == .met }
-      return problems + (isMet ? ["a need is met without a deployment"] : [])
-        + (target.undeployedReason?.contains(expected) == true
-          ? [] : [target.undeployedReason ?? "it is deployed"])
+    if let expected = entry["no_product"]?.text {
+      let isExpected = target.noProductReason?.contains(expected) == true && target.isVendorFree
+      return problems + (isExpected ? [] : [target.noProductReason ?? "it has products"])
     }
-    problems += [target.undeployedReason].compactMap(\.self)
+    problems += [target.noProductReason].compactMap(\.self)
     let misses = Set(proposal.misses.map(\.requirement))
     if misses != Set(list("misses")) { problems.append("it misses \(misses.sorted())") }
     for need in entry["needs"]?.entries ?? []
@@ -100,10 +97,29 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
     }
     // A case that expects a miss also accepts the findings that report it, but no flaw.
     let open = misses.isEmpty ? target.verdict?.findings ?? target.openFindings : []
-    if Set(open.map(\.rule.id)) != Set(list("findings")) {
+    if Set(open.map(\.rule.id) + target.score.flaws.map(\.key)) != Set(list("findings")) {
       problems.append("\(open.map(\.shortName)) stay open")
     }
     return problems + target.score.flaws.filter { !list("findings").contains($0.key) }.map(\.text)
+  }
+
+  private func differences(fromApproachOf design: TargetDesign) -> [String] {
+    guard entry["approach"] != nil else { return [] }
+    let approach = design.approach
+    let made = approach.decisions.flatMap { decision in
+      decision.subjects.map { "\(decision.option.id)@\($0)" }
+    }
+    let parameters = approach.decisions.flatMap(\.parameters).joined(separator: " ")
+    let absent = list("approach").filter {
+      $0.contains("@") ? !made.contains($0) : !parameters.contains($0)
+    }
+    let stances = (entry["stances"]?.entries ?? []).filter { expected in
+      approach.operations.first { $0.name == expected.key }?.stance?.rawValue != expected.value.text
+    }
+    let misses = Set(design.score.misses.filter { $0.size > 0 }.map(\.requirement))
+    return absent.map { "\($0) is not in \(made): \(parameters)" }
+      + stances.map { "\($0.key) has another stance" }
+      + misses.subtracting(list("misses")).map { "the approach misses \($0)" }
   }
 
   /// Breaks the target, and returns a complaint unless the analysis notices.
@@ -125,6 +141,11 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
 }
 
 struct DesignCaseTests {
+  @Test(arguments: try DesignCase.all(in: "approach"))
+  func `a textbook problem gets the textbook approach`(_ example: DesignCase) throws {
+    try example.check()
+  }
+
   @Test(arguments: try DesignCase.all(in: "protocols"))
   func `a protocol is the one in the spec, or an outline`(_ example: DesignCase) throws {
     try example.check()

@@ -32,11 +32,19 @@ struct DesignCatalogTests {
   }
 
   @Test func `every pattern is expected by a design case`() throws {
-    let cases = try ["protocols", "data-paths", "steering", "defaults"].flatMap(DesignCase.all(in:))
-    let patterns = Set(try options().filter { $0.recipe.page != nil }.map(\.id))
+    let cases = try ["protocols", "data-paths", "steering", "defaults", "approach"].flatMap(
+      DesignCase.all(in:))
+    // The examples of a topic cover the options that the analysis weighs too.
+    let topics = try builtIn.get().topics.filter { Approach.aspect(of: $0) == nil }
+    let patterns = Set(topics.flatMap(\.options).filter { $0.recipe.page != nil }.map(\.id))
     // `events-in-table` falls back on the same brokers, so these two win only on cost.
     let rivals = ["events-in-log", "events-in-queue"]
     #expect(patterns.subtracting(rivals + cases.flatMap(\.options)).sorted() == [])
+  }
+
+  @Test func `every pattern that is built has a test`() throws {
+    let built = try options().filter { $0.recipe.page != nil && !$0.recipe.build.isEmpty }
+    #expect(built.filter(\.recipe.test.isEmpty).map(\.id) == [])
   }
 
   @Test func `a text without its figure is an error, and not a dropped sentence`() throws {

@@ -32,10 +32,6 @@ struct DesignLaws {
       let reason = try #require(store.departure, "\(design.text)")
       #expect(!reason.contains(/a month more|more work|no better|lower\. $/), "\(design.text)")
     }
-    let placed = design.target.placements.flatMap(\.items)
-    #expect(
-      placed.sorted()
-        == design.spec["data"]?.keys.filter { design.given["data", $0] != nil }.sorted())
   }
 
   @Test(arguments: seeds) func `designing a target again changes nothing`(seed: Int) throws {

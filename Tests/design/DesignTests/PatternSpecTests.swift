@@ -1,3 +1,4 @@
+import Design
 import Analysis
 import Diagnostics
 import Knowledge
@@ -26,7 +27,9 @@ struct PatternSpecTests {
   @Test func `the page of every outline and pattern has a spec`() throws {
     let knowledge = try builtIn.get()
     let specs = knowledge.patternSpecs
-    let pages = Set(knowledge.topics.flatMap(\.options).compactMap(\.recipe.page))
+    // The page of an algorithm describes no flow of the application.
+    let patterns = knowledge.topics.filter { Approach.aspect(of: $0) == nil }
+    let pages = Set(patterns.flatMap(\.options).compactMap(\.recipe.page))
     #expect(pages.subtracting(specs.flatMap(\.pages)) == [])
     #expect(Set(specs.flatMap(\.pages)).subtracting(knowledge.articles.map(\.id)) == [])
     #expect(Set(specs.map(\.title)).count == specs.count)

@@ -70,11 +70,12 @@ struct SteeringTests {
     #expect(Set(products).isDisjoint(with: ["dynamodb", "rds"]))
   }
 
-  @Test func `constraints that leave no product give an obstacle instead of a design`() throws {
+  @Test func `constraints that leave no product keep the vendor-free store`() throws {
     let header = "constraints: {forbidden: [cometbft, fabric]}\nrequirements: {byzantine: true}"
     let target = try Proposal(spec(header)).target
-    #expect(!target.isChanged && target.stores.isEmpty)
-    #expect(target.obstacles.contains { $0.contains("`forbidden`") && $0.contains("`orders`") })
+    let reason = try #require(target.noProductReason)
+    #expect(target.isVendorFree && target.stores.map(\.archetype) == ["ledger"])
+    #expect(reason.contains("`forbidden`") && reason.contains("`orders`"))
   }
 
   @Test func `an operation whose best design is absurd is left out, and the rest is designed`()
