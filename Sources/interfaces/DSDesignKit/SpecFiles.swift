@@ -1,3 +1,4 @@
+import TextFormatting
 import Diagnostics
 import SystemIO
 import SystemModel
@@ -70,7 +71,7 @@ package enum SpecFiles {
     guard !mains.isEmpty || !parts.isEmpty else {
       throw DiagnosticError(
         "this directory has no spec", file: folder,
-        help: "run 'dsdesign scan \(folder)' to check its deployment files, "
+        help: "run 'dsdesign scan \(Shell.quoted(folder))' to check its deployment files, "
           + "or 'dsdesign init' to start a spec")
     }
     return mains + parts

@@ -1,3 +1,4 @@
+import TextFormatting
 import Diagnostics
 
 #if canImport(Glibc)
@@ -43,7 +44,7 @@ package enum Files {
       throw DiagnosticError(
         "cannot read the file: \(Terminal.errorText())", file: name,
         help: isUnwritten
-          ? "specify a spec file, create one with 'dsdesign init minimal -o \(path)', "
+          ? "specify a spec file, create one with 'dsdesign init minimal -o \(Shell.quoted(path))', "
             + "or check deployment files with 'dsdesign scan .'" : nil)
     }
     defer { if descriptor != 0 { close(descriptor) } }

@@ -80,7 +80,7 @@ package struct Comparison: Sendable {
 
   package func replayCommand(_ file: String) -> String? {
     replay.map {
-      "dsdesign simulate \(Trial.input(file)) --replay \(Trial.quoted($0.id.text))"
+      "dsdesign simulate \(Trial.input(file)) --replay \(Shell.quoted($0.id.text))"
         + $0.changes.map { " --set \($0.text)" }.joined()
     }
   }

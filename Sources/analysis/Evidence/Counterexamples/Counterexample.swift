@@ -1,3 +1,5 @@
+import TextFormatting
+
 /// A run that demonstrates a finding, paired with the same run after the fix is applied.
 package struct Counterexample: Sendable {
   /// Identifies a finding that the counterexample demonstrates.
@@ -29,7 +31,7 @@ package struct Counterexample: Sendable {
 
   /// Returns the command that replays the counterexample.
   package func command(_ file: String) -> String {
-    "dsdesign simulate \(Trial.input(file)) --replay \(Trial.quoted(id.text))"
+    "dsdesign simulate \(Trial.input(file)) --replay \(Shell.quoted(id.text))"
   }
 }
 

@@ -1,3 +1,4 @@
+import TextFormatting
 import Benchmarks
 
 /// The component of the spec that a run simulates, identified by name.
@@ -18,11 +19,11 @@ package enum RunSubject: Sendable, Hashable {
   package var arguments: String {
     switch self {
     case .store(let store, let operation):
-      (operation.map { "--operation \(Trial.quoted($0)) " } ?? "")
-        + "--store \(Trial.quoted(store))"
-    case .steps(let operation), .event(let operation): "--operation \(Trial.quoted(operation))"
-    case .coordination(let name): "--coordination \(Trial.quoted(name))"
-    case .detection(let name): "--failure-detection \(Trial.quoted(name))"
+      (operation.map { "--operation \(Shell.quoted($0)) " } ?? "")
+        + "--store \(Shell.quoted(store))"
+    case .steps(let operation), .event(let operation): "--operation \(Shell.quoted(operation))"
+    case .coordination(let name): "--coordination \(Shell.quoted(name))"
+    case .detection(let name): "--failure-detection \(Shell.quoted(name))"
     }
   }
 

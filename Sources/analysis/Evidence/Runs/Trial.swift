@@ -1,3 +1,5 @@
+import TextFormatting
+
 /// A simulation target and its faults, run once for each seed in a range.
 package struct Trial: Sendable, Hashable {
   package var target: RunTarget
@@ -24,22 +26,5 @@ package struct Trial: Sendable, Hashable {
   }
 
   /// The command-line argument for a spec file.
-  static func input(_ file: String) -> String { file == "<stdin>" ? "-" : quoted(file) }
-
-  /// Quotes a word for the shell, if necessary.
-  package static func quoted(_ word: String) -> String {
-    let isPlain = word.utf8.allSatisfy { byte in
-      switch byte {
-      case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-        UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "_"),
-        UInt8(ascii: "."), UInt8(ascii: "/"):
-        true
-      default: false
-      }
-    }
-    if isPlain && !word.isEmpty { return word }
-    return "'"
-      + word.split(separator: "'", omittingEmptySubsequences: false)
-      .joined(separator: "'\\''") + "'"
-  }
+  static func input(_ file: String) -> String { file == "<stdin>" ? "-" : Shell.quoted(file) }
 }

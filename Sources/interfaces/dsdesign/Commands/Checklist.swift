@@ -1,3 +1,4 @@
+import TextFormatting
 import Analysis
 import ArgumentParser
 import Design
@@ -150,7 +151,7 @@ struct ChecklistCommand: ParsableCommand {
   {
     Terminal.flush()
     let walk = Walkthrough(state, from: item, asksAll: all)
-    let arguments = ([file] + (answers.map { ["--answers", $0] } ?? [])).map(Trial.quoted).joined(
+    let arguments = ([file] + (answers.map { ["--answers", $0] } ?? [])).map(Shell.quoted).joined(
       separator: " ")
     var session = WalkSession(
       walk: walk, store: store, analysis: analysis, plan: plan, arguments: arguments)

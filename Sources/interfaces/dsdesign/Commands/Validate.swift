@@ -48,7 +48,9 @@ struct Validate: ParsableCommand {
       let cause = Diagnostic(
         .error, "this file is only part of a spec, but each argument is validated separately",
         at: nil, fileName: sources[0].name,
-        help: "run 'dsdesign validate \(folder)' to validate the files of that directory together")
+        help:
+          "run 'dsdesign validate \(Shell.quoted(folder))' to validate the files of that directory together"
+      )
       // If the complete spec is valid, all errors in this file are caused by the absence of the
       // other files.
       let whole: Validation? = try? session.validate(SpecFiles.read([folder]))
