@@ -7,7 +7,7 @@ import SystemIO
   import Darwin
 #endif
 
-/// Writes the files that people edit: specs, SQL, reviews, decision records and Markdown reports.
+/// Writes output files, and keeps a copy of whatever a person may have written there.
 enum EditableFiles {
   static func write(_ text: String, to path: String) throws(DiagnosticError) {
     try write([(text, path)])
@@ -16,19 +16,59 @@ enum EditableFiles {
   /// Replaces no file before every file with other contents has a copy, and names the copies.
   static func write(_ files: [(text: String, path: String)]) throws(DiagnosticError) {
     for file in files { try Files.checkWritable(file.path) }
-    for (text, path) in files {
-      guard let copy = try keep(path, unlessItHas: text) else { continue }
-      Terminal.printError(
-        Terminal.sanitized("\(path) had other contents; a copy is kept as \(copy)") + "\n")
-    }
+    for (text, path) in files { try backUp(path) { $0.elementsEqual(text.utf8) } }
     for (text, path) in files { try Files.write(text, to: path) }
+  }
+
+  /// Writes a format that nobody edits, such as JSON. An earlier output of the same kind needs no copy.
+  static func writeGenerated(_ pieces: some Sequence<String>, to path: String)
+    throws(DiagnosticError)
+  {
+    try Files.checkWritable(path)
+    var (rest, head) = (pieces.makeIterator(), "")
+    while head.utf8.count < signatureLimit, let piece = rest.next() { head += piece }
+    // Each format names dsdesign near its start, after text that never varies.
+    let start = head.utf8.prefix(signatureLimit)
+    let signature = start.firstRange(of: "dsdesign".utf8).map { start[..<$0.upperBound] }
+    try backUp(path) { old in signature.map { old.starts(with: $0) } ?? old.elementsEqual(head.utf8)
+    }
+    try Files.write([AnySequence([head]), AnySequence(IteratorSequence(rest))].joined(), to: path)
+  }
+
+  static let printable = "a name such as report.html, which a browser can print, or report.md"
+  private static let signatureLimit = 500
+
+  /// Refuses a file name that promises a format which the command cannot write.
+  ///
+  /// - Parameter others: Such extensions, besides those that no command writes.
+  static func checkExtension(of path: String?, refusing others: [String] = [], use: String)
+    throws(DiagnosticError)
+  {
+    let foreign = [
+      "pdf", "doc", "docx", "odt", "rtf", "ppt", "pptx", "xls", "xlsx", "csv", "png", "jpg", "jpeg",
+      "svg",
+    ]
+    guard let path,
+      let suffix = (foreign + others).first(where: { path.lowercased().hasSuffix(".\($0)") })
+    else { return }
+    throw DiagnosticError(
+      "this command cannot write a .\(suffix) file", file: path, help: "use \(use)")
+  }
+
+  /// Copies a file unless its contents need no copy, and names the copy.
+  static func backUp(_ path: String, unless isExpendable: ([UInt8]) -> Bool) throws(DiagnosticError)
+  {
+    guard let copy = try keep(path, unless: isExpendable) else { return }
+    Terminal.printError(
+      Terminal.sanitized("\(path) had other contents; a copy is kept as \(copy)") + "\n")
   }
 
   /// Copies a file to `PATH.bak`, or to the first free name of `PATH.2.bak`, `PATH.3.bak` and so on.
   /// The extension keeps the copy out of a spec that is read from the same directory.
   ///
-  /// - Returns: The path of the copy, or `nil` if writing `text` to `path` loses nothing.
-  private static func keep(_ path: String, unlessItHas text: String) throws(DiagnosticError)
+  /// - Returns: The path of the copy, or `nil` if none is needed.
+  private static func keep(_ path: String, unless isExpendable: ([UInt8]) -> Bool)
+    throws(DiagnosticError)
     -> String?
   {
     var status = stat()
@@ -44,7 +84,7 @@ enum EditableFiles {
     defer { fclose(file) }
     var bytes = [UInt8](repeating: 0, count: Int(status.st_size))
     guard fread(&bytes, 1, bytes.count, file) == bytes.count else { throw failure() }
-    guard !bytes.elementsEqual(text.utf8) else { return nil }
+    guard !isExpendable(bytes) else { return nil }
 
     let copy = (1...).lazy.map { $0 == 1 ? "\(path).bak" : "\(path).\($0).bak" }
       .first { !Files.exists($0) }!

@@ -54,6 +54,7 @@ struct ReportArguments: ParsableArguments {
     }
     let gate = gate.completed(by: configuration)
     try gate.validate(inputs: inputs)
+    if format == nil { try EditableFiles.checkExtension(of: output, use: EditableFiles.printable) }
     if let output { try Files.checkWritable(output) }
 
     var analysis = AnalysisOptions(
@@ -118,7 +119,7 @@ struct ReportRun {
     if let output, format == .markdown {
       try EditableFiles.write(pieces.joined(), to: output)
     } else if let output {
-      try Files.write(pieces, to: output)
+      try EditableFiles.writeGenerated(pieces, to: output)
     } else if format == .markdown {
       Terminal.printMarkdown(pieces.joined())
     } else {

@@ -67,6 +67,9 @@ struct DesignCommand: ParsableCommand {
 
   func run() throws {
     common.apply()
+    if format == nil {
+      try EditableFiles.checkExtension(of: output, use: "a name that ends in .yaml or .sql")
+    }
     let configuration = try rules.configuration(for: files)
     var options = AnalysisOptions(today: try ReportDate.date(dateOption.today))
     options.rules = configuration.rules

@@ -55,6 +55,10 @@ struct Diff: ParsableCommand {
     if old == "-", new == "-" {
       throw DiagnosticError("only one design can be read from standard input", file: "diff")
     }
+    if format == nil {
+      try EditableFiles.checkExtension(
+        of: output, refusing: ["html", "htm"], use: "a name that ends in .md or .json")
+    }
     let configuration = try ProjectConfiguration.nearest(to: new)
     let (diff, warnings) = try common.session(configuration).diff(
       from: read(old), to: read(new), today: ReportDate.date(dateOption.today),
@@ -67,7 +71,7 @@ struct Diff: ParsableCommand {
     if let output, format == .markdown {
       try EditableFiles.write(text, to: output)
     } else if let output {
-      try Files.write(text, to: output)
+      try EditableFiles.writeGenerated([text], to: output)
     } else if format == .json {
       Terminal.print(text)
     } else {

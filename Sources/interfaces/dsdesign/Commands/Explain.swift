@@ -67,7 +67,7 @@ struct Explain: ParsableCommand {
         file: format == nil ? "--output" : "--format", help: "add --all")
     }
     let text = try playground ? BuiltIn.template("handbook/playground.yaml") : document()
-    if let output { return try Files.write(text, to: output) }
+    if let output { return try EditableFiles.writeGenerated([text], to: output) }
     if playground || isHTML { Terminal.print(text) } else { Terminal.printMarkdown(text) }
   }
 

@@ -9,7 +9,7 @@ struct FixCommand: ParsableCommand {
     abstract: "Applies the fixes of findings to a spec.",
     discussion: """
       By default, only fixes that change a product's settings are applied. Name a finding as RULE \
-      or RULE@SUBJECT to apply its fix instead. Comments and layout are kept, and the output says \
+      or RULE@SUBJECT to apply its fix instead. Comments, layout and a backup are kept, and the output says \
       what to change in the real system. Exit codes: 0 done · 1 a named finding was not fixed · 2 \
       could not run.
       """)
@@ -56,14 +56,18 @@ struct FixCommand: ParsableCommand {
     } else if isPiped {
       Terminal.print(String(decoding: result.files[0].bytes, as: UTF8.self))
     } else {
-      try Files.update(changed)
+      for file in changed { try Files.checkWritable(file.old.name) }
     }
     Terminal.report(result.after.warnings)
     let summary = result.summary(isPreview: diff).markdown
     if diff || isPiped {
       Terminal.printError((changed.isEmpty ? "" : "\n") + Terminal.formattedForTerminal(summary))
     } else {
+      // Once the spec is edited, no later run can repeat what to change in the real system.
       Terminal.printMarkdown(summary)
+      Terminal.flush()
+      for file in changed { try EditableFiles.backUp(file.old.name) { _ in false } }
+      try Files.update(changed)
     }
     if !names.isEmpty, !result.unfixed.isEmpty { throw ExitCode(1) }
   }

@@ -77,6 +77,9 @@ struct ReviewCommand: ParsableCommand {
 
   func run() throws {
     common.apply()
+    if format == nil, template == nil {
+      try EditableFiles.checkExtension(of: output, use: EditableFiles.printable)
+    }
     let date = try ReportDate.date(dateOption.today)
     let options = AnalysisOptions(today: date, seed: seed)
     let result = try common.analyze(file, options: options, withChecklist: true)

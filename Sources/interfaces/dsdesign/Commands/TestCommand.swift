@@ -1,3 +1,4 @@
+import TextFormatting
 import ArgumentParser
 import DSDesignKit
 import SystemIO
@@ -100,7 +101,8 @@ struct TestCommand: ParsableCommand {
       try EditableFiles.write(copy, to: save)
       Terminal.printError(
         Terminal.sanitized(
-          "Wrote \(save). To repeat the violation: dsdesign test \(save) --schedules 0") + "\n")
+          "Wrote \(save). To repeat the violation: dsdesign test \(Shell.quoted(save)) --schedules 0"
+        ) + "\n")
     }
     let implied: Format =
       destination?.hasSuffix(".json") == true
@@ -113,7 +115,11 @@ struct TestCommand: ParsableCommand {
       case .json: isSpec ? results.json : results[0].json
       case .junit: results.junit
       }
-    if let destination { try Files.write(text, to: destination) } else { Terminal.print(text) }
+    if let destination {
+      try EditableFiles.writeGenerated([text], to: destination)
+    } else {
+      Terminal.print(text)
+    }
     Terminal.exit(results.allSatisfy(\.passes) ? 0 : 1)
   }
 

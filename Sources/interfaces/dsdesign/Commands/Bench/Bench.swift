@@ -112,7 +112,7 @@ struct Bench: ParsableCommand {
       if !chosen.protocols.isEmpty { output.protocols = simulate(chosen.protocols, plan, &printer) }
       if selectsAll, spec == nil, format != .json { printer.show([try summary()]) }
     }
-    if let save { try Files.write(output.json(withComparison: false), to: save) }
+    if let save { try EditableFiles.writeGenerated([output.json(withComparison: false)], to: save) }
     if let comparisons = output.comparisons { printer.show(comparisons) }
     if format == .json { Terminal.print(output.json(withComparison: true)) }
   }
