@@ -1,21 +1,24 @@
+import TextFormatting
 import Diagnostics
 import YAMLDocument
 
 /// A YAML file in another well-known format. Such a file produces a single diagnostic instead of
 /// one for each unknown key.
-struct ForeignFormat {
+package struct ForeignFormat {
   private let title: String
   private let span: SourceSpan
   /// The command that reads such a file.
   private var command: String?
 
-  init?(_ root: YAMLNode) {
+  package init?(_ root: YAMLNode) {
     func has(_ keys: String...) -> Bool { keys.allSatisfy { root[$0] != nil } }
     guard let first = root.pairs?.first else { return nil }
     let services = root["services"]?.pairs ?? []
     if has("findings") {
       title = "a report"
-    } else if has("dsdesign") || has("operations") && !has("asyncapi") {
+    } else if has("dsdesign") || has("operations") && !has("asyncapi")
+      || root["spec"]?["operations"] != nil
+    {
       return nil
     } else if has("apiVersion", "kind") {
       title = "a Kubernetes manifest"
@@ -56,7 +59,7 @@ struct ForeignFormat {
     Diagnostic(
       "this is \(title), not a dsdesign spec", at: SourceLocation(file: file, span: span),
       help: command.map {
-        "run 'dsdesign \($0) \(file.name == "<stdin>" ? "-" : file.name)' to check it"
+        "run 'dsdesign \($0) \(file.name == "<stdin>" ? "-" : Shell.quoted(file.name))' to check it"
       }
         ?? "a spec describes what each operation reads, writes and must guarantee; "
         + "run 'dsdesign init minimal -o system.yaml' to create one")

@@ -48,7 +48,8 @@ extension SystemDescription {
     }
     if let other = ForeignFormat(root) { return (nil, [other.diagnostic(in: file)]) }
     let (draft, more) = draft(root, in: file, uses: uses)
-    let all = Confusables.explaining(problems + more, in: file) + Confusables.lineBreaks(in: file)
+    let causes = SplitValues.explaining(problems + more, in: root, of: file)
+    let all = Confusables.explaining(causes, in: file) + Confusables.lineBreaks(in: file)
     return (draft, sorted(all))
   }
 
@@ -94,6 +95,8 @@ extension SystemDescription {
     let root = merger.root
     var description = readFields(root, by: &reader)
     description?.blueprints = merger.blueprints
+    let open = description?.questions.entries.filter { $0.value.isOpen(in: root) }
+    description?.openQuestions = open ?? []
     for region in description?.topology?.regions.entries ?? [] where region.name.contains("/") {
       reader.report(
         "the region '\(clipped(region.name))' has a slash in its name", at: region.nameSpan,
@@ -105,6 +108,7 @@ extension SystemDescription {
     if let description, merger.failed.isEmpty {
       Limits.check(description, reportingTo: &reader)
       description.checkEvents(reportingTo: &reader)
+      checkIndentation(of: root, reportingTo: &reader)
       LinkChecks.check(description, root: root, reportingTo: &reader)
     }
     if !reader.references.isEmpty {
@@ -127,6 +131,19 @@ extension SystemDescription {
           "'\(clipped(name))' is a store, but is interpreted as an event name here", at: span,
           help: "write `\(key): {EVENT: {\(field): \(clipped(name))}}`")
       }
+    }
+  }
+
+  /// Warns about an empty operation that is named after a key, because it has probably lost its indentation.
+  private static func checkIndentation(
+    of root: YAMLNode, reportingTo reader: inout DescriptionReader
+  ) {
+    for pair in root[anyCase: "operations"]?.pairs ?? [] where pair.value.isNull {
+      guard let key = pair.key.scalarText, Operation.schema.index(of: key) != nil else { continue }
+      reader.warn(
+        "`\(key)` is a key of an operation, but is interpreted as an operation here",
+        at: pair.key.span,
+        help: "indent it under the operation that it belongs to")
     }
   }
 

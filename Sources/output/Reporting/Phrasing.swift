@@ -36,12 +36,6 @@ package enum LocationText {
   }
 }
 
-extension String {
-  package func trimmingSuffix(_ suffix: Character) -> Substring {
-    last == suffix ? dropLast() : self[...]
-  }
-}
-
 extension Analysis {
   /// Returns a label such as `line 12`, followed by the file's name if the spec has several files.
   package func lineLabel(_ location: SourceLocation) -> String {

@@ -36,6 +36,9 @@ public struct Diagnostic: Sendable {
   /// For an unknown key, what is needed to look it up among the settings of products.
   package var strayKey: StrayKey?
 
+  /// Lines that are shown between the message and the help.
+  package var details: [String] = []
+
   package struct StrayKey: Sendable {
     package let key: String
     /// The value, if it is a scalar.

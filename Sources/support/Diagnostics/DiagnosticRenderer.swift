@@ -35,6 +35,7 @@ public struct DiagnosticRenderer: Sendable {
     ]
     lines += snippet(
       at: diagnostic.location, label: diagnostic.label, severity: diagnostic.severity, gutter)
+    lines += diagnostic.details.map { Text.escapedForTerminal($0) }
     lines += diagnostic.help.map { [remark("help", $0, gutter)] } ?? []
     for note in diagnostic.notes {
       guard let location = note.location else {
@@ -51,6 +52,8 @@ public struct DiagnosticRenderer: Sendable {
   /// `3 errors, 1 warning`. There is no trailing newline. An empty list gives an empty string.
   public func render(_ all: [Diagnostic]) -> String {
     guard !all.isEmpty else { return "" }
+    // Such a diagnostic sums up the others.
+    if all.count == 1, !all[0].details.isEmpty { return render(all[0]) }
     let counts = Diagnostic.Severity.allCases.compactMap { severity -> String? in
       let count = all.count { $0.severity == severity }
       guard count > 0 else { return nil }

@@ -30,3 +30,9 @@ extension BinaryInteger {
   /// Formats a non-negative number with at least `width` digits.
   package func zeroPadded(to width: Int) -> String { String(self).leftPadded(to: width, with: "0") }
 }
+
+extension String {
+  package func trimmingSuffix(_ suffix: Character) -> Substring {
+    last == suffix ? dropLast() : self[...]
+  }
+}

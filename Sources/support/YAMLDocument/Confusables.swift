@@ -41,6 +41,7 @@ package enum Confusables {
       }
       guard quote == nil, let (name, usual) = confusables[scalar],
         isIndentation || usual == ":" || usual == " " && (previous == ":" || previous == ",")
+          || "\"'".contains(usual) && " [{".unicodeScalars.contains(previous)
       else { continue }
       let span = SourceSpan(start: offset, end: offset + UTF8.width(scalar))
       return Diagnostic(
@@ -57,6 +58,7 @@ package enum Confusables {
     "\u{2009}": ("a thin space", " "), "\u{200B}": ("a zero-width space", " "),
     "\u{3000}": ("an ideographic space", " "), "\u{FF1A}": ("a full-width colon", ":"),
     "\u{2013}": ("an en dash", "-"), "\u{2022}": ("a bullet", "-"),
+    "\u{201C}": ("a smart quote", "\""), "\u{2018}": ("a smart quote", "'"),
   ]
 
   /// Warns about the first few characters that are line breaks for this parser (as in YAML 1.1) but

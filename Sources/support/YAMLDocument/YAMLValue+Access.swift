@@ -10,6 +10,11 @@ extension YAMLValue {
 
   /// The value at a path of keys. Setting it creates the maps on the way, and `nil` removes it.
   package subscript(path: String...) -> YAMLValue? {
+    get { self[at: path] }
+    set { self[at: path] = newValue }
+  }
+
+  package subscript(at path: [String]) -> YAMLValue? {
     get {
       path.reduce(Optional(self)) { value, key in value?.entries.first { $0.key == key }?.value }
     }

@@ -33,7 +33,7 @@ struct UnknownKeyTests {
     ("coordination", ["coordination", "c"]), ("lease", ["coordination", "c", "lease"]),
     ("failure-detection", ["failure_detection", "f"]), ("change", ["changes", "d"]),
     ("automation", ["automation", "a"]), ("practices", ["practices"]),
-    ("accepted-risk", ["accepted_risks", "0"]),
+    ("accepted-risk", ["accepted_risks", "0"]), ("question", ["questions", "1"]),
     ("instance-range", ["services", "card-processor", "instances"]),
     ("deployment", ["stores", "orders-db", "deployment"]),
     ("pooler", ["stores", "orders-db", "pooler"]),

@@ -88,7 +88,10 @@ extension ProductSetting {
   /// Whether the catalog considers the value valid.
   public func allows(_ value: String) -> Bool {
     guard !value.isEmpty else { return true }
-    if values.isEmpty { return type.allows(value) }
+    // If an empty text turns a setting off, the product takes `off` for a name.
+    let isMeantAsOff =
+      examples.contains("") && ["off", "none", "false"].contains(value.lowercased())
+    if values.isEmpty { return !isMeantAsOff && type.allows(value) }
     return values.contains(canonical(value))
   }
 

@@ -104,7 +104,7 @@ enum Aliases {
   ])
 
   private static let near: [String: [String]] = table([
-    "dsdesign": "version", "stores": "database datastore storage", "data": "entities",
+    "stores": "database datastore storage", "data": "entities",
     "operations": "flow endpoint job", "product": "type kind engine technology image",
     "class": "kind", "settings": "option", "depends_on": "uses calls", "calls": "depends-on",
     "reads": "uses consistency", "place": "region zone", "runs_in": "region zone",
@@ -142,6 +142,11 @@ enum Aliases {
       "store.primary store.leader store.master store.writer",
     "list the location of each replica: `replicas: [REGION/a, REGION/b, REGION/c]`":
       "store.replication-factor store.standby store.standbys store.read-replicas",
+    "omit it to have the replicas proposed; a store that you already run lists its own: `replicas: [REGION/a, REGION/b]`":
+      "topology.nodes topology.replicas topology.replication-factor",
+    "to keep it as a note, start it with `x-`; only an entry of `accepted_risks` has an owner":
+      "owner description.owner",
+    "the version of the format is `dsdesign: 1`, so remove this key": "description.version",
     "to limit the wait for this service, set `call_timeout` on the operations that call it; for its failover, set `failover.timeout`":
       "service.timeout",
   ]).mapValues { $0[0] }

@@ -17,6 +17,9 @@ public struct DescriptionReader: Sendable {
   /// The span of `key`; `nil` for a list item and for the root.
   private(set) var keySpan: SourceSpan?
 
+  /// The key of the percentiles that are being read, such as `latency`.
+  var percentilesKey: String?
+
   var zoneAliases = ZoneAliases()
 
   package init(of file: SourceFile) { self.file = file }

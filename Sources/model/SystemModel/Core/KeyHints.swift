@@ -26,8 +26,7 @@ struct KeyHints {
     let synonyms = Aliases.synonyms(of: key).compactMap { FieldPlace($0, in: here) }
     if let hint = renamed(synonyms.filter(fits)) ?? advice(for: key) { return hint }
     let elsewhere = RecordPlace.all.compactMap { FieldPlace(key, in: $0) }
-    if let hint = moved(elsewhere.filter(fits)) ?? renamed(similar) { return hint }
-    return renamed(synonyms) ?? moved(elsewhere)
+    return moved(elsewhere.filter(accepts)) ?? renamed(similar) ?? renamed(synonyms)
   }
 
   private func advice(for key: String) -> Hint? { Aliases.advice(for: key).map { Hint(help: $0) } }
@@ -58,7 +57,8 @@ struct KeyHints {
     let all = here.children.filter { key != "name" || $0.path[0].key != "idempotency_key" }
       .compactMap { FieldPlace(key, in: $0) }
     guard (1...2).contains(all.count) else { return nil }
-    let homes = all.contains(where: fits) ? all.filter(fits) : all
+    let homes = all.filter(fits)
+    guard !homes.isEmpty else { return nil }
     let forms = homes.map { snippet($0, value) ?? "`\($0.text)`" }
     return Hint(
       help: "move it one level deeper: \(forms.joined(separator: " or "))",
@@ -84,7 +84,9 @@ struct KeyHints {
   private func moved(_ homes: [FieldPlace]) -> Hint? {
     let section = RecordPlace.all.first { $0.record == record }?.path.first?.key
     let near = homes.filter { $0.place.path.first?.key == section }
-    let paths = (near.isEmpty ? homes : near).prefix(3).map {
+    // Few specs use a blueprint, and a use needs other keys too.
+    let usual = homes.filter { $0.place.path.first?.key != "uses" }
+    let paths = ([near, usual].first { !$0.isEmpty } ?? homes).prefix(3).map {
       $0.place.path.isEmpty ? "the top level" : "`\($0.text)`"
     }
     return paths.isEmpty ? nil : Hint(help: "move it to \(paths.joined(separator: " or "))")
@@ -111,6 +113,22 @@ struct KeyHints {
     var trial = DescriptionReader(of: file)
     record.check(pair, as: index, by: &trial)
     return trial.diagnostics.isEmpty ? "`\(text)`" : nil
+  }
+
+  /// Whether a field takes the value as it stands.
+  private func accepts(_ home: FieldPlace) -> Bool {
+    var trial = reader
+    home.place.record.check(pair, as: home.index, by: &trial)
+    return fits(home) && !trial.diagnostics.contains { $0.severity == .error }
+  }
+
+  /// Whether the key may state a requirement or a component, which a note would hide from the analysis.
+  var mayMatter: Bool {
+    let isAboutDesign =
+      record == Requirements.self || record == Topology.self || record == Constraints.self
+    let text = pair.value.scalarText?.lowercased()
+    return isAboutDesign || text == nil || text?.contains(where: \.isNumber) == true
+      || ["true", "false"].contains(text)
   }
 
   /// Whether a field takes the value, apart from a missing unit, a misspelled word or errors further in.

@@ -11,13 +11,16 @@ extension Record {
     _ key: String, _ pair: YAMLPair, in node: YAMLNode, by reader: inout DescriptionReader
   ) -> Int? {
     guard reader.shouldReport(key, at: pair.key.span) else { return nil }
-    let hint = KeyHints(key: key, pair: pair, record: Self.self, node: node, reader: reader.fresh())
-      .best
+    let hints = KeyHints(
+      key: key, pair: pair, record: Self.self, node: node, reader: reader.fresh())
+    let (hint, note) = (
+      hints.best, hints.mayMatter ? "" : "to keep it as a note, start it with `x-`; "
+    )
     reader.report(
       "unknown key `\(clipped(key))` in \(title)", at: pair.key.span,
       label: "not a key of \(title)",
       help: hint?.help
-        ?? "the format has no such key; to keep it as a note, start it with `x-`; \(overview)",
+        ?? "the format has no such key; \(note)\(overview)",
       strayKey: .init(
         key: key, value: pair.value.scalarText,
         product: Self.self == Store.self ? node[anyCase: "product"]?.scalarText : nil,

@@ -18,6 +18,13 @@ struct AmbiguousQuantity {
       help = readings
     } else if kind == .duration, rest == "M" {
       help = "write `\(number)m` for minutes, `\(number) months` for months"
+    } else if kind == .duration, rest == "m",
+      Double(number) ?? 0 >= Self.implausibleMinutes(under: key)
+    {
+      help = "write `\(number)ms` for milliseconds, or `\(number)min` for minutes"
+    } else if key == "availability", rest == "%", let value = Double(number), value > 1, value < 50
+    {
+      help = "that allows an outage most of the time; a usual target is 99.9%"
     } else if kind == .duration, rest.isEmpty, number != "0" {
       help = "write `\(number)s` for seconds, `\(number)ms` for milliseconds"
     } else if kind == .size, InformalNumber.mayBeBits(rest) {
@@ -38,6 +45,12 @@ struct AmbiguousQuantity {
     } else {
       return nil
     }
+  }
+
+  /// The number of minutes from which `m` is probably meant as `ms`.
+  private static func implausibleMinutes(under key: String) -> Double {
+    if ["latency", "rtt", "read", "write", "jitter", "max_offset"].contains(key) { return 20 }
+    return ["timeout", "call_timeout"].contains(key) ? 100 : .infinity
   }
 
   /// A single period or comma between digits is a decimal separator in some locales and a thousands

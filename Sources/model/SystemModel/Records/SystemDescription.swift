@@ -26,6 +26,11 @@ public struct SystemDescription: Record {
   @Indirect public var practices: Stated<Practices>?
   public var acceptedRisks: StatedList<AcceptedRisk> = .init()
   package var unconfirmed: NamedMap<String> = .init()
+  package var questions: NamedMap<SpecQuestion> = .init()
+  /// The entries of `questions` that have no answer yet.
+  package internal(set) var openQuestions: [Named<SpecQuestion>] = []
+  /// The operations whose `from` is an assumption of the analysis.
+  package var assumedClients: Set<String> = []
 
   public init() {}
 
@@ -77,6 +82,10 @@ public struct SystemDescription: Record {
     Field(
       "unconfirmed", \.unconfirmed,
       "Example values from `dsdesign init`, by path; a proposal lists those that the spec still has.",
+      affects: [])
+    Field(
+      "questions", \.questions,
+      "Questions from `dsdesign init --from`, by number; the verdict is incomplete while one is open.",
       affects: [])
   }
 }

@@ -21,6 +21,11 @@ public struct Zones: Statable {
       return nil
     }
     let names: [Stated<String>] = reader.readItems(nodes)
+    if let text = node.scalarText, text.contains(",") {
+      reader.warn(
+        "'\(clipped(text))' is interpreted as one zone", at: node.span,
+        help: "a list needs brackets: `zones: [\(clipped(text))]`")
+    }
     var seen: [String: SourceSpan] = [:]
     for name in names {
       if let first = seen.updateValue(name.span, forKey: name.value) {

@@ -39,7 +39,9 @@ struct NameResolution {
       label: "no such zone",
       help: zones.isEmpty
         ? "the region has no zones; add them under `\(NameSection.regions.path).\(place.region).zones`"
-        : suggestion(nearest(to: zone, among: zones), "zones: \(some(zones))"))
+        : zones.count == 1 && zones[0].contains(",")
+          ? "a list needs brackets: `zones: [\(clipped(zones[0]))]`"
+          : suggestion(nearest(to: zone, among: zones), "zones: \(some(zones))"))
   }
 
   private mutating func reportUnknown(
@@ -80,7 +82,8 @@ struct NameResolution {
   private func declaration(_ reference: Reference) -> String {
     let name = clipped(reference.name)
     switch reference.target {
-    case .data: return "`data: {\(name): {store: STORE}}`"
+    case .data:
+      return "`data: {\(name): {\(names.names(in: [.stores]).isEmpty ? "" : "store: STORE")}}`"
     case .store: return "`stores: {\(name): {product: PRODUCT}}`"
     case .service, .component, .watched:
       return "`services: {\(name): {}}`, or `{\(name): {external: true}}` for a third-party service"

@@ -52,6 +52,8 @@ extension Percentiles: Statable {
       return nil
     }
     var entries: [Entry] = []
+    reader.percentilesKey = reader.key
+    defer { reader.percentilesKey = nil }
     for pair in pairs {
       guard let key = reader.key(of: pair) else { continue }
       guard let percent = percentile(key) else {

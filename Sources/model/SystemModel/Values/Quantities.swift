@@ -1,3 +1,4 @@
+import TextFormatting
 import YAMLDocument
 
 /// A quantity is read from a scalar of any style.
@@ -12,7 +13,8 @@ extension Statable where Self: Quantity {
         help: "units: \(commaSeparated(kind.units))")
       return nil
     }
-    let ambiguity = AmbiguousQuantity(of: text, as: kind, under: reader.key)
+    let ambiguity = AmbiguousQuantity(
+      of: text, as: kind, under: reader.percentilesKey ?? reader.key)
     let value: Self
     do {
       value = try parse(text)
@@ -29,8 +31,10 @@ extension Statable where Self: Quantity {
       value = interpreted
     }
     if let ambiguity {
+      let reading = value.notation == text ? (value as? Duration).map(NumberText.time) : nil
       reader.warn(
-        "`\(reader.key)`: '\(clipped(text))' is interpreted as \(value.notation)", at: node.span,
+        "`\(reader.key)`: '\(clipped(text))' is interpreted as \(reading ?? value.notation)",
+        at: node.span,
         help: ambiguity.help)
     }
     return value

@@ -199,6 +199,16 @@ extension Settings: Statable {
           node, "\(name).\(index)", short: "\(name).\(index)", at: nameSpan, to: &entries,
           by: &reader)
       }
+    } else if case .scalar(let text, .plain) = node.content, text.count > 1,
+      [text.first, text.last].allSatisfy({ "“”„‘’".contains($0 ?? " ") })
+    {
+      let inner = String(text.dropFirst().dropLast())
+      reader.warn(
+        "`\(clipped(name))` has smart quotes, which YAML does not treat as quotes", at: node.span,
+        help:
+          "it is interpreted as \"\(clipped(inner))\"; such characters often come from pasted text")
+      let quoted = YAMLNode(content: .scalar(inner, .quoted), span: node.span)
+      append(quoted, name, short: short, at: nameSpan, to: &entries, by: &reader)
     } else if let value = value(of: node) {
       var text = value.text
       if case .scalar(let written, _) = node.content { text = written }

@@ -1,0 +1,50 @@
+import Diagnostics
+import YAMLDocument
+
+/// Answers questions about the format for a path of keys, such as `operations`, `buy`, `rate`.
+package enum SpecFormat {
+  /// The kind of record at a path; `nil` if no record is there.
+  private static func record(at path: some Sequence<String>) -> (any Record.Type)? {
+    var (record, awaitsName): (any Record.Type, Bool) = (SystemDescription.self, false)
+    for key in path {
+      if awaitsName {
+        awaitsName = false
+        continue
+      }
+      guard let syntax = record.index(sameAs: key).map({ record.fields[$0].syntax }),
+        let inner = syntax.records.first
+      else { return nil }
+      record = inner
+      awaitsName = syntax.choices.contains { if case .map = $0 { true } else { false } }
+    }
+    return awaitsName ? nil : record
+  }
+
+  package static func keys(under path: [String]) -> [String] {
+    record(at: path)?.fields.filter { !$0.isDerived }.map(\.key) ?? []
+  }
+
+  /// The format's spelling of a key, if the record at a path has it.
+  package static func key(_ written: String, under path: [String]) -> String? {
+    record(at: path).flatMap { record in record.index(sameAs: written).map { record.fields[$0].key }
+    }
+  }
+
+  /// The one of some keys that is written in another case, or with other separators.
+  package static func key(_ written: String, among keys: [String]) -> String? {
+    keys.first { $0 == written }
+      ?? keys.first { Aliases.kebabCased($0) == Aliases.kebabCased(written) }
+  }
+
+  /// Whether a value is valid and unambiguous at a path, apart from the names that it refers to.
+  package static func accepts(_ value: YAMLValue, at path: [String]) -> Bool {
+    let file = SourceFile(name: "", text: YAMLText.flow(["key": value]))
+    guard let record = record(at: path.dropLast()),
+      let index = path.last.flatMap(record.index(sameAs:)),
+      let pair = YAMLComposer.compose(file).root?.pairs?.first
+    else { return false }
+    var reader = DescriptionReader(of: file)
+    record.check(pair, as: index, by: &reader)
+    return reader.diagnostics.isEmpty
+  }
+}
