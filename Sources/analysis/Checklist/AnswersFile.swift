@@ -43,7 +43,14 @@ package struct AnswersFile: Sendable {
   package func text(after change: AnswerChange, name: String) throws(YAMLEdit.EditFailure) -> String
   {
     var edit = try YAMLEdit(file ?? Self.empty(name))
-    for (path, value) in change.edits(of: answers[change.item]) { try edit.set(path, to: value) }
+    for (path, value) in change.edits(of: answers[change.item]) {
+      var node: YAMLNode? = edit.root
+      let written = path.map { key in
+        defer { node = node?.value(spelled: key) }
+        return node?.key(spelled: key) ?? key
+      }
+      try edit.set(written, to: value)
+    }
     return edit.file.text(of: SourceSpan(start: 0, end: edit.file.bytes.count))
   }
 

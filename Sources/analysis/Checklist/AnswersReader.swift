@@ -35,7 +35,7 @@ private struct AnswersReader {
       report(.error, "an answers file must be a map, not \(root.kindName)", at: root)
       return [:]
     }
-    guard let version = root[AnswersFile.versionKey] else {
+    guard let version = root.value(spelled: AnswersFile.versionKey) else {
       report(
         .error, "not an answers file: the key '\(AnswersFile.versionKey)' is missing",
         at: pairs.first?.key ?? root,
@@ -46,12 +46,13 @@ private struct AnswersReader {
       report(.error, "unsupported answers file version", at: version, help: "use version 1")
     }
     warnAboutTypos(pairs, known: Self.rootKeys)
+    checkRepeats(in: pairs)
     var answers: [String: GivenAnswer] = [:]
-    for pair in map(root["answers"], "'answers'") {
+    for pair in map(root.value(spelled: "answers"), "'answers'") {
       let id = name(pair, isItem: true)
       answers[id] = entry(pair.value, of: id)
     }
-    for pair in map(root["rests_on"], "'rests_on'") {
+    for pair in map(root.value(spelled: "rests_on"), "'rests_on'") {
       let id = name(pair, isItem: false)
       if answers[id]?.answer != nil { answers[id]?.basis = basis(pair.value) }
     }
@@ -59,7 +60,8 @@ private struct AnswersReader {
   }
 
   private mutating func name(_ pair: YAMLPair, isItem: Bool) -> String {
-    let id = pair.key.scalarText ?? ""
+    let written = pair.key.scalarText ?? ""
+    let id = SpecFormat.key(written, among: items) ?? written
     if isItem, !items.contains(id) {
       report(
         .warning, "the checklist has no item '\(id)'; the answer is kept but ignored",
@@ -73,7 +75,7 @@ private struct AnswersReader {
     let pairs = map(node, "the answer to '\(id)'")
     warnAboutTypos(pairs, known: Self.entryKeys)
     for pair in pairs {
-      switch pair.key.scalarText {
+      switch SpecFormat.key(pair.key.scalarText ?? "", among: Self.entryKeys) {
       case "answer": given.answer = answer(pair.value)
       case "note": given.note = text(pair.value, "a note")
       case "owner": given.owner = text(pair.value, "an owner")
@@ -127,13 +129,25 @@ private struct AnswersReader {
       report(.error, "\(what) must be a map, not \(node.kindName)", at: node)
       return []
     }
+    checkRepeats(in: pairs)
     return pairs
+  }
+
+  private mutating func checkRepeats(in pairs: [YAMLPair]) {
+    let known = Self.rootKeys + Self.entryKeys + items
+    var seen: Set<String> = []
+    for pair in pairs {
+      guard let key = SpecFormat.key(pair.key.scalarText ?? "", among: known),
+        !seen.insert(key).inserted
+      else { continue }
+      report(.error, "'\(key)' is specified twice", at: pair.key, help: "keep one of them")
+    }
   }
 
   /// Warns about likely misspellings of known keys. Any other key is assumed to be the user's own.
   private mutating func warnAboutTypos(_ pairs: [YAMLPair], known: [String]) {
     for pair in pairs {
-      guard let key = pair.key.scalarText, !known.contains(key),
+      guard let key = pair.key.scalarText, SpecFormat.key(key, among: known) == nil,
         let near = Spelling.nearest(to: key, among: known)
       else { continue }
       report(
@@ -161,4 +175,13 @@ extension ChecklistAnswer {
     guard let answer = other[word] ?? Self(rawValue: word) else { return nil }
     self = answer
   }
+}
+
+extension YAMLNode {
+  /// The key of a map as the file spells it.
+  func key(spelled key: String) -> String? {
+    SpecFormat.key(key, among: (pairs ?? []).compactMap(\.key.scalarText))
+  }
+
+  func value(spelled key: String) -> YAMLNode? { self.key(spelled: key).flatMap { self[$0] } }
 }

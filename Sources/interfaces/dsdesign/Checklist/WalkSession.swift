@@ -38,7 +38,7 @@ struct WalkSession {
       return
     }
     let saved = try store.save(change)
-    screen.showMessage("Saved: \(Self.summary(change))")
+    screen.showMessage("Saved for \(change.item): \(Self.summary(change))")
     walk.take(step, saved: saved)
   }
 
