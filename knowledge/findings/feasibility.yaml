@@ -222,7 +222,7 @@
       - topology: {regions: {r: {zones: [a, b, c, d]}}}
         stores: {ledger: {product: cometbft, settings: {timeout_commit: 5s}, replicas: [r/a, r/b, r/c, r/d]}}
         data: {entry: {store: ledger}}
-        operations: {settle: {writes: [entry], requirements: {latency: {p99: 2s}}}}
+        operations: {settle: {writes: [entry], requirements: {latency: {p99: 4s}}}}
     allowed:
       - topology: {regions: {r: {zones: [a, b, c, d]}}}
         stores: {ledger: {product: cometbft, settings: {timeout_commit: 100ms}, replicas: [r/a, r/b, r/c, r/d]}}

@@ -48,6 +48,8 @@ public struct Analyzer: Sendable {
   private var earlier: VerificationReport?
   /// Whether the spec is a design for a system that has no architecture yet.
   private var isProposal = false
+  /// The operations whose `from` an earlier version of the spec only assumed.
+  private var assumedClients: Set<String> = []
   private var targets: Set<Check.ID>?
   var simulations: QuorumSimulation.Cache?
 
@@ -63,6 +65,13 @@ public struct Analyzer: Sendable {
     earlier = analysis.verification
     isProposal = analysis.storage.results.isProposal
     simulations = analysis.facts.simulations
+    assumedClients = analysis.description.assumedClients
+  }
+
+  private func prepared(_ description: SystemDescription) -> SystemDescription {
+    var description = description.namingProducts(by: knowledge).assumingClients()
+    description.assumedClients.formUnion(assumedClients)
+    return description
   }
 
   /// Builds only the facts and requirements, for queries.
@@ -78,7 +87,7 @@ public struct Analyzer: Sendable {
   ) -> (
     facts: FactBase, needs: [Needs]
   ) {
-    let description = description.namingProducts(by: knowledge)
+    let description = prepared(description)
     let builder = FactBuilder(
       description, file: file, knowledge: knowledge, simulations: simulations)
     guard !withEstimates else {
@@ -98,7 +107,7 @@ public struct Analyzer: Sendable {
 
   /// Builds the facts without the estimates, budgets and requirements, which take most of the time.
   package func guarantees(of description: SystemDescription, in file: SourceFile) -> FactBase {
-    FactBuilder(description.namingProducts(by: knowledge), file: file, knowledge: knowledge)
+    FactBuilder(prepared(description), file: file, knowledge: knowledge)
       .buildWithoutEstimates()
   }
 
@@ -106,7 +115,7 @@ public struct Analyzer: Sendable {
   public func analyze(
     _ description: SystemDescription, in file: SourceFile, options: AnalysisOptions = .init()
   ) -> Analysis {
-    let description = description.namingProducts(by: knowledge)
+    let description = prepared(description)
     let (facts, numbers) = FactBuilder(
       description, file: file, knowledge: knowledge, simulations: simulations
     ).build()
@@ -136,7 +145,7 @@ public struct Analyzer: Sendable {
     let (found, describing) = filter.withoutRedundant(unrefuted, rules: knowledge.findings)
     let locks = LockFindings(graph: graph, weights: knowledge.weights)
     let isProposal = isProposal || graph.isUnbuilt
-    let checked = RequirementCheck(facts, knowledge, verification: verification)
+    var checked = RequirementCheck(facts, knowledge, verification: verification)
       .results(of: operations, budget: options.isQuick ? nil : options.budgetCheck)
     func merging(withDoubts: Bool) -> FindingFilter.Found {
       let violations = verification.findings(
@@ -163,8 +172,14 @@ public struct Analyzer: Sendable {
       }
       merged += filter.redundancy.removed(fromInferred: inferred, given: merged)
     }
+    if !options.isQuick, options.screen == nil,
+      let clients = AssumedClients(
+        graph, analyze: { Analyzer(knowledge: knowledge).analyze($0, in: file, options: options) })
+    {
+      (merged, checked) = (clients.qualified(merged), clients.qualified(checked))
+    }
     func requirements(_ reported: [Finding], _ suppressed: [Finding]) -> Once<RequirementResults> {
-      Once { [knowledge, all = merged.map(\.finding), risks = stage.acceptedRisks] in
+      Once { [knowledge, checked, all = merged.map(\.finding), risks = stage.acceptedRisks] in
         RequirementResults(
           checked, ThreatIndex(all, in: graph, knowledge), reported: reported,
           suppressed: suppressed, risks: risks)

@@ -460,7 +460,8 @@ extension Pair {
       """,
       "reads_from: leader", "reads_from: follower",
       "+ own-edit-vanishes view",
-      "~ consistency-model view: eventual-with-session (kept) -> eventual-with-session"),
+      "~ consistency-model view: eventual-with-session (kept) -> eventual-with-session",
+      "~ read-path view: leader (kept) -> near-with-position"),
     Pair(
       "cache invalidation", cache,
       "invalidation: before-ack", "invalidation: ttl",

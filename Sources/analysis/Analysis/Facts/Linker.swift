@@ -78,7 +78,8 @@ struct Linker: Sendable {
   private func resolve(_ node: OperationNode) {
     let value = node.value
     node.service = value.service.flatMap { graph.service($0.value.text) }
-    let clients = value.from.isEmpty ? node.service?.places ?? [] : value.from.values
+    let stated = value.from.isEmpty ? node.service?.places ?? [] : value.from.values
+    let clients = stated.isEmpty ? graph.description.onlyClientRegion(of: node.name) : stated
     node.clientRegions = unique(clients.map(\.region))
     node.reads = graph.items(value.allReads)
     node.writes = graph.items(value.allWrites)

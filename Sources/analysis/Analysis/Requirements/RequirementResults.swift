@@ -8,6 +8,8 @@ package struct RequirementResults: Sendable {
   package private(set) var all: [RequirementResult]
   /// Every requirement, invariant and constraint in the spec.
   package private(set) var stated: [StatedRequirement] = []
+  /// The paths of the system's requirements that apply to nothing, because operations state their own.
+  package let overridden: Set<[String]>
   private var bySubject: [String: [Int]] = [:]
   private let index: ThreatIndex
 
@@ -19,6 +21,11 @@ package struct RequirementResults: Sendable {
   ) {
     self.index = index
     all = index.applied(to: checked)
+    let requirements = StatedRequirement.all(in: index.graph)
+    let origins = Set(all.lazy.filter(\.isStated).map(\.origin))
+    overridden = Set(
+      requirements.filter { $0.path[0] == "operations" }.map { Array($0.path.suffix(2)) }
+        .filter { !origins.contains(.stated($0)) })
     lazy var shown = Dictionary(reported.map { ($0.fingerprint, $0) }) { first, _ in first }
     let ignored = Set(suppressed.map(\.fingerprint))
     for position in all.indices {
@@ -32,7 +39,7 @@ package struct RequirementResults: Sendable {
       bySubject[all[position].subject.path, default: []].append(position)
     }
     let byOrigin = Dictionary(grouping: all.lazy.filter(\.isStated), by: \.origin)
-    stated = StatedRequirement.all(in: index.graph).compactMap { requirement in
+    stated = requirements.filter { !overridden.contains($0.path) }.compactMap { requirement in
       // Of equal results, the one with a critical finding gives the reason.
       let results = byOrigin[.stated(requirement.path)] ?? []
       func isCritical(_ result: RequirementResult) -> Bool {
@@ -45,6 +52,10 @@ package struct RequirementResults: Sendable {
       }
       var requirement = requirement
       requirement.results = results.filter(isCritical) + results.filter { !isCritical($0) }
+      requirement.isWaived =
+        results.isEmpty
+        && risks?.acceptance(of: [requirement.kind.riskID], subject: requirement.owner ?? "")?
+          .isExpired == false
       return requirement
     }
   }

@@ -17,10 +17,12 @@ package struct StatedRequirement: Sendable {
     didSet { worst = results.max { $0.conclusion.isBetter(than: $1.conclusion) } }
   }
   var worst: RequirementResult?
+  /// Whether it applies to nothing, and the team accepts that it is not shown.
+  var isWaived = false
 
   package var conclusion: Conclusion {
     worst?.conclusion
-      ?? .met(
+      ?? .notShown(
         kind == .latency
           ? "no request inherits it, and background work takes a `deadline`"
           : "no operation does anything that it applies to")
@@ -39,8 +41,9 @@ package struct StatedRequirement: Sendable {
   package var finding: Finding? { deciding.lazy.compactMap(\.finding).first }
   /// Whether the team has accepted or ignored every way in which it falls short.
   package var isAccepted: Bool {
-    !conclusion.holds && !results.isEmpty
-      && results.allSatisfy { $0.conclusion.holds || $0.isAccepted }
+    isWaived
+      || !conclusion.holds && !results.isEmpty
+        && results.allSatisfy { $0.conclusion.holds || $0.isAccepted }
   }
 
   static func all(in graph: Graph) -> [StatedRequirement] {

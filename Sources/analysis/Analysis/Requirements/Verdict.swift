@@ -1,3 +1,4 @@
+import SystemModel
 import Knowledge
 import SystemGraph
 import Verification
@@ -37,6 +38,8 @@ package struct Verdict: Sendable {
   /// The stated requirements that fall short, which the team accepts or ignores.
   package private(set) var accepted: [Claim] = []
   package let undecidedChecks: Int
+  /// Whether the spec has open questions, or no operation that does anything.
+  package let isUnfinished: Bool
   /// The operations whose stores have unknown guarantees.
   package let unknownGuarantees: [String]
   /// The calls whose handler must meet the caller's requirements, but is not identified.
@@ -47,6 +50,8 @@ package struct Verdict: Sendable {
   ///   - notShown: What they do not show.
   package init(_ analysis: Analysis, notMet: [Claim] = [], notShown: [Claim] = []) {
     (failing, undecided) = (notMet, notShown)
+    // Deployment files show no operations.
+    isUnfinished = analysis.options.screen == nil && analysis.description.isUnfinished
     let checks = analysis.verification.checks
     undecidedChecks = checks.count { $0.result == .undecided }
     unknownGuarantees = zip(analysis.operations, analysis.graph.operations).filter {
@@ -69,7 +74,9 @@ package struct Verdict: Sendable {
     let isDecided =
       undecidedChecks == 0 && unknownGuarantees.isEmpty && undecided.isEmpty
       && ambiguousCalls.isEmpty
-    if serious.contains(where: { !$0.isPresumed }) {
+    if isUnfinished {
+      status = .incomplete
+    } else if serious.contains(where: { !$0.isPresumed }) {
       status = .notReady
     } else if !isDecided || open.contains(where: \.rule.isAnalysisGap) {
       status = .incomplete
@@ -88,6 +95,10 @@ package struct Verdict: Sendable {
   package var isClear: Bool { status == .nothingSerious || status == .nothingFound }
 
   private mutating func add(_ requirement: StatedRequirement) {
+    if requirement.results.isEmpty {
+      let claim = Claim(name: requirement.name, subject: requirement.owner ?? "")
+      if requirement.isAccepted { accepted.append(claim) } else { undecided.append(claim) }
+    }
     for result in requirement.results where !result.conclusion.holds {
       let claim = Claim(
         name: requirement.name, subject: result.subject.kind == .system ? "" : result.subject.name)
@@ -118,6 +129,19 @@ package struct Verdict: Sendable {
       }
     }
   }
+}
+
+extension SystemDescription {
+  /// Whether no operation uses data, a service or an event.
+  package var describesNothing: Bool {
+    operations.entries.map(\.value).allSatisfy {
+      $0.allReads.isEmpty && $0.allWrites.isEmpty && $0.allCalls.isEmpty && $0.publishes.isEmpty
+        && $0.consumes.isEmpty && $0.steps.isEmpty && $0.holds == nil && $0.polls == nil
+        && $0.service == nil
+    } && coordination.isEmpty && failureDetection.isEmpty
+  }
+
+  package var isUnfinished: Bool { describesNothing || !openQuestions.isEmpty }
 }
 
 extension Finding {

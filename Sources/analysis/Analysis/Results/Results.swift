@@ -173,6 +173,14 @@ public final class Finding: Sendable {
       broken: broken ?? self.broken, advice: advice, choice: choice)
   }
 
+  func with(_ presumption: Presumption) -> Finding {
+    Finding(
+      rule: rule, subject: subject, harm: harm, message: message, why: why, instead: instead,
+      location: location, derivation: derivation, accepted: accepted, presumption: presumption,
+      isPressing: isPressing, remedy: remedy, violation: violation, broken: broken, advice: advice,
+      choice: choice)
+  }
+
   func with(_ remedy: Remedy?) -> Finding {
     Finding(
       rule: rule, subject: subject, harm: harm, message: message, why: why, instead: instead,

@@ -212,7 +212,7 @@ public struct SettingCheck {
       return SettingProblem(
         name: entry.name, value: entry.text, product: product.name, near: nil,
         expected: words.isEmpty
-          ? setting.type.expectation
+          ? setting.examples.contains("") ? "a name, or \"\" for none" : setting.type.expectation
           : words.dropLast().joined(separator: ", ") + (words.count > 1 ? " or " : "")
             + (words.last ?? ""),
         span: entry.span)

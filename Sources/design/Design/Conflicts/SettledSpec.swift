@@ -28,7 +28,9 @@ package struct SettledSpec: Sendable {
     (self.original, analysis) = (original, original)
     var tried: Set<String> = []
     for _ in 0..<Self.limit {
-      let open = analysis.choices.filter { !tried.contains($0[0].fingerprint) }
+      let open = analysis.choices.filter {
+        !tried.contains($0[0].fingerprint) && !$0[0].assumesClients
+      }
       guard let findings = open.min(by: { rank($0[0]) < rank($1[0]) }) else { break }
       tried.formUnion(findings.map(\.fingerprint))
       take(findings)

@@ -12,7 +12,7 @@ extension NeedsTable {
     case _ where need.path[2] == "requirements":
       requirement(need.key, of: operation, isInherited: false)
         ?? RequirementKind(rawValue: need.key).map { _ in
-          .met("It does not apply to what this operation does.")
+          .notDesigned("It does not apply to what this operation does.")
         }
     case "repeated_by_users", "once_per":
       requirement("exactly_once", of: operation, isInherited: false)
@@ -59,6 +59,9 @@ extension NeedsTable {
     if result.conclusion.status == .notMet {
       return miss.flatMap { $0.reason == result.conclusion.reason ? answer($0) : nil }
         ?? Answer(result.conclusion)
+    }
+    if result.checked.caveat == .assumedMiss, result.finding?.assumesClients != false {
+      return Answer(result.checked)
     }
     // The team provides the operator, and settles a finding.
     if result.conclusion.caveat == .needsOperator || result.finding != nil {

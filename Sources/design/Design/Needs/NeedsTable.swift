@@ -30,7 +30,10 @@ struct NeedsTable {
       ProposalVerdict.Row(
         need: $0, answer: .missed("Relaxed if you choose \(choiceLetter($1))."), isRelaxed: true)
     }
-    let rows = stated.map { ProposalVerdict.Row(need: $0, answer: answer($0)) }
+    let overridden = analysis.requirements.overridden
+    let rows = stated.filter { !overridden.contains($0.path) }.map {
+      ProposalVerdict.Row(need: $0, answer: answer($0))
+    }
     let implied = target.score.misses.filter { miss in
       miss.size > 0
         && !rows.contains { $0.answer.status == .missed && covers($0.need, miss) }
@@ -93,7 +96,8 @@ struct NeedsTable {
       return requirement(need.key, of: operation, isInherited: true).map { (name, $0) }
     }
     return Answer.worst(of: answers)
-      ?? (RequirementKind(rawValue: need.key) == nil ? nil : .met("It applies to no operation."))
+      ?? (RequirementKind(rawValue: need.key) == nil
+        ? nil : .notDesigned("It applies to no operation."))
   }
 
   // MARK: Shared evidence

@@ -28,6 +28,7 @@ package struct ProposalVerdict: Sendable {
   package let rows: [Row]
   /// The operations and items that have an outline.
   package let outlined: [String]
+  private let isUnfinished: Bool
   /// Those of them that leave the user something to decide.
   package let undecided: [String]
   package let declined: [Declined]
@@ -67,12 +68,14 @@ package struct ProposalVerdict: Sendable {
     declined = target.declined
     flaws = target.score.flaws.filter { !$0.isFinding }.map(\.text)
     let verdict = Verdict(target.analysis)
+    isUnfinished = target.source.description.isUnfinished
     (undecidedChecks, isClear) = (verdict.undecidedChecks, verdict.isClear)
   }
 
   package func count(_ status: Answer.Status) -> Int { rows.count { $0.answer.status == status } }
 
   package var status: Status {
+    if isUnfinished { return .incomplete }
     if count(.missed) > 0 || !flaws.isEmpty
       || findings.contains(where: { $0.rule.severity >= .high && !$0.isPresumed })
     {

@@ -297,7 +297,14 @@ extension Sketch {
 
   /// Fits the keys of a vendor-free store to its kind and its regions.
   private mutating func adaptReference(_ name: String, to placement: Placement, _ brief: Brief) {
-    if !placement.offers("transactions") { stores[name]["guarantees", "isolation"] = nil }
+    let isStrict = brief.analysis.facts.graph.operations.contains {
+      $0.plan.requirements.consistency?.value == .strictSerializable
+    }
+    if !placement.offers("transactions") {
+      stores[name]["guarantees", "isolation"] = nil
+    } else if isStrict, stores[name]["guarantees", "reads"] == "linearizable" {
+      stores[name]["guarantees", "isolation"] = "strict-serializable"
+    }
     if brief.constraints.managedOnly?.value == true {
       stores[name].fill(["deployment": ["platform": "managed"]])
     }

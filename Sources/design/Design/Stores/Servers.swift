@@ -46,6 +46,8 @@ enum Servers {
     let isSingle =
       !sketch.placements.isEmpty && sketch.placements.allSatisfy(\.placement.layout.isSingleNode)
       && sketch.choose("servers system", among: ["two", "one"], remedies: [""]) == 1
+    let faults = workload.graph.operations.compactMap { $0.plan.requirements.tolerateFaults?.value }
+      .max()
     for name in unique(order + callees.map(\.name)) {
       let service = workload.graph.service(name)?.value
       guard service?.external?.value != true, service?.legacy?.value != true else { continue }
@@ -67,7 +69,7 @@ enum Servers {
       let isAlone = isSingle && stated.isEmpty && count == 1 && spare * rate <= instanceRate
       sketch.services[name].fill([
         "runs_in": .texts(isAlone ? [zones[0]] : zones),
-        "instances": .number(isAlone ? 1 : max(2, each * zones.count)),
+        "instances": .number(isAlone ? 1 : max(2, (faults ?? 0) + 1, each * zones.count)),
       ])
     }
     let long = workload.graph.operations.filter {

@@ -95,6 +95,9 @@ struct Brief: Sendable {
     self.tree.listEntries(of: spec.blueprints)
     // The target must still be recognized as a system that nobody has built.
     if graph.isUnbuilt { self.tree.rest.fill(["system": ["stage": "greenfield"]]) }
+    for name in spec.assumedRemoteClients.sorted() {
+      self.tree["operations"][name]["from"] = graph.operation(name).map { .texts($0.clientRegions) }
+    }
     for name in openStores where unfit.contains(name) {
       for key in Self.productKeys { self.tree["stores"][name][key] = nil }
     }

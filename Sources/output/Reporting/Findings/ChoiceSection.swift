@@ -71,6 +71,8 @@ package struct ChoiceSection: Sendable {
       prose.full(choice.because.withoutPreface)
       + (subjects.count > 1
         ? " This affects \(Phrasing.subjects(subjects, limit: 4, style: MarkdownText.code))." : "")
+      + (findings[0].assumesClients
+        ? " To verify: it arises only with clients in every region." : "")
     let isByPriority = choice.ways.contains { $0.favours == choice.reason }
     let label = isByPriority ? "Recommended for \(choice.way.favours)" : "Recommended"
     func clause(_ way: RequirementChoice.Way) -> String {

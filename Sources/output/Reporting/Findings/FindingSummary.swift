@@ -124,6 +124,9 @@ package struct FindingSummary: Sendable {
   package var verdict: String {
     let name = MarkdownText.inline(report.analysis.description.system.value.name.value)
     let verdict = report.verdict
+    if let instruction = SpecGaps(analysis: report.analysis).instruction {
+      return "**\(name): \(verdict.headline).** \(instruction)"
+    }
     let unknown = entries.filter(\.group.rule.isAnalysisGap).map {
       let settings = $0.first.subject.record.list("settings_without_effect").map(ValueText.plain)
       return settings.isEmpty

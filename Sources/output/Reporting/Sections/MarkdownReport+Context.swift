@@ -25,7 +25,9 @@ extension MarkdownReport {
     let table = RequirementTable(report).markdown(isFull: isFull)
     view["needs"] = table
     let paragraphs =
-      (proposal.map(hardParts) ?? facts) + [isForReview ? nil : table].compactMap(\.self)
+      (proposal.map(hardParts) ?? facts)
+      + [SpecGaps(analysis: report.target?.source ?? analysis).clients, isForReview ? nil : table]
+      .compactMap(\.self)
     view["context"] = paragraphs + choices + (choices.isEmpty ? [] : [follows])
     view["shortfalls"] = sections.flatMap {
       TargetSections.list(

@@ -9,6 +9,10 @@ extension MarkdownReport {
   private static let questionLimit = 3
 
   func addNextSteps(to view: inout TemplateParts) {
+    if let instruction = SpecGaps(analysis: report.target?.source ?? analysis).instruction {
+      view["next"] = TargetSections.list([instruction])
+      return
+    }
     let questions = unique(proposal.map(confirmations) ?? questions)
     let shown = questions.prefix(limit(Self.questionLimit))
     // Only the assumptions of a design are worth pointing to.

@@ -23,7 +23,9 @@ extension MarkdownReport {
     guard let proposal else {
       if lines.isEmpty, comparisons == nil, failures == nil {
         view["risks"] = TargetSections.list([
-          "The spec does not say how its data is replicated, so there is no decision to weigh. Add `replicas` to its stores."
+          analysis.description.stores.isEmpty
+            ? "The spec has no data, so there is no decision to weigh."
+            : "The spec does not say how its data is replicated, so there is no decision to weigh. Add `replicas` to its stores."
         ])
       }
       return

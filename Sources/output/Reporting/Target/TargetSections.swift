@@ -37,7 +37,10 @@ package struct TargetSections: Sendable {
   private var analysis: Analysis { target.analysis }
 
   /// The spec's name in a command.
-  var fileName: String { source.hasPrefix("<") ? "SPEC" : source }
+  private var paths: [String] { target.source.facts.file.files.map(\.name) }
+  var fileName: String {
+    source.hasPrefix("<") ? "SPEC" : paths.map(Shell.quoted).joined(separator: " ")
+  }
 
   /// Whether the user's spec has the operation, as opposed to the design having added it.
   func isUsers(operation name: String) -> Bool { target.source.description.operations[name] != nil }
@@ -55,6 +58,9 @@ package struct TargetSections: Sendable {
   /// The first sentences of a report on a system that has no architecture yet.
   package var verdict: String {
     let name = MarkdownText.inline(analysis.description.system.value.name.value)
+    if let instruction = SpecGaps(analysis: target.source).instruction {
+      return "**\(name): incomplete.** \(instruction)"
+    }
     guard target.obstacles.isEmpty else {
       return "**\(name): dsdesign has no design for this spec.** "
         + target.obstacles.joined(separator: " ")

@@ -86,7 +86,9 @@ import Testing
     let sound = """
       dsdesign: 1
       system: {name: Shop}
-      operations: {look: {}}
+      stores: {db: {product: postgresql}}
+      data: {pages: {store: db}}
+      operations: {look: {reads: [pages]}}
       """
     #expect(try Self.review(sound).summary.recommendation.hasPrefix("**Approve.**"))
     let review = try Rendered.review("order-platform")

@@ -15,7 +15,16 @@ extension RequirementCheck {
       path(of: node).map { orderOfWrites(by: $0, level) },
       path(of: node).flatMap { flow.edges(outOf: .operation($0)) }.filter { edge in
         edge.to.operation.map { !$0.writes.isEmpty && $0.restoredOrder(level) == nil } == true
-      }.map { order(on: $0, level) })
+      }.map { order(on: $0, level) }) ?? orderOfReads(by: node, level)
+  }
+
+  /// An operation that only reads puts its rows in order by itself.
+  private func orderOfReads(by node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
+    guard !node.reads.isEmpty, let source = node.value.orderingBy?.value else { return nil }
+    let key = code("ordering_by: \(source.rawValue)")
+    return level == .total && source == .vector
+      ? .notShown("\(key) leaves concurrent writes unordered", at: node)
+      : .met("\(key) orders what \(node.label) reads")
   }
 
   /// Whether the events of an operation reach their consumers in order.

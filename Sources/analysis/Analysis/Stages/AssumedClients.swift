@@ -1,0 +1,121 @@
+import Knowledge
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// Where the clients of a request are if the spec omits `from`.
+///
+/// They are where its service runs, which `Linker` derives. Otherwise they are in every region, if
+/// there is only one, or if the spec places nothing.
+extension SystemDescription {
+  /// The same spec, which lists each request whose clients are assumed in every region.
+  func assumingClients() -> SystemDescription {
+    let regions = (topology?.value.regions.entries ?? []).filter { $0.value.kind == nil }.map(
+      \.name)
+    let placesNothing = stores.isEmpty && services.allSatisfy(\.value.runsIn.isEmpty)
+    guard !regions.isEmpty, topology?.value.regions.count == 1 || placesNothing else { return self }
+    let invoked = Set(operations.flatMap(\.value.invokes.names))
+    let called = Set(operations.flatMap { $0.value.allCalls.map(\.value.text) })
+    let open = operations.filter { entry in
+      let (value, service) = (entry.value, entry.value.service?.value.text)
+      let isRequest =
+        value.consumes.isEmpty && value.every == nil && value.polls == nil && value.firesOn == nil
+        && value.calledBy.isEmpty && !invoked.contains(entry.name)
+        && !called.contains(service ?? "")
+      return isRequest && value.from.isEmpty
+        && blueprints.owner(of: entry.name, in: "operations") == nil
+        && service.flatMap { services[$0] }?.value.runsIn.isEmpty != false
+    }
+    // Rules take `from` as a sign that people wait for the operation, so it is set only if it adds a place.
+    var result =
+      regions.count > 1 ? placingClients(of: Set(open.map(\.name))) { _ in regions } : self
+    result.assumedClients.formUnion(open.map(\.name))
+    return result
+  }
+
+  /// The only region, if an operation without `from` has its clients there.
+  func onlyClientRegion(of name: String) -> [Place] {
+    guard assumedClients.contains(name) else { return [] }
+    let regions = (topology?.value.regions.entries ?? []).filter { $0.value.kind == nil }
+    return regions.count == 1 ? [Place(region: regions[0].name)] : []
+  }
+
+  fileprivate func placingClients(of names: Set<String>, in regions: (String) -> [String])
+    -> SystemDescription
+  {
+    guard let span = operations.span, !names.isEmpty else { return self }
+    var result = self
+    result.operations = NamedMap(
+      operations.entries.map { entry in
+        guard names.contains(entry.name) else { return entry }
+        var value = entry.value
+        let places = regions(entry.name).map { Stated(Place(region: $0), at: entry.nameSpan) }
+        value.from = StatedList(places, at: entry.nameSpan)
+        return Named(entry.name, at: entry.nameSpan, value, at: entry.span)
+      }, at: span)
+    return result
+  }
+
+  /// The operations whose clients are assumed in several regions.
+  package var assumedRemoteClients: Set<String> {
+    assumedClients.filter { operations[$0]?.value.from.count ?? 0 > 1 }
+  }
+}
+
+/// Tells which results rest only on the assumption that there are clients in every region.
+struct AssumedClients {
+  private static let presumptionID = "clients-everywhere"
+
+  /// The analysis with the clients next to their data.
+  private let local: Analysis
+
+  /// Returns `nil` if no clients are assumed in several regions.
+  init?(_ graph: Graph, analyze: (SystemDescription) -> Analysis) {
+    let names = graph.description.assumedRemoteClients
+    guard !names.isEmpty else { return nil }
+    var spec = graph.description.placingClients(of: names) { name in
+      let operation = graph.operation(name)
+      let leader = operation?.stores.lazy.compactMap(\.nodes.leader?.region).first
+      return [leader ?? operation?.clientRegions.first].compactMap(\.self)
+    }
+    spec.assumedClients = []
+    local = analyze(spec)
+  }
+
+  func qualified(_ found: FindingFilter.Found) -> FindingFilter.Found {
+    let certain = Set((local.findings + local.suppressed).map(\.fingerprint))
+    let presumption = Presumption(
+      id: Self.presumptionID, does: "has its clients in one region", settledBy: "from: [REGION]",
+      question: "Are the clients in fewer regions?")
+    return found.map { rule, finding in
+      (
+        rule,
+        finding.isPresumed || certain.contains(finding.fingerprint)
+          ? finding : finding.with(presumption)
+      )
+    }
+  }
+
+  func qualified(_ results: [RequirementResult]) -> [RequirementResult] {
+    results.map { result in
+      guard result.checked.status == .notMet, result.subject.kind == .operation,
+        let node = local.facts.graph.operation(result.subject.name),
+        !local.requirements[node].contains(where: {
+          $0.kind == result.kind && $0.checked.status == .notMet
+        })
+      else { return result }
+      let (miss, reason) = (result.checked, "it depends on `from`. With clients in every region, ")
+      return RequirementResult(
+        result.kind, of: result.subject, result.origin,
+        .notShown(reason + miss.clause).with(
+          ratio: miss.ratio, attained: miss.attained, basis: miss.basis, caveat: .assumedMiss))
+    }
+  }
+
+  static func isBasis(of finding: Finding) -> Bool { finding.presumption?.id == presumptionID }
+}
+
+extension Finding {
+  /// Whether it holds only if there are clients in every region.
+  package var assumesClients: Bool { AssumedClients.isBasis(of: self) }
+}

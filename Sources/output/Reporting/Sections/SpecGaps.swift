@@ -1,0 +1,47 @@
+import Analysis
+import Markup
+import SystemGraph
+import SystemModel
+
+/// What a spec does not say, as Markdown.
+struct SpecGaps {
+  let analysis: Analysis
+
+  private var spec: SystemDescription { analysis.description }
+
+  /// The one thing to do before the verdict means anything; `nil` if the spec is finished.
+  var instruction: String? {
+    if !spec.openQuestions.isEmpty {
+      let (count, names) = (spec.openQuestions.count, spec.openQuestions.map(\.name))
+      return
+        "The spec has \(Phrasing.count(count, "open question")), and the answers can change this whole report. "
+        + "Answer or delete \(Phrasing.subjects(names, limit: 8, style: MarkdownText.inline)) under `questions`."
+    }
+    guard spec.describesNothing else { return nil }
+    let example = MarkdownText.code("\(spec.operations.names.last ?? "put"): {writes: [items]}")
+    return
+      "No operation reads or writes anything. Declare your data, as in `data: {items: {}}`, and give each "
+      + "operation its `reads` or `writes`, as in \(example)."
+  }
+
+  /// Where the clients are assumed to be, if that matters.
+  var clients: String? {
+    let remote = spec.assumedRemoteClients
+    let operations = analysis.facts.graph.operations.filter {
+      remote.contains($0.name)
+        || $0.isRequest && $0.plan.requirements.latency != nil && !$0.clientRegions.isEmpty
+          && (spec.assumedClients.contains($0.name)
+            || $0.value.from.isEmpty && $0.service?.callers.isEmpty != false)
+    }
+    guard let first = operations.first else { return nil }
+    let isShared = operations.allSatisfy { $0.clientRegions == first.clientRegions }
+    let place =
+      !remote.isEmpty
+      ? "in every region"
+      : isShared
+        ? "in \(Phrasing.subjects(first.clientRegions, limit: 3, style: MarkdownText.code))"
+        : "where their services run"
+    let names = Phrasing.subjects(operations.map(\.name), limit: 3, style: MarkdownText.code)
+    return "Without `from`, the clients of \(names) are assumed to be \(place)."
+  }
+}
