@@ -64,7 +64,8 @@ let modules: [Target] = [
     module("ProtocolModel", ["Postgres", "SystemModel"]),
     module("Blueprints", ["Expressions", "Markup", "SystemModel", mustache]),
     module("Deployments", ["Knowledge", "SystemModel"]),
-    module("SystemGraph", ["Knowledge", "Quantities", "SystemModel"])),
+    module("SystemGraph", ["Knowledge", "Quantities", "SystemModel"]),
+    module("Drafts", ["SystemGraph"])),
   folder(
     "Sources/analysis",
     module("FactDefinitions", ["SystemGraph"]),
@@ -93,7 +94,7 @@ let modules: [Target] = [
     module(
       "DSDesignKit",
       [
-        "CIFormats", "Deployments", "EmbeddedFiles", "HandbookPages", "ProtocolReports",
+        "CIFormats", "Deployments", "Drafts", "EmbeddedFiles", "HandbookPages", "ProtocolReports",
         "ReportDiff", "SystemIO",
       ]),
     module("Calculators", ["Analysis", "EmbeddedFiles", "SystemIO", argumentParser]),

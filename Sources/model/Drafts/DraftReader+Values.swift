@@ -1,0 +1,233 @@
+import SystemGraph
+import SystemModel
+import TextFormatting
+import YAMLDocument
+
+/// Requirements and other single values.
+extension DraftReader {
+  /// A value whose key is known, but that needs the user's word.
+  struct Doubt {
+    let fact: DraftFact
+    let meaning: DraftVocabulary.Meaning
+    let term: DraftVocabulary.Term
+    let paths: [[String]]
+
+    /// The time, if it is a latency that lacks only its percentile.
+    var time: String? {
+      guard paths[0].last == "latency", let text = fact.node.scalarText else { return nil }
+      return DraftReader.spellings(of: text, unit: term.unit).first {
+        SpecFormat.accepts(["p99": .text($0)], at: paths[0])
+      }
+    }
+  }
+
+  /// The ways to read a typed value, such as `< 200` under a key that ends in `ms`.
+  static func spellings(of text: String, unit: String?) -> [String] {
+    let qualifiers = [
+      "under", "below", "within", "max", "at", "most", "least", "less", "than", "about",
+    ]
+    let plain = text.split { $0.isWhitespace || "<>=≤≥~".contains($0) }.filter {
+      !qualifiers.contains($0.lowercased()) && DraftVocabulary.percentile(String($0)) == nil
+    }.joined(separator: " ")
+    let isNumber = plain.last?.isNumber == true || unit?.hasPrefix("/") == true
+    return (unit.map { isNumber ? [plain + $0] : [] } ?? []) + [plain]
+  }
+
+  /// The value for a path, if the text has only one meaning there.
+  private static func value(_ text: String, _ term: DraftVocabulary.Term, at path: [String])
+    -> YAMLValue?
+  {
+    var texts = spellings(of: text, unit: term.unit)
+    if path.last == "availability", let number = Double(texts[0]), number > 0, number != 1 {
+      let percent = number < 1 ? (number * 1e10).rounded() / 1e8 : number
+      texts = [(Int(exactly: percent).map(String.init) ?? "\(percent)") + "%"]
+    }
+    // People repeat the key in its value, as in `eventual consistency`.
+    let own =
+      path.suffix(1).flatMap(DraftVocabulary.words) + ["node", "nodes", "failure", "failures"]
+    texts.append(
+      DraftVocabulary.words(in: text).filter { !own.contains($0) }.joined(separator: "-"))
+    var values = texts.map(YAMLValue.text)
+    if path.last == "latency" {
+      let named = text.split { !$0.isLetter && !$0.isNumber && $0 != "." }.lazy.compactMap {
+        DraftVocabulary.percentile(String($0))
+      }
+      guard let percentile = term.percentile ?? named.first else { return nil }
+      values = values.dropLast().map { [percentile: $0] }
+    }
+    return values.first { SpecFormat.accepts($0, at: path) }
+  }
+
+  /// Returns `false` if the value does not fit the meaning, and no question would help.
+  func readValue(
+    _ fact: DraftFact, as meaning: DraftVocabulary.Meaning, _ term: DraftVocabulary.Term,
+    under owner: [String]
+  ) -> Bool {
+    guard let target = meaning.target, let owners = owners(under: owner, term, target) else {
+      return false
+    }
+    guard let text = fact.node.scalarText else {
+      if owners.count == 1, !meaning.needsConfirmation, carry(fact, to: owners[0] + target) {
+        return true
+      }
+      return false
+    }
+    if target.first == "*" { return askForData(fact, key: target[1], term, meaning) }
+    let paths = owners.map { $0 + target }
+    let synonym = meaning.value(for: text)
+    if synonym == "note" {
+      descriptive.append(fact)
+    } else if let others = synonym?.entries, !others.isEmpty {
+      for owner in owners { set(owner + ["requirements"], to: .map(others), from: fact) }
+    } else if !meaning.needsConfirmation,
+      let value = Self.value(synonym?.text ?? text, term, at: paths[0])
+    {
+      for path in paths { set(path, to: value, from: fact) }
+    } else if meaning.question != nil {
+      doubts.append(Doubt(fact: fact, meaning: meaning, term: term, paths: paths))
+    } else {
+      return false
+    }
+    return true
+  }
+
+  /// The entries that a key is about; `nil` if it is for the reads or the writes, and those are unclear.
+  private func owners(under owner: [String], _ term: DraftVocabulary.Term, _ target: [String])
+    -> [[String]]?
+  {
+    guard let side = term.side else { return [owner] }
+    guard owner.isEmpty, target.first == "requirements" || target == ["rate"] else { return nil }
+    let names = (spec["operations"]?.keys ?? []).filter { uses[$0]?.side == side }
+    // A rate is a sum, which the draft does not divide.
+    let isClear =
+      uses.values.allSatisfy { $0.side != nil } && (names.count == 1 || target != ["rate"])
+    return isClear && !names.isEmpty ? names.map { ["operations", $0] } : nil
+  }
+
+  /// One question for each group of facts that the same answer settles.
+  var doubtQuestions: [DraftQuestion.Pending] {
+    var groups: [[Doubt]] = []
+    for doubt in doubts {
+      let index = groups.firstIndex { group in
+        let first = group[0]
+        guard first.paths[0].last == doubt.paths[0].last else { return false }
+        return first.time == nil || doubt.time == nil
+          ? first.time == doubt.time
+            && (first.fact.value == doubt.fact.value || first.paths == doubt.paths)
+          : true
+      }
+      if let index { groups[index].append(doubt) } else { groups.append([doubt]) }
+    }
+    return groups.map { group in
+      { spec in
+        let open = group.filter { doubt in
+          doubt.time != nil && doubt.paths.allSatisfy { spec[at: $0] == nil }
+            || doubt.time == nil && doubt.paths.contains { spec[at: $0] == nil }
+        }
+        return open.isEmpty
+          ? nil : open[0].time == nil ? Self.question(on: open) : Self.percentile(of: open)
+      }
+    }
+  }
+
+  private static func question(on doubts: [Doubt]) -> DraftQuestion {
+    let (first, paths) = (doubts[0], unique(doubts.flatMap(\.paths)))
+    let implied = doubts.lazy.compactMap { doubt -> String? in
+      let text = doubt.fact.node.scalarText ?? ""
+      let unit = doubt.meaning.entry["unit"]?.text
+      return doubt.meaning.value(for: text)?.text
+        ?? spellings(of: text, unit: doubt.term.unit ?? unit).first {
+          value($0, doubt.term, at: paths[0]) != nil
+        }
+    }.first
+    let facts = doubts.map(\.fact)
+    return DraftQuestion(
+      text: "The draft has \(facts.quoted). \(first.meaning.question ?? "")",
+      suggestion: implied ?? first.meaning.suggestion ?? DraftQuestion.nothing, facts: facts
+    ) { answer in
+      let text = first.meaning.value(for: answer)?.text ?? answer
+      guard let value = value(text, .init(percentile: first.term.percentile), at: paths[0]) else {
+        return [DraftQuestion.nothing, "no"].contains(answer) ? [] : nil
+      }
+      return paths.map { DraftEdit($0, value) }
+    }
+  }
+
+  private static func percentile(of doubts: [Doubt]) -> DraftQuestion {
+    let facts = doubts.map(\.fact)
+    return DraftQuestion(
+      text: "The draft has \(facts.quoted). At which percentile, such as p50 or p99?",
+      suggestion: "p99", facts: facts
+    ) { answer in
+      let word = answer.trimmingSuffix("%")
+      guard
+        let key = DraftVocabulary.percentile(String(word)) ?? DraftVocabulary.percentile("p" + word)
+      else { return nil }
+      return doubts.flatMap { doubt in
+        doubt.paths.map { DraftEdit($0, [key: doubt.time.map(YAMLValue.text)]) }
+      }
+    }
+  }
+
+  /// Asks which items get a key that the draft gives for the whole system.
+  private func askForData(
+    _ fact: DraftFact, key: String, _ term: DraftVocabulary.Term, _ meaning: DraftVocabulary.Meaning
+  ) -> Bool {
+    let text = fact.node.scalarText ?? ""
+    guard
+      let value = Self.value(
+        meaning.value(for: text)?.text ?? text, term, at: ["data", "item", key])
+    else { return false }
+    questions.append { spec in
+      let items = (spec["data"]?.keys ?? []).filter { spec["data", $0, key] == nil }
+      return DraftQuestion(
+        text: "The draft has \([fact].quoted). Which data does that apply to?",
+        suggestion: items.joined(separator: ", "), facts: [fact]
+      ) { answer in
+        answer == DraftQuestion.nothing
+          ? []
+          : answer.listed.allSatisfy(items.contains)
+            ? answer.listed.map { DraftEdit(["data", $0, key], value) } : nil
+      }
+    }
+    return true
+  }
+
+  /// The invariant that the words of a statement suggest.
+  func invariant(in fact: DraftFact) -> String? {
+    let words = Self.words(of: fact)
+    let pairs = zip(words, words.dropFirst()).map { "\($0)-\($1)" }
+    return fact.text.hasSuffix(">= 0")
+      ? "non-negative"
+      : (pairs + words).lazy.compactMap { self.vocabulary.lookUp($0, in: "invariants") }.first
+  }
+
+  private static func words(of fact: DraftFact) -> [String] {
+    DraftVocabulary.words(in: fact.text.replacing(".", with: " "))
+  }
+
+  var invariantQuestions: [DraftQuestion.Pending] {
+    statements.compactMap { fact in
+      guard let kind = invariant(in: fact) else { return nil }
+      let words = Self.words(of: fact)
+      return { spec in
+        let items = spec["data"]?.keys ?? []
+        let written = fact.owner.flatMap { spec["operations", $0, "writes"] }
+        let own = items.first { $0 == fact.owner } ?? written?.names.first ?? written?.keys.first
+        let item = own ?? Self.item(named: words, among: items) ?? items.first
+        return DraftQuestion(
+          text: "The draft has \([fact].quoted). Which invariant is that, and of which data? "
+            + "An invariant is unique, non-negative, upper-bound, sum-preserved or exactly-one.",
+          suggestion: item.map { "\(kind) \($0)" } ?? DraftQuestion.nothing, facts: [fact]
+        ) { answer in
+          let parts = answer.split(separator: " ", maxSplits: 1).map(String.init)
+          guard parts.count == 2, items.contains(parts[1]) else {
+            return answer == DraftQuestion.nothing ? [] : nil
+          }
+          let path = ["data", parts[1], "invariants"]
+          return [DraftEdit(path, .texts(unique((spec[at: path]?.names ?? []) + [parts[0]])))]
+        }
+      }
+    }
+  }
+}
