@@ -1,3 +1,4 @@
+import Drafts
 import EmbeddedFiles
 import Markup
 import HTMLPages
@@ -57,6 +58,8 @@ package enum BuiltIn {
   package static func template(_ path: String) -> String {
     EmbeddedFiles.text(of: "templates/\(path)") ?? ""
   }
+
+  package static let draftVocabulary = DraftVocabulary(template("drafts/vocabulary.yaml"))
 
   package static var exampleProtocol: String { template("protocols/example.yaml") }
 

@@ -179,6 +179,8 @@ public struct Session: Sendable {
   /// Reads as much of a spec as possible, and adds the help that needs more than the format.
   private func readDraft(_ file: SourceFile) -> (SystemDescription?, [Diagnostic]) {
     var (draft, problems) = SystemDescription.readDraft(file, uses: .expanding(blueprints))
+    problems = explainingDraft(problems, in: file)
+    if problems.first?.details.isEmpty == false { return (nil, problems) }
     if let draft, problems.contains(where: { $0.strayKey != nil }),
       let knowledge = try? knowledge(products: draft.productNames)
     {

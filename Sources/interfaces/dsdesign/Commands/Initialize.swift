@@ -7,10 +7,11 @@ import TextFormatting
 
 struct Initialize: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "init", abstract: "Writes a first spec, from blueprints or from an example.",
+    commandName: "init",
+    abstract: "Writes a first spec, from your answers, a draft, blueprints or an example.",
     discussion: """
-      With no name, lists the blueprints and the examples, or with --output writes the smallest spec, \
-      'minimal'. For blueprints, it asks their questions if it runs on a terminal and has an --output.
+      With no name and no --output, lists the blueprints and the examples. With --output, it asks its \
+      questions on a terminal. Elsewhere it writes them into the spec, or with no name writes 'minimal'.
       """)
 
   @Argument(
@@ -28,7 +29,7 @@ struct Initialize: ParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Describe the deployment files in this directory or file instead (can be repeated).",
+      "Rewrite this draft of a spec, or describe the deployment files in this directory or file (can be repeated).",
       valueName: "path"), completion: .file())
   var from: [String] = []
 
@@ -57,9 +58,10 @@ struct Initialize: ParsableCommand {
       guard names.isEmpty else {
         throw DiagnosticError("a starter and --from cannot be combined", file: "init")
       }
-      return try write(try deploymentSpec())
+      return try write(try rewrittenDraft() ?? deploymentSpec())
     }
     let session = try common.session()
+    if names.isEmpty, try mayAsk() { return try write(try Interview(session: session).newSpec()) }
     guard let first = names.first ?? output.map({ _ in "minimal" }) else {
       return Terminal.printText(Self.listing(try session.blueprints.all()))
     }
@@ -81,11 +83,18 @@ struct Initialize: ParsableCommand {
           ?? "expected one of " + all.joined(separator: ", "))
     }
     var starter = StarterSpec(blueprints)
-    if !noInput, let output, output != "-", Terminal.isTTY(0), Terminal.isTTY(2) {
-      try checkIsNew(output)
-      Interview(session: session).ask(&starter)
-    }
+    if try mayAsk() { Interview(session: session).ask(&starter) }
     try write(starter.text)
+  }
+
+  /// Whether a user is there to answer questions. Throws if the answers could not be saved.
+  func mayAsk() throws -> Bool {
+    guard !noInput, let output, output != "-", Terminal.isTTY(0), Terminal.isTTY(2) else {
+      return false
+    }
+    try checkIsNew(output)
+    try Files.checkWritable(output)
+    return true
   }
 
   private static func listing(_ blueprints: [Blueprint]) -> String {
@@ -136,7 +145,8 @@ struct Initialize: ParsableCommand {
     let also = isNew ? " and \(schema) (completion in editors)" : ""
     Terminal.printError(
       Terminal.sanitized(
-        "Wrote \(output)\(also). Next: dsdesign \(isProtocol ? "test" : "analyze") \(output)")
+        "Wrote \(output)\(also). Next: dsdesign \(isProtocol ? "test" : "analyze") \(Shell.quoted(output))"
+      )
         + "\n")
   }
 }

@@ -1,9 +1,11 @@
+import YAMLDocument
+import Drafts
 import Blueprints
 import DSDesignKit
 import Diagnostics
 import SystemIO
 
-/// Asks the questions of a starter spec on the terminal.
+/// Asks the questions of a starter spec or a draft on the terminal.
 struct Interview {
   let session: Session
 
@@ -15,12 +17,8 @@ struct Interview {
     )
     var asked: Set<[String]> = []
     while let question = starter.questions.first(where: { !asked.contains($0.path) }) {
-      say("\n" + question.text)
-      Terminal.printError(
-        Terminal.sanitized(
-          "\(question.path.suffix(2).joined(separator: ".")) [\(question.example)]: "))
-      guard let line = readLine() else { return say("") }
-      let answer = line.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+      let prompt = "\(question.path.suffix(2).joined(separator: ".")) [\(question.example)]"
+      guard let answer = answer(to: question.text, prompt: prompt) else { return }
       var answered = starter
       if !answer.isEmpty {
         answered.answers[question.path] =
@@ -34,6 +32,53 @@ struct Interview {
         asked.insert(question.path)
       }
     }
+  }
+
+  /// The end of the input leaves the remaining questions open.
+  func ask(_ draft: inout RewrittenDraft, isContinued: Bool = false) {
+    Terminal.flush()
+    if !isContinued {
+      say("Type an answer, or press Return to accept the suggestion. '-' leaves a question open.")
+    }
+    while let question = draft.nextQuestion() {
+      guard let answer = answer(to: question.text, prompt: "[\(question.suggestion)]") else {
+        return
+      }
+      if answer == "-" {
+        draft.skip()
+      } else if let problem = draft.answer(answer.isEmpty ? question.suggestion : answer) {
+        say("That is not valid: \(problem).")
+      }
+    }
+  }
+
+  /// Asks for a draft, and then for what it leaves open.
+  func newSpec() throws(DiagnosticError) -> String {
+    Terminal.flush()
+    say("Type an answer, or press Return to accept the suggestion. '-' skips a question.")
+    var entries: YAMLValue = [:]
+    for (key, question, suggestion) in BuiltIn.draftVocabulary.opening {
+      guard let answer = answer(to: question, prompt: "[\(suggestion)]") else { break }
+      if answer != "-" { entries[key] = .text(answer.isEmpty ? suggestion : answer) }
+    }
+    guard var draft = session.rewrite(SourceFile(name: "system", text: YAMLText.flow(entries))),
+      draft.errors.isEmpty
+    else {
+      throw DiagnosticError("a spec needs an operation, so nothing was written", file: "init")
+    }
+    ask(&draft, isContinued: true)
+    return draft.text()
+  }
+
+  /// Returns `nil` at the end of the input.
+  private func answer(to question: String, prompt: String) -> String? {
+    say("\n" + question)
+    Terminal.printError(Terminal.sanitized("\(prompt): "))
+    guard let line = readLine() else {
+      say("")
+      return nil
+    }
+    return line.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
   private func errors(in starter: StarterSpec) -> [Diagnostic] {

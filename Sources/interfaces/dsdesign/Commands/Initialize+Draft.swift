@@ -1,0 +1,40 @@
+import DSDesignKit
+import Diagnostics
+import Drafts
+import SystemIO
+import TextFormatting
+import YAMLDocument
+
+extension Initialize {
+  /// The spec for the draft that `--from` names; `nil` if it names anything else.
+  func rewrittenDraft() throws -> String? {
+    guard from.count == 1, !Files.isFolder(from[0]), let file = try? Files.read(from[0]) else {
+      return nil
+    }
+    let (session, text) = (try common.session(), String(decoding: file.bytes, as: UTF8.self))
+    let (root, problems) = YAMLComposer.compose(file)
+    let rewritten = session.rewrite(file)
+    // Deployment files have no such key, so this is a draft with a syntax error.
+    guard rewritten != nil || root == nil && text.contains(/(?m)^operations:/) else { return nil }
+    guard var draft = rewritten, !problems.contains(where: { $0.severity == .error }) else {
+      throw DiagnosticError(Confusables.explaining(problems, in: file))
+    }
+    if try session.validate([file]).spec != nil { return text }
+    guard draft.errors.isEmpty else {
+      throw DiagnosticError(
+        "the draft names no operation", file: file.name,
+        help: "list them, as in `operations: [get, put]`")
+    }
+    if try mayAsk() { Interview(session: session).ask(&draft) }
+    let open = draft.openQuestionTexts.count
+    if open > 0 {
+      Terminal.printError(
+        "The spec has \(English.count(open, "open question")) at its top. Its verdict is incomplete until you answer.\n"
+      )
+    }
+    let comments = text.split(whereSeparator: \.isNewline).compactMap {
+      $0.firstMatch(of: /^(?:[^"'#]*\s)?#+\s*(.+)/).map { String($0.1) }
+    }
+    return draft.text(comments: comments)
+  }
+}
