@@ -1,6 +1,7 @@
 import Analysis
 import DSDesignKit
 import Diagnostics
+import Drafts
 import Evidence
 import JSONDocument
 import Knowledge
@@ -17,6 +18,24 @@ extension FuzzTarget {
     Input(SpecGenerator.make(&$0)).mutated(oneIn: 3, &$0)
   } check: { input, _, trial in
     _ = trial.read { SystemDescription.read(input.file) }
+  }
+
+  static let draft = FuzzTarget(name: "draft", share: 100) { dice in
+    let text = """
+      name: Lockers
+      operations:
+        - {name: reserve, type: write, consistency: strong, idempotent: true, qps: 40}
+        - {name: list, kind: read, entity: lockers, latency_ms: 300}
+      requirements: {availability: 0.999, rpo: 0, invariants: [never booked twice]}
+      topology: {regions: [east, west], zones: 3, nodes: 5, rtt_ms: 70, clients: [east]}
+      database: {engine: postgresql, replicas: 3}
+      """
+    return Input(text).mutated(oneIn: 1, &dice)
+  } check: { input, _, trial in
+    let draft = trial.timed { Session().rewrite(input.file) }
+    guard let draft, draft.errors.isEmpty else { return }
+    let spec = trial.read { SystemDescription.read(SourceFile(name: "spec", text: draft.text())) }
+    trial.expect(spec != nil, "the rewritten draft is invalid")
   }
 
   static let analysis = FuzzTarget(name: "analysis", share: 30, isParallel: true) {

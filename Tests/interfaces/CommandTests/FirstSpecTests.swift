@@ -1,0 +1,157 @@
+import Foundation
+import Testing
+
+/// The path from a first attempt to a report.
+@Suite struct FirstSpecTests {
+  private static let draft = """
+    name: Lockers
+    operations:
+      - {name: reserve_locker, type: write, consistency: strong}
+      - {name: list_lockers, type: read, latency_ms: 300}
+    requirements: {availability: 99.9, compliance: [gdpr]}
+    topology: {regions: [eu-west-1, eu-central-1]}
+
+    """
+
+  private let folder: TemporaryFolder
+
+  init() throws { folder = try TemporaryFolder() }
+
+  private func run(_ arguments: String...) throws -> Tool.Outcome {
+    try Tool.run(arguments, in: folder.url)
+  }
+
+  private func text(_ name: String) throws -> String {
+    try String(contentsOf: folder.url.appending(path: name), encoding: .utf8)
+  }
+
+  private func isIncomplete(_ spec: String) throws -> Bool {
+    try Tool.run("analyze", "-", input: spec).output.contains(": incomplete.**")
+  }
+
+  @Test(arguments: ["analyze", "validate"])
+  func `a draft gets one screen with the command that saves it`(command: String) throws {
+    _ = try folder.file("my draft.yaml", Self.draft)
+    let outcome = try run(command, "my draft.yaml")
+    let rows = outcome.errors.split(separator: "\n", omittingEmptySubsequences: false)
+    #expect(outcome.code == 2 && rows.map { max(1, ($0.count + 79) / 80) }.reduce(0, +) <= 24)
+    #expect(outcome.errors.contains("dsdesign init --from 'my draft.yaml' -o system.yaml"))
+  }
+
+  @Test func `a rewritten draft is incomplete until its questions are answered`() throws {
+    let spec = try Tool.run("init", "--from", "-", input: Self.draft).output
+    #expect(try isIncomplete(spec))
+    let answered = spec.replacing("#? ", with: "")
+    let report = try Tool.run("analyze", "-", input: answered).output
+    #expect(
+      try !isIncomplete(answered) && report.contains("Not shown: `constraints`"),
+      "\(report.prefix(400))")
+  }
+
+  @Test func `on a terminal, init asks what a draft leaves open`() throws {
+    _ = try folder.file("draft.yaml", Self.draft)
+    let terminal = try PseudoTerminal(
+      ["init", "--from", "draft.yaml", "-o", "system.yaml"], in: folder.url)
+    for (prompt, answer) in [
+      ("[locker]: ", "bookings"), ("[bookings]: ", ""), ("[linearizable]: ", "very"),
+      ("[linearizable]: ", "causal"), ("[p99]: ", "95"), ("eu-central-1]: ", "eu-west-1"),
+    ] {
+      try terminal.expect(prompt)
+      terminal.send(answer + "\n")
+    }
+    #expect(try terminal.end() == 0)
+    let spec = try text("system.yaml")
+    for part in ["reads: [bookings]", "causal", "p95: 300ms", "from: [eu-west-1]", "gdpr"] {
+      #expect(spec.contains(part))
+    }
+    #expect(!spec.contains("questions:"))
+  }
+
+  @Test func `on a terminal, init writes a spec from nothing`() throws {
+    let terminal = try PseudoTerminal(["init", "-o", "system.yaml"], in: folder.url)
+    terminal.send(String(repeating: "\n", count: 10))
+    #expect(try terminal.end() == 0)
+    #expect(try run("analyze", "--fail-on", "high").code == 0)
+    #expect(try !isIncomplete(text("system.yaml")))
+  }
+
+  @Test(arguments: [
+    "operations: [get, put]\nrequirements: {consistency: linearizable}",
+    "stores: {db: {product: etcd}}\ndata: {keys: {store: db}}\noperations: {get: {reads: [keys]}}\nrequirements: {deadline: 1h}",
+  ])
+  func `a requirement that applies to nothing is not approved`(body: String) throws {
+    let spec = "dsdesign: 1\nsystem: {name: Keys}\n\(body)\n"
+    #expect(try isIncomplete(spec))
+    let review = try Tool.run("review", "-", input: spec)
+    #expect(review.code == 0 && !review.output.contains("**Approve"))
+  }
+
+  @Test(arguments: [
+    "requirements: {consistency: strict-serializable}\noperations: {move: {reads: [keys], writes: [keys]}}",
+    "requirements: {tolerate_faults: 2}\noperations: {put: {writes: [keys]}}",
+    "requirements: {consistency: causal}\noperations: {put: {writes: [keys], requirements: {consistency: linearizable}}}",
+  ])
+  func `the usual answers lead to a design that meets them`(body: String) throws {
+    let spec = "dsdesign: 1\nsystem: Keys\ntopology: {regions: [eu]}\ndata: {keys: {}}\n\(body)\n"
+    let report = try Tool.run("analyze", "-", input: spec).output
+    #expect(report.contains("It meets every requirement"), "\(report.prefix(400))")
+  }
+
+  @Test func `a miss that rests on assumed clients changes no exit code`() throws {
+    func analyze(_ clients: String) throws -> Tool.Outcome {
+      let spec = """
+        dsdesign: 1
+        system: {name: Names}
+        requirements: {latency: {p99: 30ms}, consistency: linearizable}
+        topology: {regions: [a, b], links: [{between: [a, b], rtt: 150ms}]}
+        data: {names: {}}
+        operations: {claim: {writes: [names], \(clients)}}
+        """
+      return try Tool.run("analyze", "-", "--fail-on", "medium", input: spec)
+    }
+    let assumed = try analyze("")
+    #expect(assumed.code == 0 && assumed.output.contains("assumed to be in every region"))
+    #expect(try analyze("from: [a, b]").code == 1)
+  }
+
+  private static let shop = """
+    dsdesign: 1
+    system: {name: Shop}
+    stores: {db: {product: postgresql}}
+    data: {seats: {store: db, class: inventory}}
+    operations: {buy: {reads: [seats], writes: [seats], guard: none}}
+
+    """
+
+  @Test(arguments: ["notes.html", "notes.json", "notes.sarif", "notes.xml"])
+  func `a foreign file is kept, and an earlier report is replaced`(name: String) throws {
+    _ = try (folder.file("system.yaml", Self.shop), folder.file(name, "mine\n"))
+    for _ in 1...2 { #expect(try run("analyze", "-o", name).code == 0) }
+    #expect(try text("\(name).bak") == "mine\n")
+    #expect((try? text("\(name).2.bak")) == nil)
+  }
+
+  @Test func `fix keeps the spec as it was`() throws {
+    _ = try folder.file("system.yaml", Self.shop)
+    #expect(try run("fix", "--all").code == 0)
+    #expect(try text("system.yaml") != Self.shop && text("system.yaml.bak") == Self.shop)
+  }
+
+  @Test func `only the extension of another format is refused`() throws {
+    _ = try folder.file("system.yaml", Self.shop)
+    #expect(try run("analyze", "-o", "report.pdf").code == 2)
+    #expect((try? text("report.pdf")) == nil)
+    #expect(try run("analyze", "-o", "report.pdf", "--format", "markdown").code == 0)
+    #expect(try run("analyze", "-o", "report.v2").code == 0)
+  }
+
+  @Test func `an answers file accepts the spellings of a spec`() throws {
+    _ = try folder.file("system.yaml", Self.shop)
+    let reviews = try ["answers: {overload: {answer: no}}", "Answers: {Overload: {Answer: no}}"].map
+    {
+      _ = try folder.file("system.checklist.yaml", "dsdesign_checklist: 1\n\($0)\n")
+      return try run("review")
+    }
+    #expect(reviews[1].errors.isEmpty && reviews[1].output == reviews[0].output)
+  }
+}
