@@ -21,16 +21,21 @@ public struct AnalysisOptions: Sendable {
   /// The number of findings per rule for which the analyzer searches for corrective settings.
   /// `RemedyStage` has the exceptions.
   package var remediesPerRule = 3
-  /// A function that drops or rewrites each finding of a scan before `rules` is applied. If it is
-  /// set, the analysis has no remedies, decisions, questions or assumptions, because all of those
-  /// refer to a spec.
-  package var screen: (@Sendable (Finding) -> Finding?)?
-
-  /// Whether to leave out the decisions, the model checker and the findings that it could refute.
-  /// The designer screens its candidates in this way.
-  package var isQuick = false
+  /// A function that drops or rewrites each finding of a scan before `rules` is applied.
+  package var scanFilter: (@Sendable (Finding) -> Finding?)?
+  package var depth = Depth.full
   /// Without it, a `budget` is not shown.
   package var budgetCheck: BudgetCheck?
+
+  /// How much of an analysis a caller needs. Each case adds to the one before it.
+  package enum Depth: Comparable, Sendable {
+    /// The results and findings that need neither the decisions nor the model checker.
+    case estimates
+    /// All results and findings.
+    case findings
+    /// Also the remedies, decisions, questions and assumptions.
+    case full
+  }
 
   public init(today: String? = nil, seed: UInt64 = 1) {
     self.today = today
@@ -59,7 +64,7 @@ public struct Analyzer: Sendable {
   /// Creates an analyzer for edited versions of a spec. It searches only the models that change.
   ///
   /// - Parameter findings: If the edits are fixes, their findings.
-  package init(following analysis: Analysis, fixing findings: [Finding]? = nil) {
+  init(following analysis: Analysis, fixing findings: [Finding]? = nil) {
     targets = findings?.violatedChecks
     knowledge = analysis.knowledge
     earlier = analysis.verification
@@ -79,10 +84,7 @@ public struct Analyzer: Sendable {
     requirements(of: description, in: file, withEstimates: true).facts
   }
 
-  /// Builds only the facts and the requirements of each operation, for the designer.
-  ///
-  /// - Parameter withEstimates: Whether to include the facts that depend on estimates and results.
-  package func requirements(
+  func requirements(
     of description: SystemDescription, in file: SourceFile, withEstimates: Bool
   ) -> (
     facts: FactBase, needs: [Needs]
@@ -115,13 +117,13 @@ public struct Analyzer: Sendable {
   public func analyze(
     _ description: SystemDescription, in file: SourceFile, options: AnalysisOptions = .init()
   ) -> Analysis {
-    let description = prepared(description)
+    let (description, isQuick) = (prepared(description), options.depth == .estimates)
     let (facts, numbers) = FactBuilder(
       description, file: file, knowledge: knowledge, simulations: simulations
     ).build()
     let graph = facts.graph
     let (operations, dataNeeds) = fillNeeds(facts)
-    let (decided, decisionQuestions) = options.isQuick ? ([], []) : decide(facts)
+    let (decided, decisionQuestions) = isQuick ? ([], []) : decide(facts)
     let followUp = FollowUpStage(facts: facts, knowledge: knowledge)
     let decisions = Chunks.map(decided, smallest: 16) { $0.map(followUp.complete) }.flatMap(\.self)
     let clashes = FeasibilityStage(graph: graph, assumed: AssumedValues(knowledge)).clashes(
@@ -137,22 +139,23 @@ public struct Analyzer: Sendable {
         || knowledge.category(of: finding.rule)?.isAboutProtocol != true
     }
     let verification = Verifier(knowledge: knowledge).verify(
-      description, facts: facts, reusing: earlier, fixing: targets, runsChecks: !options.isQuick)
+      description, facts: facts, reusing: earlier, fixing: targets, runsChecks: !isQuick)
     let unrefuted =
-      options.isQuick
+      isQuick
       ? matches.filter(\.finding.rule.refutedBy.isEmpty)
       : stage.withoutRefuted(matches, by: verification)
     let (found, describing) = filter.withoutRedundant(unrefuted, rules: knowledge.findings)
     let locks = LockFindings(graph: graph, weights: knowledge.weights)
     let isProposal = isProposal || graph.isUnbuilt
     var checked = RequirementCheck(facts, knowledge, verification: verification)
-      .results(of: operations, budget: options.isQuick ? nil : options.budgetCheck)
+      .results(of: operations, budget: isQuick ? nil : options.budgetCheck)
     func merging(withDoubts: Bool) -> FindingFilter.Found {
       let violations = verification.findings(
         given: found.prefix(describing).map {
           FindingKey(rule: $0.finding.rule.id, subject: $0.finding.subject.name)
         },
-        searchesFixes: options.screen == nil && options.remediesPerRule > 0, withDoubts: withDoubts)
+        searchesFixes: options.depth == .full && options.remediesPerRule > 0, withDoubts: withDoubts
+      )
       let merged = locks.rated(
         filter.withoutRedundant(stage.merging(violations, into: found), rules: knowledge.findings)
           .found)
@@ -165,14 +168,14 @@ public struct Analyzer: Sendable {
     {
       merged = merging(withDoubts: true)
     }
-    if !options.isQuick {
+    if !isQuick {
       let known = Set((candidates + merged).map(\.finding.fingerprint))
       let inferred = stage.inferred(for: operations, besides: known).filter {
         description.blueprints.owner(ofPath: $0.finding.subject.path) == nil
       }
       merged += filter.redundancy.removed(fromInferred: inferred, given: merged)
     }
-    if !options.isQuick, options.screen == nil,
+    if options.depth == .full,
       let clients = AssumedClients(
         graph, analyze: { Analyzer(knowledge: knowledge).analyze($0, in: file, options: options) })
     {
@@ -186,10 +189,11 @@ public struct Analyzer: Sendable {
       }
     }
     let order = FindingOrder(weights: knowledge.weights)
-    if let screen = options.screen {
+    if options.depth < .full {
+      let keep = options.scanFilter ?? { $0 }
       let (reported, suppressed, commentWarnings) = filter.applied(
         to: merged.compactMap { rule, finding in
-          screen(finding).map { (rule: rule, finding: $0) }
+          keep(finding).map { (rule: rule, finding: $0) }
         })
       let findings = locks.merged(order.sorted(reported))
       let results = Analysis.Results(

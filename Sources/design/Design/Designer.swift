@@ -28,7 +28,7 @@ package enum Designer {
   }
 
   static func hasTarget(_ analysis: Analysis) -> Bool {
-    analysis.options.screen == nil && analysis.facts.file.bytes.count <= sizeLimit
+    analysis.options.depth == .full && analysis.facts.file.bytes.count <= sizeLimit
   }
 
   /// - Parameter plan: The plan of the report, which the target of an existing system follows.
@@ -290,8 +290,8 @@ extension TargetDesign {
     let file =
       files.count == 1
       ? SourceFile(name: Designer.fileName, bytes: files[0].bytes) : SourceFile(joining: files)
-    guard let spec = analysis.description.readEdit(file) else { return false }
-    analysis = Analyzer(following: analysis).analyze(spec, in: file, options: analysis.options)
+    guard let replaced = analysis.evaluating(file) else { return false }
+    analysis = replaced
     isChanged = true
     return true
   }

@@ -60,7 +60,7 @@ public struct AnalysisResult: Sendable {
     _ format: ReportFormat, options: ReportOptions, triage: Triage
   ) throws -> any Sequence<String> {
     var report = Report(
-      analysis, diagramStyle: options.diagramStyle, hasSpec: analysis.options.screen == nil)
+      analysis, diagramStyle: options.diagramStyle, hasSpec: analysis.options.scanFilter == nil)
     if [.markdown, .json, .html].contains(format) {
       report = report.describingTarget(replacesSpec: format != .json)
       report.evidence = EvidenceSource(report).evidence(

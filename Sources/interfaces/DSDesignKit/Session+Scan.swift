@@ -73,7 +73,8 @@ extension Session {
     throws(DiagnosticError) -> ScanResult
   {
     var options = options
-    options.screen = { finding in
+    options.depth = .findings
+    options.scanFilter = { finding in
       guard !finding.isPresumed, !finding.rule.isSearched, !finding.rule.isAnalysisGap,
         !finding.derivation.premises.contains(where: { model.isUnknown(fact: $0.path) })
       else { return nil }

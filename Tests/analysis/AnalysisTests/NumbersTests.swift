@@ -231,7 +231,7 @@ import Testing
     }
     let original = try analysis(reading: "ONE")
     let alone = try analysis(reading: "QUORUM")
-    let edited = Analyzer(following: original).analyze(alone.description, in: alone.facts.file)
+    let edited = original.evaluating(alone.description, in: alone.facts.file)
     #expect(edited.facts.simulations === original.facts.simulations)
     #expect(alone.facts.simulations !== original.facts.simulations)
     #expect(try numbers(original, "view").staleness?.quorum?.read == 1)

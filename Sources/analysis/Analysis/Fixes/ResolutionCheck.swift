@@ -44,12 +44,9 @@ struct ResolutionCheck {
   private func problems(applying edits: [SpecEdit]) -> [String] {
     let text = "'\(edits.map(\.text).joined(separator: "; "))'"
     let file = SourceFile(name: "example", text: YAMLText.flow(YAMLValue(example)))
-    guard let (spec, edited) = SpecEditor(file).applying(edits)?.read(editing: analysis.description)
-    else {
+    guard let after = analysis.evaluating(SpecEditor(file).applying(edits)) else {
       return ["\(text) gives an invalid spec"]
     }
-    let after = Analyzer(knowledge: analysis.knowledge).analyze(
-      spec, in: edited, options: analysis.options)
     return after.findings.contains { $0.fingerprint == finding.fingerprint }
       ? ["\(text) leaves the finding open"] : []
   }

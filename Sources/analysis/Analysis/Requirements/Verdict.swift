@@ -51,7 +51,7 @@ package struct Verdict: Sendable {
   package init(_ analysis: Analysis, notMet: [Claim] = [], notShown: [Claim] = []) {
     (failing, undecided) = (notMet, notShown)
     // Deployment files show no operations.
-    isUnfinished = analysis.options.screen == nil && analysis.description.isUnfinished
+    isUnfinished = analysis.options.scanFilter == nil && analysis.description.isUnfinished
     let checks = analysis.verification.checks
     undecidedChecks = checks.count { $0.result == .undecided }
     unknownGuarantees = zip(analysis.operations, analysis.graph.operations).filter {

@@ -228,12 +228,10 @@ package struct ComparisonPlanner: Sendable {
       }
     }
     let editor = SpecEditor(analysis.facts.file).applying(fixes.edits)
-    guard let (spec, file) = editor?.read(editing: analysis.description) else { return nil }
-    var options = analysis.options
-    // With a screen, the analysis skips the searches for further fixes.
-    options.screen = { $0 }
-    let fixed = RunBuilder(
-      Analyzer(following: analysis, fixing: []).analyze(spec, in: file, options: options))
+    guard let patched = analysis.evaluating(editor, depth: .findings, fixing: []) else {
+      return nil
+    }
+    let fixed = RunBuilder(patched)
     return switch topic {
     case .replication: changedReplication(of: path[1], in: fixed)
     case .transaction: changedTransaction(of: path[1], in: fixed)

@@ -31,7 +31,7 @@ package struct EvidencePlanner: Sendable {
   /// - Parameter withDetails: Whether to add the figures that only JSON has, unless there is a budget.
   /// - Parameter all: Whether to run every comparison that applies, and not only those of a report.
   package func comparisons(withDetails: Bool = false, all: Bool = false) -> EvidenceReport {
-    guard recommendations.analysis.options.screen == nil else { return EvidenceReport() }
+    guard recommendations.analysis.options.depth == .full else { return EvidenceReport() }
     let budget = seconds.map { Int(min(max(0, $0), 1e6) * Self.eventsPerSecond) }
     var planner = ComparisonPlanner(recommendations, depth: depth)
     planner.measuresDetails = withDetails && budget == nil

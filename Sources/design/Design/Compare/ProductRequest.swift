@@ -79,8 +79,8 @@ package struct ProductRequest {
       comments: constraints.texts.values.map { (["constraints"], VisibleText.line($0)) })
     let files = editor.files
     let file = files.count == 1 ? files[0] : SourceFile(joining: files)
-    guard let spec = source.description.readEdit(file) else { throw failure }
-    return Analyzer(following: source).analyze(spec, in: file, options: source.options)
+    guard let constrained = source.evaluating(file) else { throw failure }
+    return constrained
   }
 
   /// What a design does about one product of the request.

@@ -70,12 +70,7 @@ package struct SettledSpec: Sendable {
       }
       return
     }
-    guard
-      let (spec, file) = SpecEditor(analysis.facts.file).applying(edits)?.read(
-        editing: analysis.description)
-    else { return }
-    let next = Analyzer(following: analysis).analyze(spec, in: file, options: analysis.options)
-    guard
+    guard let next = analysis.evaluating(SpecEditor(analysis.facts.file).applying(edits)),
       !next.findings.contains(where: { $0.fingerprint == first.fingerprint && $0.choice != nil })
     else { return }
     analysis = next

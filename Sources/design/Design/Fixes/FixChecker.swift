@@ -198,11 +198,7 @@ package struct FixChecker: Sendable {
   }
 
   private func analyze(_ edited: SpecEditor?, fixing findings: [Finding]) -> Analysis? {
-    guard let (spec, file) = edited?.read(editing: analysis.description) else { return nil }
-    var options = analysis.options
-    // With a screen, the analysis skips the searches for further fixes.
-    options.screen = { $0 }
-    return Analyzer(following: analysis, fixing: findings).analyze(spec, in: file, options: options)
+    analysis.evaluating(edited, depth: .findings, fixing: findings)
   }
 
   /// Analyzes the edited spec. Returns `nil` if the edits cannot be made or give an invalid spec.

@@ -9,8 +9,7 @@ extension VerificationReport {
     guard causes.contains(where: { $0.fix != nil }) else { return causes }
     var options = AnalysisOptions()
     // The search for the fixes has already repeated the checks.
-    options.isQuick = true
-    options.screen = { $0 }
+    options.depth = .estimates
     let checker = FixChecker(
       Analyzer(knowledge: knowledge).analyze(spec, in: facts.file, options: options))
     return Chunks.map(causes, smallest: 2) { causes in

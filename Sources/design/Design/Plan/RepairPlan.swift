@@ -133,7 +133,7 @@ package struct RepairPlan: Sendable {
   func analyzed() -> RepairPlan? {
     guard let (spec, file) = editors()?.last?.read(editing: source.description) else { return nil }
     var plan = self
-    plan.result = Analyzer(following: result).analyze(spec, in: file, options: source.options)
+    plan.result = result.evaluating(spec, in: file)
     if !patches.contains(where: \.isChoice) { plan.unconditional = plan.result }
     plan.remaining = Self.openFindings(of: plan.result)
     let listed = stepIndices()

@@ -38,10 +38,7 @@ package struct SimplerDesign: Sendable {
     let cost = CostEstimate(analysis.facts, analysis.knowledge, outlines: [])
     guard let reason = Self.mismatch(in: analysis, costing: cost),
       let file = Self.requirements(of: analysis)?.file(named: analysis.facts.file.name),
-      let spec = analysis.description.readEdit(file),
-      let design = Designer.target(
-        of: Analyzer(knowledge: analysis.knowledge).analyze(
-          spec, in: file, options: analysis.options)),
+      let unbuilt = analysis.evaluating(file), let design = Designer.target(of: unbuilt),
       let verdict = design.verdict, design.noProductReason == nil, verdict.flaws.isEmpty,
       verdict.undecidedChecks == 0,
       design.declined.isEmpty

@@ -133,8 +133,6 @@ extension Analysis {
     else { return nil }
     editor.finish(comments: [])
     let file = editor.files.count == 1 ? editor.files[0] : SourceFile(joining: editor.files)
-    return description.readEdit(file).map {
-      Analyzer(following: self).analyze($0, in: file, options: options)
-    }
+    return evaluating(file)
   }
 }

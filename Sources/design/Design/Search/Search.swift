@@ -183,11 +183,6 @@ extension String {
 extension Brief {
   /// Analyzes a spec without model checking or fixes. Returns `nil` if it is not valid.
   func quickAnalysis(of tree: SpecTree) -> Analysis? {
-    var quick = AnalysisOptions(today: analysis.options.today)
-    quick.isQuick = true
-    quick.screen = { $0 }
-    return tree.read(for: self).map {
-      Analyzer(following: analysis).analyze($0, in: $1, options: quick)
-    }
+    tree.read(for: self).map { analysis.evaluating($0, in: $1, depth: .estimates) }
   }
 }

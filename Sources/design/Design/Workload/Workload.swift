@@ -31,7 +31,7 @@ final class Workload: Sendable {
     self.brief = brief
     // The built-in design topics read no estimate or result, but those of the user can.
     let hasOwnTopics = brief.knowledge.topics.contains { $0.isCustom && $0.use != nil }
-    (facts, allNeeds) = Analyzer(following: brief.analysis).requirements(
+    (facts, allNeeds) = brief.analysis.evaluatingFacts(
       of: spec, in: file, withEstimates: hasOwnTopics)
   }
 

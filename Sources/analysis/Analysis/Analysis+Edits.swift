@@ -1,0 +1,42 @@
+import Diagnostics
+import SystemModel
+
+/// What if the spec were different? Patches, candidates and designs are all analyzed here, so that they
+/// have the options of the original and reuse its searches and simulations.
+extension Analysis {
+  /// - Parameters:
+  ///   - depth: The most that is needed. The result is never deeper than this analysis.
+  ///   - findings: If the edits are fixes, their findings.
+  package func evaluating(
+    _ spec: SystemDescription, in file: SourceFile, depth: AnalysisOptions.Depth = .full,
+    fixing findings: [Finding]? = nil
+  ) -> Analysis {
+    // Candidates are ranked by all rules, including those that the user has turned off.
+    var options = depth == .estimates ? AnalysisOptions(today: options.today) : options
+    options.depth = min(depth, self.options.depth)
+    return Analyzer(following: self, fixing: findings).analyze(spec, in: file, options: options)
+  }
+
+  /// Returns `nil` if the file is not a valid spec.
+  package func evaluating(_ file: SourceFile) -> Analysis? {
+    description.readEdit(file).map { evaluating($0, in: file) }
+  }
+
+  /// Returns `nil` if there is no editor, or its spec is not valid.
+  package func evaluating(
+    _ editor: SpecEditor?, depth: AnalysisOptions.Depth = .full, fixing findings: [Finding]? = nil
+  ) -> Analysis? {
+    editor?.read(editing: description).map {
+      evaluating($0, in: $1, depth: depth, fixing: findings)
+    }
+  }
+
+  /// Only the facts of an edited spec, and the requirements of each operation.
+  ///
+  /// - Parameter withEstimates: Whether to include the facts that depend on estimates and results.
+  package func evaluatingFacts(
+    of spec: SystemDescription, in file: SourceFile, withEstimates: Bool
+  ) -> (facts: FactBase, needs: [Needs]) {
+    Analyzer(following: self).requirements(of: spec, in: file, withEstimates: withEstimates)
+  }
+}
