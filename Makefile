@@ -114,6 +114,7 @@ dependencies:
 lint:
 	$(SWIFT) format lint --strict --recursive --parallel $(SWIFT_FILES)
 	scripts/lint.sh
+	scripts/check-renderers.sh
 
 format:
 	$(SWIFT) format --in-place --recursive --parallel $(SWIFT_FILES)

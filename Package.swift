@@ -81,12 +81,13 @@ let modules: [Target] = [
     module("StoreSchemas", ["Design"])),
   folder(
     "Sources/output",
-    module("Reporting", ["Deployments", "Evidence", "Markup", "StoreSchemas"]),
+    module("ReportModel", ["Knowledge", "Markup"]),
+    module("CIFormats", ["ReportModel", algorithms]),
+    module("Reporting", ["Deployments", "Evidence", "ReportModel", "StoreSchemas"]),
     module("ReportDiff", ["Reporting"]),
     module("DesignReview", ["Checklist", "Reporting"]),
     module("HTMLPages", ["DesignReview"]),
     module("HandbookPages", ["HTMLPages"]),
-    module("CIFormats", ["Reporting"]),
     module("ProtocolReports", ["Markup", "ProtocolTesting"])),
   folder(
     "Sources/interfaces",

@@ -1,7 +1,7 @@
 import Design
+import ReportModel
 import Reporting
 import Verification
-import CIFormats
 import HTMLPages
 import Diagnostics
 import Analysis
@@ -17,6 +17,18 @@ public struct AnalysisResult: Sendable {
   package var verification: VerificationReport { analysis.verification }
   /// Problems in the spec that did not prevent the analysis.
   public let warnings: [Diagnostic]
+  private let reports: (stated: Once<Report>, presented: Once<Report>)
+
+  package init(analysis: Analysis, warnings: [Diagnostic]) {
+    (self.analysis, self.warnings) = (analysis, warnings)
+    let stated = Once { Report(analysis, hasSpec: analysis.options.scanFilter == nil) }
+    reports = (stated, Once { stated.value.describingTarget() })
+  }
+
+  /// The report on the spec as it is. Its fixes, plan and target are computed once for all outputs.
+  package var stated: Report { reports.stated.value }
+  /// The report that people read. For a new system, it describes the proposal.
+  package var presented: Report { reports.presented.value }
 
   /// The findings, with the most important first and the accepted risks last.
   public var findings: [Finding] { analysis.findings }
@@ -26,12 +38,7 @@ public struct AnalysisResult: Sendable {
   }
 
   /// The first sentences of the report, in Markdown.
-  public var verdict: String {
-    let report = Report(analysis)
-    let proposal = Designer.needsProposal(analysis) ? TargetSections(report) : nil
-    return proposal?.verdict
-      ?? FindingSummary.verdict(of: report)
-  }
+  public var verdict: String { (Designer.needsProposal(analysis) ? presented : stated).headline }
 
   /// The edits that close one of `findings`, add no more severe finding and weaken no guarantee, or
   /// `nil` if the finding needs a manual change.
@@ -59,13 +66,13 @@ public struct AnalysisResult: Sendable {
   package func reportPieces(
     _ format: ReportFormat, options: ReportOptions, triage: Triage
   ) throws -> any Sequence<String> {
-    var report = Report(
-      analysis, diagramStyle: options.diagramStyle, hasSpec: analysis.options.scanFilter == nil)
+    var report = stated
     if [.markdown, .json, .html].contains(format) {
-      report = report.describingTarget(replacesSpec: format != .json)
+      report = format == .json ? stated.describingTarget(replacesSpec: false) : presented
       report.evidence = EvidenceSource(report).evidence(
         options, withCounterexamples: format == .json)
     }
+    report.diagramStyle = options.diagramStyle
     return try pieces(of: report, format, options: options, triage: triage)
   }
 
@@ -73,7 +80,6 @@ public struct AnalysisResult: Sendable {
   func pieces(of report: Report, _ format: ReportFormat, options: ReportOptions, triage: Triage)
     throws -> any Sequence<String>
   {
-    let paths = RepositoryPaths(options.repositoryPaths)
     switch format {
     case .json:
       let comparison = options.baselineName.map { BaselineJSON(fileName: $0, triage) }
@@ -88,31 +94,19 @@ public struct AnalysisResult: Sendable {
         try HTMLReport(report, files: BuiltIn.page).analysis(
           BuiltIn.analysisTemplate, isFull: isFull)
       ]
-    case .sarif:
-      let log = SARIFReport(
-        report, triage: triage, version: Session.version, paths: paths,
-        isOpenOnly: options.isOpenOnly)
-      return [log.text()]
-    case .github: return [GitHubAnnotations(report, triage: triage, paths: paths).text()]
-    case .concise: return [ConciseReport(report, triage: triage).text()]
-    case .gitlab: return [CodeQualityReport(report, paths: paths).text()]
-    case .junit:
-      let suite = JUnitReport(
-        report, triage: triage, threshold: options.failureThreshold,
-        countsPresumed: options.countsPresumed, paths: paths)
-      return [suite.text()]
+    default: return [format.findingList(of: report.result(triage), options)]
     }
   }
 
   /// The JSON report without evidence, as a tree.
   package var json: JSONValue {
-    JSONReport(Report(analysis).describingTarget(replacesSpec: false)).value
+    JSONReport(stated.describingTarget(replacesSpec: false)).value
   }
 
   /// Returns the result as a recorded report. Designs are compared in this form, because either
   /// design may be a saved JSON report.
   package func recorded() throws(DiagnosticError) -> RecordedReport {
-    let described = Report(analysis).describingTarget(replacesSpec: false)
+    let described = stated.describingTarget(replacesSpec: false)
     let json = JSONReport(described, withFixes: false).value
     let (report, problems) = RecordedReport.read(json, analysis.facts.file.name)
     guard let report else { throw DiagnosticError(problems) }

@@ -19,8 +19,7 @@ package struct EvidenceSource {
   package static func sample(seed: UInt64) throws -> EvidenceSource {
     let file = SourceFile(name: "sample.yaml", text: BuiltIn.template("bench/sample.yaml"))
     return EvidenceSource(
-      Report(
-        try Session().analyze([file], options: .init(seed: seed), withChecklist: false).analysis))
+      try Session().analyze([file], options: .init(seed: seed), withChecklist: false).stated)
   }
 
   /// The analysis of the user's spec.

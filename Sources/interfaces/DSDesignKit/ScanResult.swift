@@ -30,12 +30,7 @@ package struct ScanResult: Sendable {
   package func reportPieces(_ format: ReportFormat, options: ReportOptions, triage: Triage) throws
     -> any Sequence<String>
   {
-    let report = Report(result.analysis, hasSpec: false)
-    var files = options.repositoryPaths
-    for gap in summary.gaps where !files.isEmpty && files[gap.path] == nil {
-      files[gap.path] = Repository.path(of: gap.path)
-    }
-    let paths = RepositoryPaths(files)
+    let report = result.stated
     switch format {
     case .markdown: return [ScanReport(report, model, isFull: options.detail == .full).markdown]
     case .html:
@@ -44,20 +39,13 @@ package struct ScanResult: Sendable {
     case .json:
       let comparison = options.baselineName.map { BaselineJSON(fileName: $0, triage) }
       return JSONReport(report, comparison: comparison).pieces(scan: json)
-    case .sarif:
-      let log = SARIFReport(
-        report, triage: triage, version: Session.version, paths: paths,
-        isOpenOnly: options.isOpenOnly, gaps: gaps)
-      return [log.text()]
-    case .github:
-      return [GitHubAnnotations(report, triage: triage, paths: paths, gaps: gaps).text()]
-    case .concise: return [ConciseReport(report, triage: triage, gaps: gaps).text()]
-    case .gitlab: return [CodeQualityReport(report, paths: paths, gaps: gaps).text()]
-    case .junit:
-      let suite = JUnitReport(
-        report, triage: triage, threshold: options.failureThreshold,
-        countsPresumed: options.countsPresumed, paths: paths, gaps: gaps)
-      return [suite.text()]
+    default:
+      var options = options
+      for gap in summary.gaps
+      where !options.repositoryPaths.isEmpty && options.repositoryPaths[gap.path] == nil {
+        options.repositoryPaths[gap.path] = Repository.path(of: gap.path)
+      }
+      return [format.findingList(of: report.result(triage), options, gaps: gaps)]
     }
   }
 

@@ -131,7 +131,9 @@ struct ReportRun {
     }
     // These formats cannot include the totals, so print them to standard error.
     if format == .concise || format == .gitlab {
-      Terminal.printError(gaps.preface + result.counts.sentence(with: triage) + "\n")
+      Terminal.printError(
+        gaps.preface + result.counts.sentence(with: triage.isCompared ? triage.statuses : nil)
+          + "\n")
     }
     // Exit without deallocating the result, because deallocation would take a tenth of the run time
     // of a large analysis.

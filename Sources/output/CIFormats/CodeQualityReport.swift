@@ -1,9 +1,6 @@
-import Analysis
-import Diagnostics
 import JSONDocument
-import Knowledge
 import Markup
-import Reporting
+import ReportModel
 
 /// Renders findings as a GitLab Code Quality report for merge requests.
 ///
@@ -11,31 +8,25 @@ import Reporting
 /// kept: GitLab does its own comparison with the target branch and would report them as fixed.
 /// - Source: GitLab Docs, Code Quality report format.
 package struct CodeQualityReport {
-  private let analysis: Analysis
+  private let result: ReportResult
   private let paths: RepositoryPaths
-  private let words: FindingFormatter
   private let gaps: [CoverageGap]
-  private let isScan: Bool
 
-  package init(_ report: Report, paths: RepositoryPaths, gaps: [CoverageGap] = []) {
-    analysis = report.analysis
-    self.paths = paths
-    words = FindingFormatter(report)
-    self.gaps = gaps
-    isScan = !report.hasSpec
+  package init(_ result: ReportResult, paths: RepositoryPaths, gaps: [CoverageGap] = []) {
+    (self.result, self.paths, self.gaps) = (result, paths, gaps)
   }
 
   package func text() -> String {
     var counts: [String: Int] = [:]
-    let entries = analysis.findings.filter { !$0.isAccepted }.map { finding -> JSONValue in
+    let entries = result.findings.value.filter { !$0.isAccepted }.map { finding -> JSONValue in
       // GitLab shows one entry per fingerprint across all files in a pipeline.
       let path = paths[finding.location.file]
-      let name = isScan ? Finding.withoutLocation(finding.fingerprint) : finding.fingerprint
+      let name = finding.identity
       counts["\(path)\n\(name)", default: 0] += 1
       let identity = "\(path)\n\(name)\n\(counts["\(path)\n\(name)", default: 0])"
       let prefix = finding.isPresumed ? "Verify: " : ""
       return [
-        "description": .string(prefix + words.fullText(finding)),
+        "description": .string(prefix + finding.fullText),
         "check_name": .string(finding.rule.id), "fingerprint": .string(Self.digest(identity)),
         "severity": .string(Self.severity(finding)),
         "location": [
@@ -54,7 +45,7 @@ package struct CodeQualityReport {
     return JSONWriter.text(.array(entries + notes), pretty: true) + "\n"
   }
 
-  private static func severity(_ finding: Finding) -> String {
+  private static func severity(_ finding: ReportedFinding) -> String {
     guard finding.countsForGate else { return "info" }
     return switch finding.rule.severity {
     case .critical: "blocker"

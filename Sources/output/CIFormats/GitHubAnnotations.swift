@@ -1,7 +1,6 @@
-import Analysis
 import Diagnostics
 import Knowledge
-import Reporting
+import ReportModel
 
 /// Renders findings as GitHub workflow commands, which appear as annotations on the relevant lines.
 ///
@@ -9,28 +8,18 @@ import Reporting
 /// already lists them.
 /// - Source: GitHub Docs, Workflow commands for GitHub Actions.
 package struct GitHubAnnotations {
-  private let analysis: Analysis
-  private let triage: Triage
+  private let result: ReportResult
   private let paths: RepositoryPaths
-  private let words: FindingFormatter
   private let gaps: [CoverageGap]
-  private let counts: FindingCounts
 
-  package init(
-    _ report: Report, triage: Triage, paths: RepositoryPaths = [:], gaps: [CoverageGap] = []
-  ) {
-    self.paths = paths
-    analysis = report.analysis
-    self.triage = triage
-    words = FindingFormatter(report)
-    self.gaps = gaps
-    counts = report.counts
+  package init(_ result: ReportResult, paths: RepositoryPaths = [:], gaps: [CoverageGap] = []) {
+    (self.result, self.paths, self.gaps) = (result, paths, gaps)
   }
 
   /// Returns one workflow command per line, most severe first, followed by a summary line.
   package func text() -> String {
-    let open = triage.open.map { analysis.findings[$0] }
-    let known = zip(analysis.findings, triage.statuses).filter { $0.1 == .known }.map(\.0)
+    let open = result.openFindings
+    let known = result.findings.value.filter { $0.status == .known }
     let lines =
       open.map {
         command(
@@ -39,7 +28,7 @@ package struct GitHubAnnotations {
       }
       + known.map { command("notice", $0, "known · ") } + gaps.map(warning)
     // GitHub shows only ten annotations per level and step, so the last line gives the totals.
-    return (lines + ["dsdesign: \(gaps.preface)\(counts.sentence(with: triage))"]).joined(
+    return (lines + ["dsdesign: \(gaps.preface)\(result.countsSentence)"]).joined(
       separator: "\n") + "\n"
   }
 
@@ -57,7 +46,7 @@ package struct GitHubAnnotations {
     }
   }
 
-  private func command(_ level: String, _ finding: Finding, _ prefix: String) -> String {
+  private func command(_ level: String, _ finding: ReportedFinding, _ prefix: String) -> String {
     let location = finding.location.firstLine
     let (start, end) = (location.start, location.end)
     var properties: [(String, String)] = []
@@ -72,7 +61,7 @@ package struct GitHubAnnotations {
       ("title", "\(prefix)\(finding.rule.severity.rawValue) · \(finding.rule.id)"))
     let listed = properties.map { "\($0.0)=\(Self.escaped(property: $0.1))" }
     return
-      "::\(level) \(listed.joined(separator: ","))::\(Self.escaped(words.fullText(finding)))"
+      "::\(level) \(listed.joined(separator: ","))::\(Self.escaped(finding.fullText))"
   }
 
   /// Escapes a command's message: line breaks, terminal control characters and `%`.

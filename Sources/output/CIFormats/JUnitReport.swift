@@ -1,39 +1,30 @@
-import Analysis
 import Diagnostics
 import Knowledge
 import Markup
-import Reporting
+import ReportModel
+import TextFormatting
 
 /// Renders findings as JUnit XML, which CI systems display as test results.
 ///
 /// Each finding is a test whose class is the subject and whose name is the rule. A subject with no
 /// findings gets one passing test, so the totals show how much was checked.
 package struct JUnitReport {
-  private let analysis: Analysis
-  private let triage: Triage
+  private let result: ReportResult
   private let threshold: Severity?
   private let countsPresumed: Bool
   private let paths: RepositoryPaths
-  private let words: FindingFormatter
   private let gaps: [CoverageGap]
-  private let findingCounts: FindingCounts
 
   /// - Parameters:
   ///   - threshold: The lowest severity that fails a test. Less severe findings pass, and their
   ///     text becomes the test's output. If the value is `nil`, no finding passes.
   ///   - countsPresumed: Whether presumed findings fail instead of being skipped.
   package init(
-    _ report: Report, triage: Triage, threshold: Severity?, countsPresumed: Bool = false,
+    _ result: ReportResult, threshold: Severity?, countsPresumed: Bool = false,
     paths: RepositoryPaths = [:], gaps: [CoverageGap] = []
   ) {
-    self.paths = paths
-    analysis = report.analysis
-    self.triage = triage
-    self.threshold = threshold
-    self.countsPresumed = countsPresumed
-    words = FindingFormatter(report)
-    self.gaps = gaps
-    findingCounts = report.counts
+    (self.result, self.paths, self.gaps) = (result, paths, gaps)
+    (self.threshold, self.countsPresumed) = (threshold, countsPresumed)
   }
 
   private struct Case {
@@ -55,13 +46,13 @@ package struct JUnitReport {
   package func text() -> String {
     let suites =
       suites() + (gaps.isEmpty ? [] : [Suite(name: "coverage", cases: gaps.map(skipped))])
-    let name = "dsdesign: \(analysis.description.system.value.name.value)"
+    let name = "dsdesign: \(result.system)"
     var text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
     text += "<testsuites name=\(XML.quoted(name)) \(Self.counts(suites))>\n"
     for (index, suite) in suites.enumerated() {
       text += "  <testsuite name=\(XML.quoted(suite.name)) \(suite.counts)>\n"
       if index == 0 {
-        let summary = XML.quoted(gaps.preface + findingCounts.sentence(with: triage))
+        let summary = XML.quoted(gaps.preface + result.countsSentence)
         text += "    <properties><property name=\"summary\" value=\(summary)/></properties>\n"
       }
       for test in suite.cases { text += test.xml }
@@ -79,13 +70,10 @@ package struct JUnitReport {
   /// Returns one test suite for each subject kind, in a fixed order. Subjects appear in the same
   /// order as in the spec.
   private func suites() -> [Suite] {
-    var found: [String: [Int]] = [:]
-    for (index, finding) in analysis.findings.enumerated() {
-      found[finding.subject.path, default: []].append(index)
-    }
+    let found = Dictionary(grouping: result.findings.value, by: \.subject.path)
     return SubjectKind.allCases.compactMap { kind in
       var suite = Suite(name: kind.rawValue)
-      for subject in analysis.facts.all(kind) {
+      for subject in result.subjects.value where subject.kind == kind {
         let findings = found[subject.path] ?? []
         suite.cases += findings.isEmpty ? [clean(subject)] : findings.map(test)
       }
@@ -103,15 +91,14 @@ package struct JUnitReport {
     )
   }
 
-  private func clean(_ subject: Subject) -> Case {
+  private func clean(_ subject: ReportedSubject) -> Case {
     Case(
       outcome: .passes,
       xml: element(
-        subject, "no-finding", SourceLocation(file: analysis.facts.file, span: subject.span), nil))
+        subject, "no-finding", subject.location, nil))
   }
 
-  private func test(_ index: Int) -> Case {
-    let finding = analysis.findings[index]
+  private func test(_ finding: ReportedFinding) -> Case {
     func test(_ outcome: Case.Outcome, _ body: String) -> Case {
       Case(
         outcome: outcome,
@@ -123,8 +110,11 @@ package struct JUnitReport {
       let text = XML.text("\(reason)\n\(details(finding))")
       return test(.skipped, "<skipped message=\(XML.quoted(reason))>\(text)</skipped>")
     }
-    switch triage.statuses[index] {
-    case .accepted: return skipped(words.acceptance(finding))
+    switch finding.status {
+    case .accepted:
+      let until = finding.acceptance?.until.map { " until \($0)" } ?? ""
+      let because = finding.acceptance?.because.map { ": \(VisibleText.line($0))" } ?? ""
+      return skipped("accepted\(until)\(because)")
     case .known: return skipped("known: already in the baseline")
     case .open where !finding.countsForGate && !countsPresumed:
       return skipped("to verify: not specified in the spec")
@@ -134,19 +124,19 @@ package struct JUnitReport {
     case .open:
       return test(
         .fails,
-        "<failure message=\(XML.quoted(words.message(finding))) type=\"\(finding.rule.severity.rawValue)\">\(XML.text(details(finding)))</failure>"
+        "<failure message=\(XML.quoted(finding.message)) type=\"\(finding.rule.severity.rawValue)\">\(XML.text(details(finding)))</failure>"
       )
     }
   }
 
-  private func details(_ finding: Finding) -> String {
+  private func details(_ finding: ReportedFinding) -> String {
     let start = finding.location.start
     return
-      "\(finding.rule.severity.rawValue): \(words.fullText(finding))\n\(paths[finding.location.file]):\(start.line):\(start.column)\ndsdesign explain \(finding.rule.id)"
+      "\(finding.rule.severity.rawValue): \(finding.fullText)\n\(paths[finding.location.file]):\(start.line):\(start.column)\ndsdesign explain \(finding.rule.id)"
   }
 
   private func element(
-    _ subject: Subject, _ name: String, _ location: SourceLocation, _ body: String?
+    _ subject: ReportedSubject, _ name: String, _ location: SourceLocation, _ body: String?
   )
     -> String
   {

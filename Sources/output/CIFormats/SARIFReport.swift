@@ -1,11 +1,8 @@
 import Algorithms
-import Analysis
 import Diagnostics
 import JSONDocument
-import Knowledge
-import SystemModel
 import Markup
-import Reporting
+import ReportModel
 import TextFormatting
 
 /// Renders findings as SARIF 2.1.0, for code scanning and editors.
@@ -14,47 +11,33 @@ import TextFormatting
 /// justification. An expired acceptance suppresses nothing.
 /// - Source: OASIS, Static Analysis Results Interchange Format 2.1.0.
 package struct SARIFReport {
-  package let analysis: Analysis
-  private let triage: Triage
+  private let report: ReportResult
   private let version: String
   private let paths: RepositoryPaths
   private let isOpenOnly: Bool
   private let hashes: [String: LineHashes]
-  private let words: FindingFormatter
   private let gaps: [CoverageGap]
-  private let isScan: Bool
-  private let counts: FindingCounts
 
   /// - Parameters:
   ///   - version: The dsdesign version, such as `1.4.0`.
   ///   - isOpenOnly: Whether to omit accepted and known findings, for tools that would show them as
   ///     open.
   package init(
-    _ report: Report, triage: Triage, version: String, paths: RepositoryPaths = [:],
+    _ report: ReportResult, version: String, paths: RepositoryPaths = [:],
     isOpenOnly: Bool = false, gaps: [CoverageGap] = []
   ) {
-    self.paths = paths
-    self.isOpenOnly = isOpenOnly
-    hashes = Dictionary(report.analysis.facts.file.files.map { ($0.name, LineHashes($0.bytes)) }) {
-      first, _ in first
+    (self.report, self.version, self.paths) = (report, version, paths)
+    (self.isOpenOnly, self.gaps) = (isOpenOnly, gaps)
+    hashes = Dictionary(report.file.files.map { ($0.name, LineHashes($0.bytes)) }) { first, _ in
+      first
     }
-    analysis = report.analysis
-    self.triage = triage
-    self.version = version
-    words = FindingFormatter(report)
-    self.gaps = gaps
-    isScan = !report.hasSpec
-    counts = report.counts
   }
 
   /// The SARIF log, with a trailing newline.
   package func text() -> String {
-    let shown = isOpenOnly ? triage.open : Array(analysis.findings.indices)
-    let rules = SARIFRules(shown.map { analysis.findings[$0].rule }, analysis.knowledge.citations)
-    let results = shown.map { index in
-      let finding = analysis.findings[index]
-      return result(finding, triage.statuses[index], ruleIndex: rules.index(of: finding.rule))
-    }
+    let shown = isOpenOnly ? report.openFindings : report.findings.value
+    let rules = SARIFRules(shown)
+    let results = shown.map { result($0, ruleIndex: rules.index(of: $0)) }
     let run: JSONValue = [
       "tool": [
         "driver": [
@@ -64,7 +47,7 @@ package struct SARIFReport {
         ]
       ],
       "automationDetails": [
-        "id": .string("dsdesign/\(FileURI.reference(paths[analysis.facts.file]))/")
+        "id": .string("dsdesign/\(FileURI.reference(paths[report.file]))/")
       ],
       "columnKind": "unicodeCodePoints",
       "invocations": [invocation],
@@ -95,19 +78,18 @@ package struct SARIFReport {
 
   private var summary: JSONValue {
     [
-      "summary": .string(gaps.preface + counts.sentence(with: triage)),
-      "findings": JSONValue(counts.stated),
-      "toVerify": JSONValue(counts.toVerify), "accepted": JSONValue(counts.accepted),
-      "suppressed": JSONValue(counts.suppressed),
+      "summary": .string(gaps.preface + report.countsSentence),
+      "findings": JSONValue(report.counts.stated),
+      "toVerify": JSONValue(report.counts.toVerify), "accepted": JSONValue(report.counts.accepted),
+      "suppressed": JSONValue(report.counts.suppressed),
     ]
   }
 
-  private func result(_ finding: Finding, _ status: Triage.FindingStatus, ruleIndex: Int)
+  private func result(_ finding: ReportedFinding, ruleIndex: Int)
     -> JSONValue
   {
     let related = related(finding)
-    let name = isScan ? Finding.withoutLocation(finding.fingerprint) : finding.fingerprint
-    var fingerprints: JSONObject = ["dsdesignFinding/v1": .string(name)]
+    var fingerprints: JSONObject = ["dsdesignFinding/v1": .string(finding.identity)]
     fingerprints["primaryLocationLineHash"] = hashes[finding.location.file.name]?[
       finding.location.start.line
     ].map(
@@ -121,33 +103,33 @@ package struct SARIFReport {
       "partialFingerprints": .object(fingerprints),
       "suppressions": .array(suppressions(finding)),
     ]
-    if triage.isCompared { result["baselineState"] = .string(state(finding, status)) }
+    if report.isCompared { result["baselineState"] = .string(state(finding.status)) }
     var properties: JSONObject = [
       "severity": .string(finding.rule.severity.rawValue),
       "category": .string(finding.rule.category),
       "basis": finding.isPresumed ? "presumed" : "stated",
     ]
-    properties["causedBy"] = words.cause(of: finding).map { .string($0.fingerprint) }
+    properties["causedBy"] = finding.explanation.value.cause.map { .string($0.fingerprint) }
     result["properties"] = .object(properties)
     return .object(result)
   }
 
   /// - Parameter lines: The line numbers of the related locations. GitHub shows a related location
   ///   only if the message links to it.
-  private func message(_ finding: Finding, linking lines: [Int]) -> JSONValue {
+  private func message(_ finding: ReportedFinding, linking lines: [Int]) -> JSONValue {
     let links = zip(1..., lines).uniqued(on: \.1).map {
       "[line \($0.1)](\($0.0))"
     }
-    let see = links.isEmpty ? [] : ["See \(Phrasing.joined(links))."]
-    let text = [SARIFText.withoutLinks(words.fullText(finding))] + see
+    let see = links.isEmpty ? [] : ["See \(English.list(links))."]
+    let text = [SARIFText.withoutLinks(finding.fullText)] + see
     return [
       "text": .string(SARIFText.message(text.joined(separator: " "))),
       "markdown": .string(
-        SARIFText.message((words.blocks(finding) + see).joined(separator: "\n\n"))),
+        SARIFText.message((finding.blocks + see).joined(separator: "\n\n"))),
     ]
   }
 
-  private func state(_ finding: Finding, _ status: Triage.FindingStatus) -> String {
+  private func state(_ status: FindingStatus) -> String {
     switch status {
     case .accepted(let isKnown): isKnown ? "unchanged" : "new"
     case .known: "unchanged"
@@ -158,7 +140,7 @@ package struct SARIFReport {
 
   // MARK: Locations
 
-  private func location(_ finding: Finding) -> JSONValue {
+  private func location(_ finding: ReportedFinding) -> JSONValue {
     [
       "physicalLocation": place(finding.location),
       "logicalLocations": [
@@ -172,16 +154,15 @@ package struct SARIFReport {
   }
 
   /// The spec locations of the facts that triggered the finding.
-  private func related(_ finding: Finding) -> [(line: Int, location: JSONValue)] {
+  private func related(_ finding: ReportedFinding) -> [(line: Int, location: JSONValue)] {
     var related: [(line: Int, location: JSONValue)] = []
-    for premise in PremiseText(analysis: analysis).keyPremises(finding) {
-      guard case .stated(let span) = premise.origin else { continue }
-      let source = SourceLocation(file: analysis.facts.file, span: span)
+    for (path, value, source) in finding.premises.value {
       guard source.span != finding.location.span || source.file !== finding.location.file else {
         continue
       }
-      let text = SARIFText.message(
-        SARIFText.withoutLinks("\(premise.path) is \(FindingFormatter.value(premise.valueText))"))
+      // SARIF requires braces to be doubled, and some viewers display them that way.
+      let shown = VisibleText.line(value).replacing("{", with: "(").replacing("}", with: ")")
+      let text = SARIFText.message(SARIFText.withoutLinks("\(path) is \(shown)"))
       let location: JSONValue = [
         "id": JSONValue(related.count + 1), "physicalLocation": place(source),
         "message": ["text": .string(text)],
@@ -208,20 +189,12 @@ package struct SARIFReport {
     ]
   }
 
-  private func suppressions(_ finding: Finding) -> [JSONValue] {
-    guard finding.isAccepted, let accepted = finding.accepted else { return [] }
+  private func suppressions(_ finding: ReportedFinding) -> [JSONValue] {
+    guard finding.isAccepted, let accepted = finding.acceptance else { return [] }
     var suppression: JSONObject = ["kind": "inSource", "status": "accepted"]
     suppression["justification"] = .string(
       accepted.because.map { VisibleText.line($0) } ?? "accepted; no reason given")
-    let entry = analysis.description.acceptedRisks.items.first { risk in
-      risk.rule.value == finding.rule.id
-        && (risk.subject.map { $0.value == finding.subject.name } ?? true)
-    }
-    if let entry {
-      suppression["location"] = [
-        "physicalLocation": place(SourceLocation(file: analysis.facts.file, span: entry.span))
-      ]
-    }
+    suppression["location"] = accepted.location.map { ["physicalLocation": place($0)] }
     if let until = accepted.until { suppression["properties"] = ["until": .string(until)] }
     return [.object(suppression)]
   }

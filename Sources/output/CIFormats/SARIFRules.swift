@@ -1,27 +1,26 @@
-import Algorithms
 import JSONDocument
 import Knowledge
 import Markup
-import Reporting
+import ReportModel
+import TextFormatting
 
 /// SARIF metadata for the distinct rules that produced findings.
 struct SARIFRules {
   private var indices: [String: Int] = [:]
-  private var rules: [FindingRule] = []
-  private let citations: [String: Citation]
+  /// The first finding of each rule.
+  private var firsts: [ReportedFinding] = []
 
-  init(_ rules: [FindingRule], _ citations: [String: Citation]) {
-    self.citations = citations
-    for rule in rules where indices[rule.id] == nil {
-      indices[rule.id] = self.rules.count
-      self.rules.append(rule)
+  init(_ findings: [ReportedFinding]) {
+    for finding in findings where indices[finding.rule.id] == nil {
+      indices[finding.rule.id] = firsts.count
+      firsts.append(finding)
     }
   }
 
-  /// The rule's index in `metadata`.
-  func index(of rule: FindingRule) -> Int { indices[rule.id] ?? 0 }
+  /// The index of a finding's rule in `metadata`.
+  func index(of finding: ReportedFinding) -> Int { indices[finding.rule.id] ?? 0 }
 
-  var metadata: JSONValue { .array(rules.map(describe)) }
+  var metadata: JSONValue { .array(firsts.map { describe($0.rule, $0.help.value) }) }
 
   /// The SARIF level for a severity.
   static func level(_ severity: Severity) -> String {
@@ -32,14 +31,14 @@ struct SARIFRules {
     }
   }
 
-  private func describe(_ rule: FindingRule) -> JSONValue {
-    let why = MarkdownText.plain(HandbookText.readable(rule.why))
-    let help = help(rule)
+  private func describe(_ rule: FindingRule, _ texts: ReportedFinding.Help) -> JSONValue {
+    let why = MarkdownText.plain(texts.why)
+    let help = help(rule, texts)
     return [
       "id": .string(rule.id), "name": .string(Self.pascalCase(rule.id)),
       "shortDescription": [
         "text": .string(
-          SARIFText.message(Phrasing.capitalized(MarkdownText.plain(rule.title))))
+          SARIFText.message(English.capitalized(MarkdownText.plain(rule.title))))
       ],
       "fullDescription": ["text": .string(SARIFText.message(why))],
       "help": [
@@ -61,22 +60,15 @@ struct SARIFRules {
   }
 
   /// The rule's rationale, fix, exceptions and sources.
-  private func help(_ rule: FindingRule) -> String {
-    var parts = [
-      HandbookText.readable(rule.why), "**Fix.** \(HandbookText.readable(rule.instead))",
-    ]
-    if let except = rule.except { parts.append("**Exceptions.** \(HandbookText.readable(except))") }
-    let sources = rule.sources.uniqued().map { source in
-      let citation = citations[source.cite]
-      return "- \(citation?.text ?? source.cite)\(source.at.map { ", \($0)" } ?? "")"
-        + (citation?.url.map { " <\($0)>" } ?? "")
-    }
-    parts.append("**Sources.**\n\n" + sources.joined(separator: "\n"))
+  private func help(_ rule: FindingRule, _ texts: ReportedFinding.Help) -> String {
+    var parts = [texts.why, "**Fix.** \(texts.fix)"]
+    if let exceptions = texts.exceptions { parts.append("**Exceptions.** \(exceptions)") }
+    parts.append("**Sources.**\n\n" + texts.sources.map { "- \($0)" }.joined(separator: "\n"))
     parts.append("`dsdesign explain \(rule.id)` shows the condition and an example.")
     return parts.joined(separator: "\n\n")
   }
 
   private static func pascalCase(_ id: String) -> String {
-    id.split(separator: "-").map { Phrasing.capitalized(String($0)) }.joined()
+    id.split(separator: "-").map { English.capitalized(String($0)) }.joined()
   }
 }

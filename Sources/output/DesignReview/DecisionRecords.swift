@@ -213,7 +213,7 @@ struct DecisionRecords {
 
   private func proposal(_ group: DecisionGroup) -> Review.Proposal {
     let bindings = analysis.facts.bindings(group.decisions[0].subject)
-    let price = group.option.costs.first.map { StepLine.firstSentence(prose.full($0, bindings)) }
+    let price = group.option.costs.first.map { Sentences.first(prose.full($0, bindings)) }
     let described = group.described(in: analysis, prose: prose).map {
       MarkdownText.cell(English.lowercasingFirst($0))
     }

@@ -32,8 +32,7 @@ struct QuestionsSection {
       return .init(items: items, key: items, further: nil)
     }
     let prose = builder.prose
-    let next = NextSteps(
-      report: builder.report, text: prose.full, plain: prose.plain, name: MarkdownText.code)
+    let next = QuestionText(builder.report.analysis, prose: prose)
     let full = next.questionLines(Self.fullLimit)
     // List every question that could reveal a serious finding. The JSON report gives the
     // consequences of the answers.

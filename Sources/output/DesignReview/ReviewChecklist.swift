@@ -29,7 +29,7 @@ extension Review.Checklist {
       ? "The spec contradicts the answer, so correct one of them."
       : "Goal: "
         + MarkdownText.inline(
-          StepLine.firstSentence(exercise?.expects.sentence ?? entry.prepared.item.asks))
+          Sentences.first(exercise?.expects.sentence ?? entry.prepared.item.asks))
     let parts = [
       "**\(MarkdownText.fragment(entry.prepared.item.title))** (\(entry.answer?.rawValue ?? "")).",
       work,

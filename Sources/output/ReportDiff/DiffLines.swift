@@ -56,7 +56,7 @@ struct DiffLines {
     }
     return groups(ordered) { [$0.rule, label($0)] }.map { group in
       let finding = group[0]
-      let message = StepLine.firstSentence(MarkdownText.inline(finding.message))
+      let message = Sentences.first(MarkdownText.inline(finding.message))
       let also = group.count > 1 ? " Also affects \(names(group.dropFirst().map(\.subject)))." : ""
       let remedy = finding.remedy.map { " → \($0)" } ?? ""
       let settle =

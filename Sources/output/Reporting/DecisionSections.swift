@@ -95,7 +95,7 @@ package struct DecisionSections {
     for (decision, places) in zip(decisions, held) {
       guard let place = shared ?? places.first else { continue }
       let bindings = analysis.facts.bindings(decision.subject)
-      sentences[decision.subject.name] = StepLine.firstSentence(
+      sentences[decision.subject.name] = Sentences.first(
         prose.full(group.option.supported[place].why, bindings))
     }
     let explained = decisions.filter { sentences[$0.subject.name] != nil }

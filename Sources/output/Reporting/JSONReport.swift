@@ -60,11 +60,12 @@ package final class JSONReport: Sendable {
     // Grouping copies the findings, so it runs first, and the sections reuse its memory.
     let summary = FindingSummary(report: report, prose: Prose(analysis))
     let (toldWith, stepNumbers) = (summary.groupedWith, summary.stepNumbers)
+    let result = report.result()
     if let scan { add("scan", scan) }
     add("system", system)
     if report.hasSpec {
-      add("verdict", verdict)
-      addAll("requirements", RequirementTable(report).rows) { RequirementTable.json($0) }
+      add("verdict", result.verdict.value.json)
+      addAll("requirements", result.requirements.value) { $0.json }
     }
     add("counts", counts)
     let steps = Background { self.analysis.steps }
@@ -90,10 +91,10 @@ package final class JSONReport: Sendable {
     let clashes = analysis.clashes.map(numbers.clash)
     addAll("conflicts", clashes + analysis.ruleConflicts.map(conflict)) { $0 }
     addAll("steps", steps.take()) { self.step($0) }
-    addAll(
-      "next_steps",
-      NextSteps(report: report, text: \.sentence, plain: { $0 }, name: { $0 }).steps
-    ) { .string($0) }
+    if fixes != nil {
+      addAll("plan", result.plan.value) { $0.json }
+      addAll("next_steps", result.nextSteps) { .string($0) }
+    }
     sections.append(("numbers", estimates.take()))
     let budgets = BudgetsJSON(analysis: analysis)
     addAll("budgets", analysis.budgets.budgets) { budgets.budget($0) }
@@ -148,7 +149,7 @@ package final class JSONReport: Sendable {
   }
 
   private var counts: JSONValue {
-    let counts = FindingCounts(analysis.findings, suppressed: analysis.suppressed.count)
+    let counts = report.counts
     var object: JSONObject = [:]
     for severity in Severity.allCases.reversed() {
       object[severity.rawValue] = JSONValue(counts[severity])
@@ -246,18 +247,6 @@ package final class JSONReport: Sendable {
     object["location"] = location(
       SourceLocation(file: analysis.facts.file, span: operation.subject.span))
     return .object(object)
-  }
-
-  private var verdict: JSONValue {
-    guard !report.isProposal else {
-      let status = report.target?.verdict?.status ?? .fallsShort
-      return ["status": .string(status.rawValue), "approved": .bool(status == .complete)]
-    }
-    let verdict = report.verdict
-    return [
-      "status": .string(verdict.headline.replacing(" ", with: "-")),
-      "approved": .bool(verdict.isClear),
-    ]
   }
 
   private func cap(_ needs: Needs) -> String {

@@ -35,12 +35,11 @@ package struct MarkdownReport {
     notes = Footnotes(report.analysis.knowledge.citations)
     sections = TargetSections(report)
     let count = report.steps.major.count
-    // Without a serious finding, the minor ones say what the verdict is about.
     steps =
       report.isProposal
       ? []
       : FindingPresenter(report, isBrief: !isFull && count > Self.explainedSteps).all(
-        atLeast: isFull ? .note : count == 0 ? .low : .medium,
+        atLeast: isFull ? .note : report.leastSeverity,
         limit: isFull || count > 0 ? Self.rowLimit : Self.explainedSteps)
   }
 
@@ -51,7 +50,7 @@ package struct MarkdownReport {
   package var view: TemplateParts {
     let name = MarkdownText.inline(analysis.description.system.value.name.value)
     var view: TemplateParts = ["title": isForPage ? name : "Distributed Systems Designer Analysis"]
-    view["verdict"] = proposal?.verdict ?? FindingSummary.verdict(of: report)
+    view["verdict"] = report.headline
     if isForPage { view["figure"] = TemplateParts(PageAnchor.figures) }
     if let proposal, !proposal.target.obstacles.isEmpty {
       view["context"] = [ContextParagraph(analysis: analysis).text]

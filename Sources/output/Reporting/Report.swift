@@ -5,6 +5,7 @@ import Evidence
 import Knowledge
 import Markup
 import Parallel
+import ReportModel
 import Verification
 
 /// An analysis together with everything that is needed to render it.
@@ -22,7 +23,7 @@ package struct Report: Sendable {
 
   /// The model checker's results.
   var verification: VerificationReport { analysis.verification }
-  package let diagramStyle: SequenceDiagram.Style
+  package var diagramStyle: SequenceDiagram.Style
   /// Whether there is a spec to edit. The value is `false` if the system was read from deployment
   /// files.
   package let hasSpec: Bool
@@ -45,6 +46,8 @@ package struct Report: Sendable {
   package private(set) var applicableDecisions: [Decision]
   /// Whether the report comes from `describingTarget`.
   package private(set) var describesTarget = false
+  /// For a proposal whose findings are those of the user's spec, the report whose steps build it.
+  private(set) var presented: Once<Report>?
 
   package init(
     _ analysis: Analysis, evidence: EvidenceReport = EvidenceReport(),
@@ -133,6 +136,7 @@ package struct Report: Sendable {
         report.sourceMap = SourceMap(from: target.analysis.facts.file, to: analysis.facts.file)
       }
     }
+    if target.isProposal, !replacesSpec { report.presented = Once { describingTarget() } }
     if target.isProposal {
       report.lazyApproach = Once {
         let shown = design.presented
@@ -187,6 +191,9 @@ package struct Report: Sendable {
 
   /// The steps of medium or higher severity, and the others.
   var steps: (major: [FindingSummary.Entry], minor: [FindingSummary.Entry]) { lazySteps.value }
+
+  /// The lowest severity of a step. Without a serious finding, the minor ones say what the verdict is about.
+  var leastSeverity: Severity { steps.major.isEmpty ? .low : .medium }
 
   /// - Parameter isForAll: Whether to include the steps below medium severity.
   package func plan(isForAll: Bool = false) -> RepairPlan {

@@ -1,6 +1,5 @@
 import Analysis
 import Design
-import JSONDocument
 import Knowledge
 import Markup
 import SystemGraph
@@ -133,24 +132,6 @@ package struct RequirementTable {
         owners.isEmpty ? "" : owners.count < alike.count ? ", also for \(names)" : " for \(names)"
       return alike[0].text + scope + (alike[0].isImplied ? " (implied)" : "")
     }.joined(separator: "; ")
-  }
-
-  static func json(_ row: Row) -> JSONValue {
-    var object: JSONObject = [
-      "path": .string(row.path.joined(separator: ".")),
-      "requirement": .string(CodeSpans.removed(from: row.text)),
-      "result": .string(
-        row.status == .yoursToBuild
-          ? row.status.rawValue : row.status.label.replacing(" ", with: "-")),
-      "reason": .string(CodeSpans.removed(from: row.answer.how)),
-      "accepted": .bool(row.stated?.isAccepted == true),
-    ]
-    if let stated = row.stated {
-      object["basis"] = .string(stated.conclusion.basis.rawValue)
-      object["subjects"] = .array(unique(stated.deciding.map(\.subject.name)).map { .string($0) })
-      object["finding"] = stated.finding.map { .string($0.fingerprint) }
-    }
-    return .object(object)
   }
 }
 

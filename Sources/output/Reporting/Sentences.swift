@@ -1,6 +1,6 @@
 /// Shortens Markdown or plain text by cutting it at a sentence boundary.
-enum Sentences {
-  static func first(_ text: String) -> String { split(text)[0] }
+package enum Sentences {
+  package static func first(_ text: String) -> String { split(text)[0] }
 
   /// Returns a piece of advice without its alternatives.
   static func instruction(_ text: String) -> String {

@@ -112,11 +112,11 @@ extension FuzzCheck {
         "the review",
         { try MarkdownReview(Review(report)).render(template: review, partials: BuiltIn.partials) }
       ),
-      ("SARIF", { SARIFReport(report, triage: triage, version: "0").text() }),
-      ("annotations", { GitHubAnnotations(report, triage: triage).text() }),
+      ("SARIF", { SARIFReport(report.result(triage), version: "0").text() }),
+      ("annotations", { GitHubAnnotations(report.result(triage)).text() }),
       (
         "JUnit",
-        { JUnitReport(report, triage: triage, threshold: .high, countsPresumed: false).text() }
+        { JUnitReport(report.result(triage), threshold: .high, countsPresumed: false).text() }
       ),
     ]
     let (name, form) = dice.pick(forms)

@@ -4,44 +4,34 @@ import Testing
 
 @testable import Reporting
 
-/// The next steps of the JSON report match the plan and can be taken right away.
+/// The next steps of the JSON report are those of the plan.
 @Suite struct NextStepsTests {
-  private static func next(_ report: Report) -> [String] {
-    NextSteps(report: report, text: \.sentence, plain: { $0 }, name: { "`\($0)`" }).steps
+  private static func next(_ report: Report) -> [String] { report.result().nextSteps }
+
+  @Test(arguments: Sample.starters)
+  func `the plan has the steps of the Markdown report`(_ starter: String) throws {
+    let report = try Sample.starter(starter)
+    let (plan, steps) = (report.result().plan.value, MarkdownReport(report).steps)
+    #expect(plan.map(\.findings) == steps.map { $0.findings.map(\.fingerprint) })
+    #expect(plan.map(\.edits) == steps.map { $0.changes.flatMap(\.edits) })
+    #expect(Self.next(report)[0].contains(plan[0].rules[0]))
   }
 
   @Test(arguments: Sample.starters)
-  func `the first step fixes the most severe finding`(_ starter: String) throws {
-    let report = try Sample.starter(starter)
-    let finding = try #require(report.analysis.findings.max { $0.rule.severity < $1.rule.severity })
-    #expect(Self.next(report)[0].contains("`\(finding.rule.id)`"))
-  }
-
-  @Test func `setting changes come before code changes`() throws {
-    let first = try #require(NextSteps.worstFirst(Sample.starter("order-platform").analysis).first)
-    #expect(first.changes.contains { ($0.store, $0.setting, $0.to) == ("events", "acks", "all") })
-  }
-
-  @Test func `a finding that the first step fixes is not repeated`() throws {
-    let next = try Self.next(Sample.starter("order-platform"))
-    let first = next.filter { $0.hasPrefix("First") || $0.hasPrefix("Then") }
-    #expect(first.count == 3)
-    #expect(first.count { $0.contains("`orders-db`") && $0.contains("loses-writes`") } == 1)
-  }
-
-  @Test func `the most severe remaining findings are listed`() throws {
-    let next = try Self.next(Sample.starter("order-platform"))
-    let rest = try #require(next.first { $0.hasPrefix("Most severe remaining findings: ") })
-    #expect(rest.contains("(`") && !rest.contains("retry storm"))
-    #expect(!rest.contains("replication is asynchronous"))
+  func `a requirement that a serious finding breaks has its step`(_ starter: String) throws {
+    let result = try Sample.starter(starter).result()
+    let broken = result.requirements.value.filter {
+      $0.status == .notMet && $0.support?.finding != nil
+    }
+    let planned = result.plan.value.flatMap(\.requirements)
+    #expect(!broken.isEmpty && broken.allSatisfy { planned.contains($0.path) })
   }
 
   @Test func `a design without findings has no first step`() throws {
     let next = try Self.next(
       Sample.report("dsdesign: 1\nsystem: {name: Shop}\noperations: {look: {}}")
     )
-    #expect(!next.contains { $0.hasPrefix("First") })
-    #expect(next.contains { $0.hasPrefix("No urgent problems.") })
+    #expect(next.count == 1 && !next[0].hasPrefix("First"))
   }
 
   @Test(arguments: [("399ms", true), ("100ms", false)])
@@ -67,10 +57,10 @@ import Testing
 
   @Test func `a step shows only the first sentence of a fix`() {
     #expect(
-      StepLine.firstSentence(
+      Sentences.first(
         "Write to a majority of the replicas. Only that survives a region outage.")
         == "Write to a majority of the replicas.")
     #expect(
-      StepLine.firstSentence("Set it to 1. or less of that") == "Set it to 1. or less of that")
+      Sentences.first("Set it to 1. or less of that") == "Set it to 1. or less of that")
   }
 }

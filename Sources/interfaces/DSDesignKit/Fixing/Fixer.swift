@@ -92,7 +92,7 @@ private struct Fixer {
 
   /// - Returns: Whether anything was left to try.
   private mutating func applyRound() throws(DiagnosticError) -> Bool {
-    let report = Report(current.analysis)
+    let report = current.stated
     let (checker, presenter) = (report.fixChecker, FindingPresenter(report))
     let open = requested.filter { failure(of: $0.finding) == nil }
     func independent(_ fixes: [SpecFix]) -> [Finding] {

@@ -96,9 +96,10 @@ struct ChecklistCommand: ParsableCommand {
     common.apply()
     let today = dateOption.today ?? ReportDate.today()
     let options = AnalysisOptions(today: today)
-    let given = try common.analyze(file, options: options, withChecklist: true).analysis
+    let result = try common.analyze(file, options: options, withChecklist: true)
+    let given = result.analysis
     // A system without an architecture has no failures to ask about, so walk its target design.
-    let proposal = Designer.needsProposal(given) ? Report(given).describingTarget() : nil
+    let proposal = Designer.needsProposal(given) ? result.presented : nil
     let (analysis, plan) = (
       proposal?.target?.analysis ?? given, proposal.flatMap(ChecklistPlan.init)
     )

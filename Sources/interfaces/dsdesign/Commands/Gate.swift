@@ -4,6 +4,7 @@ import CIFormats
 import DSDesignKit
 import Diagnostics
 import Knowledge
+import ReportModel
 import Reporting
 import SystemIO
 
@@ -131,7 +132,7 @@ struct Gate: ParsableArguments {
     Terminal.printError(([head] + lines + more).map { Terminal.sanitized($0) + "\n" }.joined())
   }
 
-  private func statusLabel(_ status: Triage.FindingStatus) -> String {
+  private func statusLabel(_ status: FindingStatus) -> String {
     switch status {
     case .open(.acceptanceExpired): "no longer accepted"
     case .open(.moreSevere): "more severe than before"

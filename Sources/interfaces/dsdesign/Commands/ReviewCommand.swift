@@ -83,7 +83,7 @@ struct ReviewCommand: ParsableCommand {
     let date = try ReportDate.date(dateOption.today)
     let options = AnalysisOptions(today: date, seed: seed)
     let result = try common.analyze(file, options: options, withChecklist: true)
-    var report = Report(result.analysis).describingTarget()
+    var report = result.presented
     report.evidence = EvidenceSource(report).comparisons(evidence, timings: try timings.read())
     let checklist = Review.Checklist(
       try checklist(report.analysis, on: date), of: report, plan: ChecklistPlan(report))

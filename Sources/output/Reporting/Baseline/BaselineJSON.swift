@@ -1,5 +1,6 @@
 import Analysis
 import JSONDocument
+import ReportModel
 
 /// The comparison with a baseline report, as lists of fingerprints.
 package struct BaselineJSON: Sendable {
@@ -13,7 +14,7 @@ package struct BaselineJSON: Sendable {
   }
 
   package func value(_ findings: [Finding]) -> JSONValue {
-    func fingerprints(_ belongs: (Triage.FindingStatus) -> Bool) -> JSONValue {
+    func fingerprints(_ belongs: (FindingStatus) -> Bool) -> JSONValue {
       .array(
         zip(findings, triage.statuses).filter { belongs($0.1) }.map {
           .string($0.0.fingerprint)

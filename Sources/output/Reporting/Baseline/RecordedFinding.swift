@@ -58,6 +58,6 @@ package struct RecordedFinding: Sendable {
       return "\(MarkdownText.code(setting)) on \(MarkdownText.code(change["store"]?.text ?? ""))"
     }
     guard changes.isEmpty else { return "Set \(Phrasing.joined(changes))." }
-    return finding["instead"]?.text.map { StepLine.firstSentence(MarkdownText.inline($0)) }
+    return finding["instead"]?.text.map { Sentences.first(MarkdownText.inline($0)) }
   }
 }

@@ -1,30 +1,9 @@
 import Analysis
 import Knowledge
+import ReportModel
 
 /// Classifies findings as accepted, known from a baseline report, or open.
 package struct Triage: Sendable {
-  package enum FindingStatus: Sendable, Equatable {
-    /// An accepted risk that has not expired. `isKnown` is true if the baseline also has it.
-    case accepted(isKnown: Bool)
-    /// The baseline has the same finding with the same or a higher severity, and the finding was
-    /// not accepted there.
-    case known
-    /// The finding is neither an accepted risk nor known from the baseline.
-    case open(OpenReason)
-  }
-
-  /// Why a finding is open.
-  package enum OpenReason: Sendable, Equatable {
-    /// There is no baseline.
-    case notCompared
-    /// The finding is not in the baseline.
-    case new
-    /// The finding was an accepted risk in the baseline, but it is no longer accepted.
-    case acceptanceExpired
-    /// The finding had a lower severity in the baseline.
-    case moreSevere
-  }
-
   /// The status of each finding, in report order.
   package let statuses: [FindingStatus]
   /// Baseline findings that no longer occur, in baseline order.
@@ -34,7 +13,7 @@ package struct Triage: Sendable {
 
   /// The indices of the open findings.
   package var open: [Int] {
-    statuses.indices.filter { if case .open = statuses[$0] { true } else { false } }
+    statuses.indices.filter { statuses[$0].isOpen }
   }
 
   /// Without a baseline, every finding that is not accepted is open.

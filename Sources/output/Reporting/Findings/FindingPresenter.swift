@@ -10,8 +10,8 @@ import TextFormatting
 import Verification
 
 /// Builds the presented form of a report's findings.
-package struct FindingPresenter: Sendable {
-  private let report: Report
+package final class FindingPresenter: Sendable {
+  let report: Report
   private let prose: Prose
   /// Whether to leave out explanations and alternatives.
   private let isBrief: Bool
@@ -26,9 +26,11 @@ package struct FindingPresenter: Sendable {
   /// Returns the open findings, with the serious ones first. Findings that have the same cause are
   /// combined into one.
   ///
-  /// - Parameter limit: The maximum number of findings to present. Generating each finding's patch
-  /// parses the spec again.
-  package func all(atLeast severity: Severity = .note, limit: Int = MarkdownReport.rowLimit)
+  /// - Parameter withPatches: Whether to include the text of each patch, which parses the spec again.
+  package func all(
+    atLeast severity: Severity = .note, limit: Int = MarkdownReport.rowLimit,
+    withPatches: Bool = true
+  )
     -> [PresentedFinding]
   {
     let entries = FindingSummary(report: report, prose: prose).allEntries
@@ -38,16 +40,16 @@ package struct FindingPresenter: Sendable {
       StepPart.all(
         of: $0, in: plan)
     }
-    let patches = StepPatch.all(of: plan, count: parts.count)
+    let patches = withPatches ? StepPatch.all(of: plan, count: parts.count) : parts.map { _ in nil }
     return Chunks.map(Array(shown), smallest: 4) {
       $0.map { index in
         let entry = entries[index]
-        var finding = present(
+        var finding = self.present(
           entry.groups, severity: entry.severity, consequences: entry.consequences,
           parts: parts[index],
           in: plan, patch: patches[index])
         finding.earlierSteps = Set(
-          plan.prerequisites(of: index) + prerequisites(of: index, among: parts)
+          plan.prerequisites(of: index) + self.prerequisites(of: index, among: parts)
         ).sorted()
         finding.order =
           finding.earlierSteps.isEmpty
@@ -63,7 +65,7 @@ package struct FindingPresenter: Sendable {
     let waiting = parts.flatMap(\.findings).flatMap { finding in
       finding.advice.filter { !$0.after.isEmpty }.map { (finding, $0) }
     }
-    let receivers = receivers(of: parts.flatMap(\.fixes).flatMap(\.fix.edits))
+    let receivers = self.receivers(of: parts.flatMap(\.fixes).flatMap(\.fix.edits))
     // Running an operation in more places needs a rule for conflicting writes first.
     let spread = parts.flatMap(\.findings).filter {
       $0.rule.category == "availability-infeasible"

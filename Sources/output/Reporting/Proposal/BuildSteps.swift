@@ -12,14 +12,17 @@ package struct BuildSteps {
   package struct Step {
     package let title: String
     /// Blocks of Markdown.
-    package let body: String
+    let instruction: String
+    let test: String?
+
+    package var body: String { instruction + (test.map { "\n\n*Done when* \($0)." } ?? "") }
 
     /// - Parameter tests: The conditions that show that the step is done, as clauses.
     fileprivate init?(_ title: String, _ blocks: [String?], tests: [String?] = []) {
       let (blocks, tests) = (blocks.compactMap(\.self), unique(tests.compactMap(\.self)))
       guard blocks.contains(where: { !$0.isEmpty }) else { return nil }
-      let done = tests.isEmpty ? [] : ["*Done when* \(tests.joined(separator: "; and "))."]
-      (self.title, body) = (title, (blocks + done).joined(separator: "\n\n"))
+      (self.title, instruction) = (title, blocks.joined(separator: "\n\n"))
+      test = tests.isEmpty ? nil : tests.joined(separator: "; and ")
     }
   }
 

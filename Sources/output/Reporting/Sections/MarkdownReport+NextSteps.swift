@@ -93,8 +93,7 @@ extension MarkdownReport {
         }
       }
     }
-    let text = NextSteps(
-      report: report, text: prose.full, plain: prose.plain, name: MarkdownText.code)
+    let text = QuestionText(analysis, prose: prose)
     let own = steps.flatMap(\.questions)
     guard !isFull else { return own + text.questionLines(Self.rowLimit) }
     let key = analysis.questions.indices.filter {

@@ -1,5 +1,5 @@
-import Analysis
 import Knowledge
+import TextFormatting
 
 /// The number of findings, as every output format states it.
 ///
@@ -13,16 +13,15 @@ package struct FindingCounts: Sendable, Equatable {
   /// Findings that were removed from the analysis because their rule is disabled or suppressed.
   package let suppressed: Int
 
-  package init(_ findings: [Finding], suppressed: Int = 0) {
-    self.suppressed = suppressed
-    for finding in findings {
-      if finding.isAccepted {
-        accepted += 1
-      } else if finding.isPresumed {
-        toVerify += 1
-      } else {
-        bySeverity[finding.rule.severity, default: 0] += 1
-      }
+  package init(suppressed: Int) { self.suppressed = suppressed }
+
+  package mutating func add(_ severity: Severity, isPresumed: Bool, isAccepted: Bool) {
+    if isAccepted {
+      accepted += 1
+    } else if isPresumed {
+      toVerify += 1
+    } else {
+      bySeverity[severity, default: 0] += 1
     }
   }
 
@@ -39,16 +38,28 @@ package struct FindingCounts: Sendable, Equatable {
   /// The same sentence with each severity in bold, which a terminal shows in color.
   package var markdown: String { sentence { "**\($0)**" } }
 
+  /// The sentence, followed by the comparison with a baseline.
+  ///
+  /// - Parameter statuses: The status of each finding; `nil` if there is no baseline.
+  package func sentence(with statuses: [FindingStatus]?) -> String {
+    guard let statuses else { return sentence }
+    let (new, known) = (statuses.count(where: \.isOpen), statuses.count { $0 == .known })
+    return "\(sentence) Since the baseline: \(new) new, \(known) known."
+  }
+
   private func sentence(_ style: (String) -> String) -> String {
-    func number(_ count: Int) -> String { ValueText.grouped(Int64(count)) }
+    func number(_ count: Int) -> String { NumberText.grouped(Int64(count)) }
+    func counted(_ count: Int, _ noun: String) -> String {
+      "\(number(count)) \(noun)\(count == 1 ? "" : "s")"
+    }
     var others: [String] = []
     if toVerify > 0 {
       others.append(
-        "\(stated > 0 ? number(toVerify) : Phrasing.count(toVerify, "finding")) to verify")
+        "\(stated > 0 ? number(toVerify) : counted(toVerify, "finding")) to verify")
     }
-    if accepted > 0 { others.append(Phrasing.count(accepted, "accepted risk")) }
-    if suppressed > 0 { others.append(Phrasing.count(suppressed, "suppressed finding")) }
-    let rest = Phrasing.joined(others)
+    if accepted > 0 { others.append(counted(accepted, "accepted risk")) }
+    if suppressed > 0 { others.append(counted(suppressed, "suppressed finding")) }
+    let rest = English.list(others)
     guard stated > 0 else {
       return others.isEmpty
         ? "No findings." : toVerify > 0 ? "\(rest)." : "No open findings; \(rest)."
@@ -56,7 +67,7 @@ package struct FindingCounts: Sendable, Equatable {
     let severities = Severity.allCases.reversed().filter { self[$0] > 0 }.map {
       style("\(number(self[$0])) \($0.rawValue)")
     }
-    return "\(Phrasing.count(stated, "finding")) (\(severities.joined(separator: ", ")))"
+    return "\(counted(stated, "finding")) (\(severities.joined(separator: ", ")))"
       + (others.isEmpty ? "." : ", plus \(rest).")
   }
 }

@@ -1,4 +1,3 @@
-import Markup
 import TextFormatting
 
 extension MarkdownText {

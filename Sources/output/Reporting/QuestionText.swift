@@ -1,0 +1,115 @@
+import Analysis
+import Knowledge
+import Markup
+import TextFormatting
+
+/// The texts of the open questions, as Markdown.
+package struct QuestionText {
+  private let analysis: Analysis
+  private let prose: Prose
+
+  package init(_ analysis: Analysis, prose: Prose) {
+    (self.analysis, self.prose) = (analysis, prose)
+  }
+
+  /// The most important questions, each with the consequences of its answers.
+  package func questionLines(_ limit: Int) -> [String] {
+    analysis.questions.prefix(limit).map(line)
+  }
+
+  /// Returns the questions in the range, without the consequences of their answers.
+  package func shortQuestionLines(_ range: some Sequence<Int>) -> [String] {
+    range.map { questionText(analysis.questions[$0]) }
+  }
+
+  private func line(_ question: Question) -> String {
+    "\(questionText(question)) \(question.answers.isEmpty || !isYesOrNo(question) ? possibleOutcomes(question) : outcomes(question))"
+  }
+
+  /// Returns whether the listed answers are direct answers to the question. If the question asks
+  /// for a location or a number, "yes" and "no" refer to a derived fact instead.
+  private func isYesOrNo(_ question: Question) -> Bool {
+    guard question.answers.contains(where: { $0.values.contains("yes") }),
+      let words = question.words?.text
+    else { return true }
+    return !["Where ", "How ", "When ", "What ", "Which ", "After what ", "After how ", "Into "]
+      .contains {
+        words.hasPrefix($0)
+      }
+  }
+
+  private func questionText(_ question: Question) -> String {
+    let words =
+      question.words.map { prose.full($0) }
+      ?? "What is \(MarkdownText.code(question.facts[0]))? \(prose.plain(question.meaning))"
+    return "\(words) (\(Phrasing.subjects(question.facts, limit: 1, style: MarkdownText.code)))"
+  }
+
+  /// The consequences of each answer.
+  private func outcomes(_ question: Question) -> String {
+    question.answers.enumerated().map { index, answer in
+      let isRest = index == question.answers.count - 1 && answer.values.count > 3
+      let values = isRest ? "Anything else" : Self.alternatives(answer.values)
+      var effects = [
+        findingSummary(answer.reveals, "reveals "),
+        findingSummary(answer.leavesOpen, "cannot rule out "),
+      ].compactMap(
+        \.self)
+      effects += answer.changes.prefix(2).map { topic, option in
+        "`\(topic.id)` becomes *\(English.lowercasingFirst(MarkdownText.fragment(option.title)))*"
+      }
+      return "\(values): \(effects.isEmpty ? "nothing changes" : effects.joined(separator: "; "))."
+    }.joined(separator: " ")
+  }
+
+  /// Describes the most severe rule and says how many other rules there are.
+  private func findingSummary(_ rules: [FindingRule], _ word: String) -> String? {
+    guard let worst = rules.first else { return nil }
+    let title = English.lowercasingFirst(MarkdownText.fragment(worst.title))
+    let more = rules.count > 1 ? " and \(rules.count - 1) more" : ""
+    return "\(word)a \(worst.severity.rawValue)-severity finding, *\(title)* (`\(worst.id)`)\(more)"
+  }
+
+  /// Joins values as alternatives, such as `yes`, `none or later` or `a, b, c or 4 more`.
+  private static func alternatives(_ values: [String]) -> String {
+    let shown = values.count > 4 ? Array(values.prefix(3)) : values
+    let words = shown.map { "*\(MarkdownText.inline($0))*" }
+    if values.count > shown.count {
+      return "\(words.joined(separator: ", ")) or \(values.count - shown.count) more"
+    }
+    return English.list(words, lastSeparator: " or ")
+  }
+
+  /// The possible consequences of a question whose answers cannot be enumerated.
+  private func possibleOutcomes(_ question: Question) -> String {
+    var text = ""
+    if let worst = question.couldReveal.first {
+      text =
+        "The answer could reveal a \(worst.severity.rawValue)-severity finding, *\(English.lowercasingFirst(MarkdownText.fragment(worst.title)))* (`\(worst.id)`)"
+      if question.couldReveal.count > 1 { text += " and \(question.couldReveal.count - 1) more" }
+      text += "."
+    }
+    if !question.couldChange.isEmpty {
+      text +=
+        (text.isEmpty ? "" : " ")
+        + "The answer could change the recommendation for \(Phrasing.joined(question.couldChange.prefix(3).map { "`\($0.id)`" }))."
+    }
+    return text
+  }
+}
+
+extension Analysis {
+  /// The number of questions up to and including the last one that could reveal a critical or
+  /// high-severity finding.
+  package var keyQuestionCount: Int {
+    questions.lastIndex(where: isKey).map { $0 + 1 } ?? 0
+  }
+
+  /// Whether a question is specific to this spec, and could reveal a serious finding.
+  func isKey(_ question: Question) -> Bool {
+    !knowledge.isAskedOfAll(question)
+      && question.couldReveal.contains {
+        $0.severity >= .high && knowledge.category(of: $0)?.isUsual != true
+      }
+  }
+}

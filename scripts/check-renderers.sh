@@ -1,0 +1,11 @@
+#!/usr/bin/env bash
+# Fails if a renderer imports a module that decides anything. SwiftPM accepts any import that has been built.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+renderers=(Sources/output/ReportModel Sources/output/CIFormats)
+deciding=$(basename -a Sources/analysis/* Sources/design/* SystemGraph Reporting | paste -sd '|')
+if grep -rnE "^(@?[a-z_]+ )*import ([a-z]+ )?($deciding)\b" "${renderers[@]}"; then
+  echo "check-renderers: these modules may see only the finished result in ReportModel" >&2
+  exit 1
+fi
