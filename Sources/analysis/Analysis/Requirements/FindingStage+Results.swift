@@ -40,6 +40,9 @@ extension FindingStage {
         rated[ObjectIdentifier(finding)] = own.with(
           rule: own.rule.variant(severity: max(own.rule.severity, severity)),
           broken: own.broken ?? result.kind)
+      } else if !isProposal, let (rank, store) = unfencedStore(behind: result, knowledge) {
+        let cause = finding(rules[rank], store).with(rule: rules[rank], broken: result.kind)
+        if fingerprints.insert(cause.fingerprint).inserted { added.append((rank, cause)) }
       } else if let statement, !isProposal,
         let rank = reporters.first(where: {
           rules[$0].reports.contains(result.kind) && rules[$0].subject == result.subject.kind
@@ -54,6 +57,18 @@ extension FindingStage {
       $0.finding.rule.reports.isEmpty || !fingerprints.contains($0.finding.fingerprint)
     }
     return kept.map { ($0.rule, rated[ObjectIdentifier($0.finding)] ?? $0.finding) } + added
+  }
+
+  /// The rule for an unfenced failover has the fix for that cause, whichever check has found it.
+  private func unfencedStore(behind result: RequirementResult, _ knowledge: KnowledgeBase) -> (
+    rule: Int, store: Subject
+  )? {
+    guard result.checked.caveat == .unfenced,
+      let rank = rules.firstIndex(where: { $0.id == "unfenced-automatic-failover" }),
+      knowledge.threatened(by: rules[rank]).contains(result.kind),
+      let store = facts.all(.store).first(where: { result.checked.causes.contains($0.name) })
+    else { return nil }
+    return (rank, store)
   }
 
   private func describing(

@@ -75,13 +75,14 @@ extension RequirementCheck {
         "independent instances of \(store.label) each accept writes to \(item.label)", at: store,
         item, fix: fix)
     }
-    if store.run.deployment?.value.stopsInMinority?.value == false
-      || store.value.failover?.value.fencing?.value == .unfenced && store.scheme.isAutomatic == true
-        && !store.scheme.isConsensus
-    {
+    let isUnfenced =
+      store.value.failover?.value.fencing?.value == .unfenced && store.scheme.isAutomatic == true
+      && !store.scheme.isConsensus
+    if isUnfenced || store.run.deployment?.value.stopsInMinority?.value == false {
       return .notMet(
         "a deposed leader of \(store.label) still accepts writes", at: store,
-        fix: "Fence the old leader of \(store.label) before a failover.")
+        fix: "Fence the old leader of \(store.label) before a failover."
+      ).with(caveat: isUnfenced ? .unfenced : nil)
     }
     if item.value.home != nil || store.hasLeaderPerRegion && item.hasSingleWriteRegion {
       return nil
