@@ -59,11 +59,10 @@
         Promote only a standby that has every acknowledged write. This costs one round trip between nodes per commit. If
         {store.name} cannot do both, move the writes to a store that can, or set `data_loss` to the loss that you can
         accept.
-    - &far_standby
-      if: >-
+    - if: &standby_is_far >-
         store.role == 'source-of-truth' && store.region_count > 1 && store.largest_region_voters == 2 &&
         !store.lacks_synchronous_standby && !outlives_region
-      also: >-
+      also: &add_standby >-
         First add a second standby in {store.leader_region}, so that commits can wait for either local standby.
         Otherwise, commits cross regions whenever the local standby is down.
     - &sweeper
@@ -82,7 +81,7 @@
     - say: .replicas; .settings
   caution:
     - *sweeper
-    - *far_standby
+    - {if: *standby_is_far, also: *add_standby, remedy: add-standby}
     - &second_standby
       if: store.would_wait_for_its_only_standby
       also: Synchronous commits need a second standby, or they block whenever the only one is down.

@@ -132,7 +132,7 @@ package final class FindingPresenter: Sendable {
     }
     let fixes = parts.flatMap(\.fixes)
     let writer = ChangeWriter(
-      report: report, prose: prose, isBrief: isBrief, makesPatches: plan != nil)
+      report: report, prose: prose, isBrief: isBrief)
     let namesSubject = Set(parts.map { $0.findings[0].subject.path }).count > 1
     var changes = parts.map { writer.change(for: $0, namesSubject: namesSubject) }
     if changes.isEmpty {

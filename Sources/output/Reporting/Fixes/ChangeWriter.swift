@@ -13,7 +13,6 @@ struct ChangeWriter {
   let prose: Prose
   /// Whether to leave out explanations and alternatives.
   var isBrief = false
-  var makesPatches = false
 
   /// The most remedies in one change.
   private static let remedyLimit = 4
@@ -46,23 +45,21 @@ struct ChangeWriter {
     var change = PresentedFinding.Change(
       advice: prose.full(fix?.text ?? finding.instead),
       cost: cost.isEmpty ? nil : cost.joined(separator: " "), fixes: fixes)
-    let isPatched = makesPatches && fix != nil
     switch fix?.origin {
     case .modelChecker(let states):
       change.verifiedStates = states
       change.advice = addressed(change.advice, to: findings, namesSubject: namesSubject)
     case .settings(let settings):
       let text = "\(Phrasing.capitalized(RemedyText.changes(settings, isBrief: isBrief)))."
-      change.advice = cautioned(text, for: finding, isPatched: isPatched)
+      change.advice = cautioned(text, for: finding)
     case .pattern:
-      change.advice = cautioned(change.advice, for: finding, isPatched: isPatched)
+      change.advice = cautioned(change.advice, for: finding)
     case .catalog where fix?.edits == finding.layoutEdits || finding.choice != nil: break
     case .product, .catalog, nil:
       // Without a patch, nothing shows that the first alternative fits.
       let isWhole = !isBrief || finding.rule.isSearched || fix == nil
       let text = cautioned(
-        isWhole ? change.advice : Sentences.instruction(change.advice), for: finding,
-        isPatched: isPatched)
+        isWhole ? change.advice : Sentences.instruction(change.advice), for: finding)
       change.advice = addressed(text, to: findings, namesSubject: namesSubject)
       if fix == nil, finding.rule.isSearched, !finding.instead.isLiteral,
         let violation = finding.violation
@@ -104,16 +101,12 @@ struct ChangeWriter {
 
   /// Returns the advice combined with the rule's caution. The caution comes first if it is a
   /// precondition.
-  private func cautioned(_ advice: String, for finding: Finding, isPatched: Bool) -> String {
+  private func cautioned(_ advice: String, for finding: Finding) -> String {
     guard let template = finding.rule.caution else { return advice }
     let text = shortened(prose.full(template, analysis.facts.bindings(finding.subject)))
     if text.isEmpty || advice.contains(text) { return advice }
-    guard text.hasPrefix("First ") else { return "\(advice) \(text)" }
-    let sentences = Sentences.split(text)
-    let note = isPatched ? " (not in the patch)." : "."
-    return (["\(sentences[0].trimmingSuffix("."))\(note)"] + sentences.dropFirst()).joined(
-      separator: " ")
-      + " Then, \(English.lowercasingFirst(advice))"
+    return finding.needsStandbyFirst
+      ? "\(text) Then, \(English.lowercasingFirst(advice))" : "\(advice) \(text)"
   }
 
   /// Returns the advice, extended with the names of the subjects that it applies to but does not

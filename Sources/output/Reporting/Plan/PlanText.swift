@@ -37,7 +37,8 @@ package struct PlanText {
     // An instruction says more than its topic, if it stands by itself.
     let instruction = Sentences.first(step.advice)
     let isConcrete =
-      step.changes.count == 1 && !step.changes[0].fixes.isEmpty && !instruction.hasPrefix("First")
+      step.changes.count == 1 && !step.changes[0].fixes.isEmpty
+      && !step.changes[0].fixes[0].fix.finding.needsStandbyFirst
       && instruction.contains("`") && instruction.count < 160
     let direction = isConcrete ? nil : report.analysis.direction(of: step.first, patch: step.edits)
     let subject = Phrasing.subjects(step.culprits, limit: 3, style: MarkdownText.code)
