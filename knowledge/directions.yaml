@@ -141,6 +141,13 @@ directions:
     why: No transaction spans separate services, and a saga is only eventually atomic
     drill: have the last step of % rejected, and check that the earlier ones are undone
   - topic: transactions
+    rules: [half-done-operation-forgotten]
+    do: use a durable workflow
+    sets: [operations.progress]
+    rollback: *two_flows
+    why: A crash between two steps leaves the work half done
+    drill: kill % between two steps, and check that the rest follows
+  - topic: transactions
     categories: [saga-no-compensation]
     do: change the steps so that the saga can always finish or be undone
     rollback: *two_flows

@@ -521,7 +521,7 @@
         operations: {buy: {writes: [order], requirements: {data_loss: 1m}}}
 
 - id: mistake-costs-more-than-allowed
-  title: "RPO violation: an accidental delete loses too much data"
+  title: "Backup gap: an accidental delete loses recent writes"
   category: backup-unverified
   severity: medium
   for: store
@@ -554,16 +554,16 @@
     - if: can_replay
       say: >-
         The writes since the last backup of {store.name} can be recovered by replaying the messages that
-        {names(store.writers)} consumed, but only until those messages expire. Without a replay, the loss exceeds the RPO
-        of {names(stricter_writers)}.
+        {names(store.writers)} consumed, but only until those messages expire. Without a replay, more is lost than
+        {names(stricter_writers)} may lose in an outage.
     - if: known(store.backups.point_in_time)
       say: >-
         An accidental delete reaches every replica of {store.name} immediately, and the last backup can be
-        {store.backups.every} old. That exceeds the RPO of {names(stricter_writers)}.
+        {store.backups.every} old. That is more than {names(stricter_writers)} may lose in an outage.
     - say: >-
         The spec does not mention point-in-time recovery for {store.name}. Without it, recovering from an accidental
-        delete loses every write since the last backup, which can be {store.backups.every} old. That loss exceeds the
-        RPO of {names(stricter_writers)}.
+        delete loses every write since the last backup, which can be {store.backups.every} old. That is more than
+        {names(stricter_writers)} may lose in an outage.
   why: >-
     Replicas protect against node loss. Only a backup protects against mistakes, and everything written after the backup
     is lost.
@@ -742,7 +742,7 @@
         operations: {sign-up: {writes: [handle]}}
 
 - id: restore-too-slow
-  title: "RTO violation: a restore takes too long"
+  title: "Slow restore: recovery from an operator error takes too long"
   category: backup-unverified
   severity: medium
   for: store
@@ -756,13 +756,13 @@
     - store.operations.exists(o, store.backups.restore_takes > o.requirements.recovery_time)
     # A system that only has to survive a zone outage still needs a restore after operator error, which matters for money.
     - store.operations.exists(o, o.must_survive_disaster) || store.data.exists(d, known(d.class) && d.class == 'money')
-  harm: After an incident, {store.name} can be unavailable for longer than the RTO.
+  harm: After an operator error, {store.name} can be unavailable for {store.backups.restore_takes}.
   message: >-
-    After an operator error or a disaster, restoring {store.name} takes {store.backups.restore_takes}, but the RTO of
-    {late_operations[0].name} is {late_operations[0].requirements.recovery_time}.
+    No failover repairs corrupted data, and restoring {store.name} takes {store.backups.restore_takes}. For an outage,
+    {late_operations[0].name} allows only {late_operations[0].requirements.recovery_time}.
   why: >-
-    Corruption that has reached every replica can be repaired only from a backup. In that case, recovery takes longer
-    than the RTO.
+    Corruption that has reached every replica can be repaired only from a backup. The result of `recovery_time` covers
+    outages, and not that case.
   instead:
     - if: store.is_service
       say: >-

@@ -9,6 +9,8 @@ import TextFormatting
 
 /// A choice of the target design, with the designs that the search weighed against it.
 struct DesignDecision {
+  /// The monthly cost of the whole design, with which those of the alternatives are compared.
+  let price: Double
   /// The IDs and the subject names that identify the decision's record.
   let topic: String
   let option: String
@@ -43,7 +45,9 @@ struct DesignDecision {
     alternatives.map {
       .init(
         title: $0.summary,
-        reason: "\($0.reason) That design costs \(dollarText($0.score.cost.total)) a month.")
+        reason:
+          "\($0.reason) That design costs \(dollarText($0.score.cost.total)) a month, against \(dollarText(price))."
+      )
     } + variants.map { .init(title: $0, reason: "The benchmarks show its effect.") }
   }
 }
@@ -109,6 +113,7 @@ struct DesignDecisions {
         + ($0.sizing.isEmpty ? "." : ", for \(English.lowercasingFirst($0.sizing)).")
     }
     return DesignDecision(
+      price: target.score.cost.total,
       topic: Self.storeTopic, option: "\(store.archetype)-\(store.layout)", subjects: [store.name],
       title: "Store \(store.purpose): \(store.title)", chosen: Phrasing.capitalized(store.title),
       context: "Which store should the system use \(store.purpose)?",
@@ -160,6 +165,7 @@ struct DesignDecisions {
     let variants = benchmarks.prefix(rivals.isEmpty ? 1 : 0).flatMap { comparisons[$0].rows }
       .filter { !$0.isChosen }.map { MarkdownText.inline($0.title) }
     return DesignDecision(
+      price: target.score.cost.total,
       topic: topic.id, option: first.id, subjects: choices.map(\.subject),
       title: chosen + (names.isEmpty ? "" : " for \(Phrasing.subjects(names, limit: 4) { $0 })"),
       chosen: chosen, context: Self.joined([prose.full(topic.asks, bindings)] + problems),
@@ -184,6 +190,7 @@ struct DesignDecisions {
     let bindings = target.analysis.facts.bindings(group.decisions[0].subject)
     let chosen = MarkdownText.fragment(group.option.title)
     return DesignDecision(
+      price: target.score.cost.total,
       topic: group.topic.id, option: group.option.id, subjects: group.decisions.map(\.subject.name),
       title:
         "\(MarkdownText.fragment(group.topic.title)) for \(group.subjectNames): \(English.lowercasingFirst(chosen))",

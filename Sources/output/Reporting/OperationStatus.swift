@@ -52,21 +52,27 @@ struct OperationStatus {
   /// Returns the status of the operation at an index of `analysis.operations`.
   func text(at index: Int) -> String {
     let operation = analysis.operations[index]
-    let text = statedText(operation, at: index)
+    let (text, isSerious) = statedText(operation, at: index)
     let unverified =
       [presumed[.operation]?[operation.subject.name]]
       + operation.subject.names(of: "written_stores").map { presumed[.store]?[$0] }
     let isUnverified = unverified.contains { ($0 ?? .note) >= .medium }
-    return isUnverified && !text.hasPrefix("**") ? "**to verify**" : text
+    return isUnverified && !isSerious ? "**to verify**" : text
   }
 
-  private func statedText(_ operation: OperationAnalysis, at index: Int) -> String {
+  private func statedText(_ operation: OperationAnalysis, at index: Int) -> (
+    String, isSerious: Bool
+  ) {
     let node = analysis.facts.graph.operations[index]
     let results = analysis.requirements[node].filter {
       $0.conclusion.caveat != .unchecked && ($0.isStated || $0.kind == .consistency)
     }
     let worst = results.map(\.conclusion.status).max()
-    let deciding = results.filter { $0.conclusion.status == worst }
+    let worstResults = results.filter { $0.conclusion.status == worst }
+    // What the data suggests adds nothing to a stated requirement of the same kind.
+    let deciding = worstResults.filter { result in
+      result.isStated || !worstResults.contains { $0.isStated && $0.kind == result.kind }
+    }
     let names = unique(
       deciding.map {
         $0.isStated ? MarkdownText.tableCode($0.kind.rawValue) : inferredName(operation)
@@ -87,12 +93,14 @@ struct OperationStatus {
       }
     let risk = Self.worst(
       [("", self.worst(operation))] + others + [("", causes[node.name] ?? .note)]
-    ).flatMap {
-      $0.severity >= .medium ? Self.text($0) : nil
-    }
+    ).flatMap { $0.severity >= .medium ? $0 : nil }
     // Beside a risk, only a miss is worth the space.
-    let parts = [worst == .notMet || risk == nil ? summary : nil, risk].compactMap(\.self)
-    return parts.isEmpty ? "no requirement stated" : parts.joined(separator: "; ")
+    let parts = [worst == .notMet || risk == nil ? summary : nil, risk.map(Self.text)].compactMap(
+      \.self)
+    return (
+      parts.isEmpty ? "no requirement stated" : parts.joined(separator: "; "),
+      worst == .notMet || risk?.severity ?? .note >= .high
+    )
   }
 
   private func inferredName(_ operation: OperationAnalysis) -> String {

@@ -107,7 +107,10 @@ struct FeasibilityStage {
         services.append(service)
       }
     }
-    return services.filter(\.isExternal)
+    let dispensable = node.dispensableComponents
+    return services.filter { service in
+      service.isExternal && !dispensable.contains { $0 === service }
+    }
   }
 
   func demands(of node: OperationNode, _ needs: Needs) -> FeasibilityRequirements {

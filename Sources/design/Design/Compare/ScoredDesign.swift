@@ -68,8 +68,12 @@ package struct ScoredDesign: Sendable {
         all.append(Requirement(subject: operation.name, key: kind.rawValue, status: status))
       }
     }
-    if analysis.description.constraints?.value.budget != nil, !listed.contains(["", "budget"]) {
-      all.append(Requirement(subject: "", key: "budget", status: .met))
+    if let budget = analysis.requirements.stated.first(where: { $0.kind == .budget }),
+      !listed.contains(["", "budget"])
+    {
+      let status: Requirement.Status =
+        budget.conclusion.holds ? .met : budget.status == .notMet ? .missed : .unconfirmed
+      all.append(Requirement(subject: "", key: "budget", status: status))
     }
     return all
   }

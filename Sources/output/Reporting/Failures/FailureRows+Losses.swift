@@ -71,8 +71,21 @@ extension FailureRows {
     if key.separates(store.allRegions), harms.contains(.twoLeaders) {
       return "the writes to % on one side of a split brain"
     }
-    return key.kind == .node && key.name == store.name && harms.contains(.lostWrites)
+    return harms.contains(.lostWrites) && takesNode(of: store, key)
       ? "possibly the latest writes to %" : nil
+  }
+
+  /// A larger failure loses at least as much as the failure of a writing node that it contains.
+  private func takesNode(of store: StoreNode, _ key: FailureColumn.Key) -> Bool {
+    let leader = store.scheme.hasLeader ? store.nodes.leader : nil
+    let places = leader.map { [$0] } ?? store.nodes.nodes.filter(\.holdsData).map(\.place)
+    return switch key.kind {
+    case .node: key.name == store.name
+    case .zone:
+      places.contains { $0.zone != nil && (key == Self.anyZone || $0.description == key.name) }
+    case .region: places.contains { $0.region == key.name }
+    default: false
+    }
   }
 
   /// The store's name, or those of its items that must be kept if the others need not be.

@@ -26,7 +26,7 @@ package struct FailureRows {
   package static let unaffected = "available"
 
   /// Stands for all zones, with the worst outcome of each operation.
-  private static let anyZone = FailureColumn.Key(kind: .zone, name: "")
+  static let anyZone = FailureColumn.Key(kind: .zone, name: "")
 
   let analysis: Analysis
   /// The design, if the analysis is that of a proposal.

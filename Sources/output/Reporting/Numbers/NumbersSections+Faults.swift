@@ -57,13 +57,14 @@ extension NumbersSections {
     let amplified = rows(of: analysis.faultMatrix.amplifiedFaults.prefix(8))
     return amplified.compactMap { row -> FailureRow? in
       let effects = row.effects.filter { $0.effect.isAmplified }
-      guard let first = effects.first else { return nil }
-      let names = effects.filter { $0.effect.text == first.effect.text }.map(\.operation.name)
-      return FailureRow(
-        failure: row.heading,
-        effect:
-          "\(Phrasing.subjects(names, limit: 3, style: MarkdownText.code)): \(first.effect.text), "
-          + "through \(first.effect.pathText(MarkdownText.code))", loss: "–")
+      guard !effects.isEmpty else { return nil }
+      let texts = effects.groups(by: \.effect.text).map { effects in
+        let names = effects.map(\.operation.name)
+        let path = effects[0].effect.pathText(MarkdownText.code)
+        return
+          "\(Phrasing.subjects(names, limit: 3, style: MarkdownText.code)): \(effects[0].effect.text), through \(path)"
+      }
+      return FailureRow(failure: row.heading, effect: texts.joined(separator: "; "), loss: "–")
     }.prefix(3).map(\.self)
   }
 

@@ -65,7 +65,9 @@ extension RequirementCheck {
       return missingLocation(of: node) ?? .omitted("from", of: node)
     }
     let seconds = estimate.milliseconds(atQuantile: quantile) / 1000
-    let attained = "\(name) \(Unit.seconds.text(rounded(seconds, .up)))"
+    // A narrow miss must not read as the limit itself.
+    let isNarrow = seconds > limit && durationText(seconds) == durationText(limit)
+    let attained = "\(name) \(durationText(isNarrow ? rounded(seconds, .up) : seconds))"
     let isTimed = node.value.duration != nil || node.fallbackAfterMilliseconds != nil
     let untimed =
       isTimed
@@ -113,8 +115,21 @@ extension RequirementCheck {
         "\(untimed.labels) responds within \(Unit.seconds.text(most))", usual: usual,
         breakEven: most, remedy: "state its `latency`")
     }
-    return .met("the estimate is \(attained)").with(
+    let condition = homeCondition(of: node, spare: limit - seconds)
+    return (condition.map(Conclusion.metIf) ?? .met("the estimate is \(attained)")).with(
       ratio: ratio, attained: attained, basis: .estimate)
+  }
+
+  /// The estimate assumes that each row is written from its home. Returns `nil` if it need not be.
+  private func homeCondition(of node: OperationNode, spare: Double) -> String? {
+    let homed = node.writes.filter { $0.value.home != nil }
+    guard !homed.isEmpty else { return nil }
+    let regions = node.clientRegions.map { Place(region: $0) }
+    let trips = regions.flatMap { from in regions.compactMap { graph.distances.roundTrip(from, $0) }
+    }
+    guard let farthest = trips.max()?.inSeconds, farthest > spare else { return nil }
+    return
+      "each row of \(homed.labels) is written from its home region; from another, add up to \(durationText(farthest))"
   }
 
   /// Parallel calls take turns if the callee has fewer workers.
