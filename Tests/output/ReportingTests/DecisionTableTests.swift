@@ -21,7 +21,7 @@ struct DecisionTableTests {
   @Test(arguments: [
     (DesignTopic.partitions, "partitions", "CP, `on_partition: refuse`"),
     (.consistency, "consistency", "read current data"),
-    (.transactions, "transactions", "saga"),
+    (.transactions, "transactions", "durable workflow"),
     (.election, "election", "fence the previous holder"),
     (.clocks, "clocks", "wall clocks"),
     (.conflicts, "conflicts", "concurrent write"),

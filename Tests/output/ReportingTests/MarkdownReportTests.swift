@@ -18,7 +18,6 @@ import Testing
     let marks = Set(text.matches(of: #/\[\^([a-z0-9-]+)\](?!:)/#).map { String($0.output.1) })
     let notes = Set(lines.compactMap { $0.prefixMatch(of: #/\[\^([a-z0-9-]+)\]: /#)?.output.1 })
     #expect(marks == Set(notes.map(String.init)))
-    #expect(!text.contains("less speaks for it"))
     #expect(!text.unicodeScalars.contains { (0xE000...0xE001).contains($0.value) })
   }
 

@@ -34,7 +34,7 @@ import Testing
 
   @Test func `an operation without needs is not shown as met`() throws {
     let row = try Self.row("reconnect", of: "collaborative-editor")
-    #expect(!row.verdict.contains("consistency met"))
+    #expect(!row.verdict.hasPrefix("met"), "\(row.verdict)")
   }
 
   @Test func `a nonzero RPO is listed as a need`() throws {

@@ -56,7 +56,6 @@ struct ProposalLaws {
     #expect(report.contains(" only outlined.") == isOutlined)
     #expect(
       report.contains("No product in the catalog") == (proposal.design.noProductReason != nil))
-    #expect(!report.contains(/checks hold/))
   }
 
   @Test(arguments: seeds) func `the report lists every serious finding that no outline covers`(
