@@ -157,9 +157,12 @@ extension DraftReader {
       return named.isEmpty
         ? Self.item(named: [item], among: databases) ?? usual : unique(named).joined(separator: "+")
     }
+    let stores = (spec["stores"]?.keys ?? []).map { "`\($0)`" }
+    let choice =
+      " There are \(English.list(stores)). Name one for all or one for each, and join copies with '+'."
     return DraftQuestion(
-      text: "Which store holds \(English.list(items.map { "`\($0)`" }))? "
-        + "Name one of \(English.list((spec["stores"]?.keys ?? []).map { "`\($0)`" })) for all or one for each, and join copies with '+'.",
+      text: "Which store holds \(English.list(items.map { "`\($0)`" }))?"
+        + (stores.count > 1 ? choice : ""),
       suggestion: (Set(homes).count == 1 ? [homes[0]] : homes).joined(separator: ", ")
     ) { answer in
       let names = answer.listed
