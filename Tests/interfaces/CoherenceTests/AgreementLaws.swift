@@ -33,6 +33,21 @@ import Testing
     #expect(result.json["plan"]?.items?.count == titles.count && !titles.isEmpty)
   }
 
+  @Test func `a requirement that is not met has a step in the plan`() throws {
+    try checkLaw { sample, cases in
+      guard !Designer.needsProposal(sample.result.analysis) else { return }
+      let result = sample.result.stated.result()
+      let missed = result.requirements.value.filter {
+        $0.status == .notMet && !$0.isAccepted && $0.support != nil
+      }
+      for requirement in missed {
+        cases.expect(
+          result.plan.value.contains { $0.requirements.contains(requirement.path) },
+          "no step for \(requirement.path)")
+      }
+    }
+  }
+
   @Test(arguments: [("optional: [rank]", false), ("", true)])
   func `only a needed callee puts availability in conflict`(keys: String, conflicts: Bool) throws {
     let result = try analyze(

@@ -227,6 +227,12 @@ package struct FailureRows {
     return worst.flatMap { interruption(of: $0.operation, $0.outcome, by: key) }
   }
 
+  private func isMovedByOperator(_ operation: OperationNode) -> Bool {
+    analysis.requirements[operation].contains {
+      $0.kind == .survive && $0.conclusion.caveat == .needsOperator
+    }
+  }
+
   /// The names of some operations, or of their whole kind.
   func title(of subset: [String]) -> String {
     let kinds = [
@@ -259,7 +265,8 @@ package struct FailureRows {
         key.kind == .region && operation.stores.contains { $0.name == store.name }
       }.compactMap(\.manualFailover).max()
       return manual.map { "down until an operator fails over, in about \(timeText($0))" }
-        ?? "down\(cause)"
+        ?? (key.kind == .region && isMovedByOperator(operation)
+          ? "down until an operator fails over" : "down\(cause)")
     case .refuses:
       let place = outcome.refusedIn == [key.name] ? "there" : "in \(names(outcome.refusedIn))"
       return "down \(place)\(cause)"
