@@ -42,7 +42,9 @@ extension RewrittenDraft {
     return [""] + comment(help) + ["questions:"]
       + open.enumerated().flatMap { index, open -> [String] in
         let keys = open.edits.filter { !$0.isDeclaration }.map { $0.path.joined(separator: ".") }
-        return ["  \(index + 1):", "    ask: \(YAMLText.scalar(open.question.text))"]
+        // A question quotes the draft, and a text in a spec has a limit.
+        let text = String(String.UnicodeScalarView(open.question.text.unicodeScalars.prefix(4000)))
+        return ["  \(index + 1):", "    ask: \(YAMLText.scalar(text))"]
           + (keys.isEmpty ? [] : ["    keys: \(YAMLText.flow(.texts(keys)))"])
       } + [""]
   }

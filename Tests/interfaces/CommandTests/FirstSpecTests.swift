@@ -48,6 +48,14 @@ import Testing
       "\(report.prefix(400))")
   }
 
+  @Test func `a draft from another editor gives the same spec, with its comments`() throws {
+    let text = "# For the station\n" + Self.draft
+    let specs = try [text, "\u{FEFF}" + text.replacing("\n", with: "\r\n")].map {
+      try Tool.run("init", "--from", "-", input: $0).output
+    }
+    #expect(specs[0] == specs[1] && specs[0].contains("For the station"))
+  }
+
   @Test func `on a terminal, init asks what a draft leaves open`() throws {
     _ = try folder.file("draft.yaml", Self.draft)
     let terminal = try PseudoTerminal(

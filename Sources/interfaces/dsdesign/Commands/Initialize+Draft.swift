@@ -11,7 +11,8 @@ extension Initialize {
     guard from.count == 1, !Files.isFolder(from[0]), let file = try? Files.read(from[0]) else {
       return nil
     }
-    let (session, text) = (try common.session(), String(decoding: file.bytes, as: UTF8.self))
+    let session = try common.session()
+    let text = String(String(decoding: file.bytes, as: UTF8.self).trimmingPrefix("\u{FEFF}"))
     let (root, problems) = YAMLComposer.compose(file)
     let rewritten = session.rewrite(file)
     // Deployment files have no such key, so this is a draft with a syntax error.
