@@ -99,6 +99,24 @@ import Testing
     #expect(target.value.replicas.count == 4)
   }
 
+  @Test(arguments: ["key: parcel-id", ""], ["requirements: {ordering: per-key}", ""])
+  func `a publisher's order needs a key, whether or not its consumer restates it`(
+    key: String, own: String
+  )
+    throws
+  {
+    let result = try analyze(
+      Self.zones + """
+        services: {worker: {instances: 1, concurrency: 1}}
+        stores: {bus: {product: "kafka:4.1", replicas: [r/a, r/b, r/c], settings: {num.partitions: 12}}}
+        operations:
+          send: {publishes: {Moved: {to: bus, \(key)}}, requirements: {ordering: per-key}}
+          take: {service: worker, consumes: {Moved: {from: bus, dead_letter: false}}, \(own)}
+        """)
+    let stated = try #require(result.analysis.requirements.stated.first { $0.owner == "send" })
+    #expect(stated.conclusion.holds == !key.isEmpty, "\(stated.reason)")
+  }
+
   @Test func `a zone loses at least as much as a node in it`() throws {
     let result = try analyze(
       Self.zones + """

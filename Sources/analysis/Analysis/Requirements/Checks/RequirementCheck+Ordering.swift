@@ -15,7 +15,20 @@ extension RequirementCheck {
       path(of: node).map { orderOfWrites(by: $0, level) },
       path(of: node).flatMap { flow.edges(outOf: .operation($0)) }.filter { edge in
         edge.to.operation.map { !$0.writes.isEmpty && $0.restoredOrder(level) == nil } == true
-      }.map { order(on: $0, level) }) ?? orderOfReads(by: node, level)
+      }.map { order(on: $0, level) }) ?? orderOfEvents(from: node, level)
+      ?? orderOfReads(by: node, level)
+  }
+
+  /// A consumer that restates the requirement has its own result, but the publisher must still publish in order.
+  private func orderOfEvents(from node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
+    guard node.states(.ordering) else { return nil }
+    let needed = flow.edges(outOf: .operation(node)).filter { edge in
+      guard case .publish = edge else { return false }
+      return flow.edges(outOf: edge.to).contains {
+        $0.to.operation?.plan.requirements.ordering?.value == level
+      }
+    }
+    return worst(needed.map { order(on: $0, level) })
   }
 
   /// An operation that only reads puts its rows in order by itself.
