@@ -7,7 +7,7 @@ import YAMLDocument
 /// Specs that were written without the manual.
 extension Session {
   /// A larger file is generated, and not a first attempt.
-  private static let draftLimit = 100_000
+  package static let draftLimit = 100_000
   /// The most problems, and the most lines of the rewritten spec, that fit on one screen.
   private static let (problemLimit, lineLimit) = (3, 12)
 

@@ -43,7 +43,8 @@ extension RewrittenDraft {
       + open.enumerated().flatMap { index, open -> [String] in
         let keys = open.edits.filter { !$0.isDeclaration }.map { $0.path.joined(separator: ".") }
         // A question quotes the draft, and a text in a spec has a limit.
-        let text = String(String.UnicodeScalarView(open.question.text.unicodeScalars.prefix(4000)))
+        let start = String(String.UnicodeScalarView(open.question.text.unicodeScalars.prefix(4000)))
+        let text = start == open.question.text ? start : start + "... (see the draft for the rest)"
         return ["  \(index + 1):", "    ask: \(YAMLText.scalar(text))"]
           + (keys.isEmpty ? [] : ["    keys: \(YAMLText.flow(.texts(keys)))"])
       } + [""]

@@ -56,6 +56,12 @@ import Testing
     #expect(specs[0] == specs[1] && specs[0].contains("For the station"))
   }
 
+  @Test func `a draft above the limit is refused by name`() throws {
+    let large = Self.draft + String(repeating: "# a comment\n", count: 10_000)
+    let outcome = try Tool.run("init", "--from", "-", input: large)
+    #expect(outcome.code == 2 && outcome.errors.contains("at most 100 kB"))
+  }
+
   @Test func `on a terminal, init asks what a draft leaves open`() throws {
     _ = try folder.file("draft.yaml", Self.draft)
     let terminal = try PseudoTerminal(

@@ -15,8 +15,15 @@ extension Initialize {
     let text = String(String(decoding: file.bytes, as: UTF8.self).trimmingPrefix("\u{FEFF}"))
     let (root, problems) = YAMLComposer.compose(file)
     let rewritten = session.rewrite(file)
-    // Deployment files have no such key, so this is a draft with a syntax error.
-    guard rewritten != nil || root == nil && text.contains(/(?m)^operations:/) else { return nil }
+    // Deployment files have no such key, so this is a draft that is too large or has a syntax error.
+    let isTooLarge = file.bytes.count > Session.draftLimit
+    guard rewritten != nil || (root == nil || isTooLarge) && text.contains(/(?m)^operations:/)
+    else { return nil }
+    guard !isTooLarge else {
+      throw DiagnosticError(
+        "a draft can have at most \(Session.draftLimit / 1000) kB", file: file.name,
+        help: "rewrite one part of the system at a time")
+    }
     guard var draft = rewritten, !problems.contains(where: { $0.severity == .error }) else {
       throw DiagnosticError(Confusables.explaining(problems, in: file))
     }
