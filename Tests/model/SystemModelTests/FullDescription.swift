@@ -1,7 +1,7 @@
 /// A spec that sets every field of the format.
 let fullDescription = """
   dsdesign: 1
-  system: {name: Order platform, summary: Takes orders, stage: production, scale: {peak_rate: 2500/s, data_size: 800GiB, growth: 2x/year, users: 5, peak_duration: 2h, average_load: 30%}}
+  system: {name: Order platform, summary: Takes orders, problem: Orders are lost, non_goals: [Returns], rationale: [No lock-in], stage: production, scale: {peak_rate: 2500/s, data_size: 800GiB, growth: 2x/year, users: 5, peak_duration: 2h, average_load: 30%}}
   team: {engineers: 8, operators: 2, skills: {postgresql: expert, raft: none}}
   priorities: [correctness, availability]
   constraints: {managed_only: true, residency: [us-east], forbidden: [redis], required: [etcd], budget: 2000}

@@ -7,6 +7,9 @@ public struct SystemInfo: Record {
   public var summary: Stated<String>?
   public var stage: Stated<Stage>?
   public var scale: Stated<Scale>?
+  package var problem: Stated<String>?
+  package var nonGoals: StatedList<String> = .init()
+  package var rationale: StatedList<String> = .init()
 
   public init() {}
 
@@ -20,6 +23,16 @@ public struct SystemInfo: Record {
       "Whether the system is yet to be built, in production, or due to be replaced; `legacy` requests a gradual migration path.",
       affects: [])
     Field("scale", \.scale, "Load, data size and growth of the system.", affects: [])
+    Field(
+      "problem", \.problem, "Problem or question that the design answers; it opens the review.",
+      affects: [])
+    Field(
+      "non_goals", \.nonGoals, "Goals that the design leaves out on purpose, for the review.",
+      affects: [])
+    Field(
+      "rationale", \.rationale,
+      "Reasons for or against this design that dsdesign cannot check, such as lock-in, for the review.",
+      affects: [])
   }
 }
 
