@@ -39,6 +39,9 @@ package enum LimitName: String, Sendable, CaseIterable {
   /// How much log a replication slot can retain.
   case slotLog = "slot_log"
   case queueLength = "queue_length"
+  /// The messages that a queue delivers to all of its consumers together, per second and at a time.
+  case dispatchRate = "dispatch_rate"
+  case concurrentDispatches = "concurrent_dispatches"
   case storage
   case itemSize = "item_size"
   /// The maximum run time of a job or workflow.
