@@ -3,7 +3,7 @@
 extension Planner {
   private static let flowFaults: Faults = [.crash, .lostResponse, .overlap, .leaseExpiry]
   /// The maximum length of a chain of events that carries a change to a copy.
-  private static let maximumHops = 3
+  static let maximumHops = 3
 
   /// Returns the roles that an operation triggers directly.
   func downstream(of operation: Int) -> [Group.Role] {
@@ -44,6 +44,22 @@ extension Planner {
         } + path
     }
     return path
+  }
+
+  /// The writers of a copy's sources whose changes reach it only after more than `maximumHops` events.
+  func distantWriters(of copy: Int) -> Set<Int> {
+    guard !design.cells[copy].sources.isEmpty else { return [] }
+    var frontier = design.cells[copy].writers
+    var visited = Set(frontier)
+    var distant: Set<Int> = []
+    for hops in 1... {
+      frontier = frontier.flatMap(design.upstream).filter { visited.insert($0).inserted }
+      if frontier.isEmpty { break }
+      if hops > Self.maximumHops { distant.formUnion(frontier) }
+    }
+    return distant.filter { writer in
+      design.cells[copy].sources.contains { design.operations[writer].writes($0) }
+    }
   }
 
   private func sourceInferences(_ copy: Int) -> [Inference] {
@@ -184,7 +200,9 @@ extension Planner {
   private func convergenceGroups(copy: Int, source: Int) -> [Group] {
     let isCache = design.isCache(copy)
     if isCache, design.staleness(of: copy) == .endless { return [] }
-    let writers = representatives(design.cells[source].writers, cell: source)
+    let distant = distantWriters(of: copy)
+    let writers = representatives(
+      design.cells[source].writers.filter { !distant.contains($0) }, cell: source)
     let paths = Dictionary(uniqueKeysWithValues: writers.map { ($0, path(from: $0, to: copy)) })
     let connected = writers.filter { isMaintained(copy, by: $0) || paths[$0]?.isEmpty == false }
     var groups: [Group] = []

@@ -28,7 +28,12 @@ extension Planner {
         !design.cells[$0].sources.isEmpty && design.staleness(of: $0) != .endless
       }
     }
-    report(copies.map(\.name).filter { lacks(.convergence, $0) }) {
+    let distant = copies.filter { $0.cells.contains { !distantWriters(of: $0).isEmpty } }.map(
+      \.name)
+    report(distant) {
+      "Convergence of \($0): the search follows a change through at most \(Self.maximumHops) events."
+    }
+    report(copies.map(\.name).filter { lacks(.convergence, $0) && !distant.contains($0) }) {
       "Convergence of \($0): the spec does not show how changes reach the copy."
     }
     let constrained = design.items.filter { $0.hasCheckedInvariant && !$0.writers.isEmpty }

@@ -63,9 +63,7 @@ extension Planner {
     }
     if item.isBounded {
       groups += reservationGroups(of: item)
-      groups += item.readers.prefix(Self.maximumGroups).flatMap {
-        approvalGroups(by: $0, of: index)
-      }
+      groups += item.readers.flatMap { approvalGroups(by: $0, of: index) }
     }
     // If the writers read nothing, they rely on their guards to check the invariant in the store.
     guard groups.isEmpty, !isInferred,
@@ -146,7 +144,7 @@ extension Planner {
     var next = 0
     var visited: Set<Int> = [approver]
     var groups: [Group] = []
-    while next < paths.count, paths[next].count < Model.maximumPrograms / 2 {
+    while next < paths.count {
       let path = paths[next]
       next += 1
       for role in path.last?.operation.map(downstream) ?? [] {

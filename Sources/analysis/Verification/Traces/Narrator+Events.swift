@@ -124,7 +124,7 @@ extension Narrator {
       label = label + ": miss"
       result = " and finds no entry"
     } else if group.property.tracksCopies {
-      label += ": \(version(occurrence.value).replacing("the ", with: ""))"
+      label += ": \(version(occurrence.value, withArticle: false))"
       result = "\(verb == "reads" ? " and gets" : ", getting") \(version(occurrence.value))"
     } else if let slot = group.cells.prefix(group.entities).firstIndex(of: cell) {
       label += ": \(state(occurrence.value, of: slot))"
@@ -167,7 +167,7 @@ extension Narrator {
     let copy = action.writes.first { $0.kind == .copy && group.cells.dropFirst().contains($0.cell) }
     if group.property.tracksCopies, let copy {
       let value = version(occurrence.value)
-      label = "write \(items([copy.cell])): \(value.replacing("the ", with: ""))"
+      label = "write \(items([copy.cell])): \(version(occurrence.value, withArticle: false))"
       text = "\(actor) writes \(value) to \(items([copy.cell])) in \(target)"
     } else if group.property.tracksCopies, hasTwoWriters,
       action.writes.contains(where: { $0.cell == group.cells[0] })

@@ -90,6 +90,19 @@ extension Narrator {
         witness.retryReturnsEarly && explainsRetry == true
         ? ", because the retry returns early" : ""
       if witness.failure?.kind == .crashed {
+        let (applied, missing) = witness.effects
+        func events(_ actions: [PlannedAction]) -> String? {
+          actions.isEmpty || actions.contains { $0.publication == nil }
+            ? nil : list(actions.map { code($0.events[0]) }.uniqued())
+        }
+        if witness.isDualWrite, retry.isEmpty, let events = events(missing) {
+          return
+            "\(subjectName) publishes \(events) after the commit, so a crash between the two loses the event."
+        }
+        if witness.isDualWrite, retry.isEmpty, let events = events(applied) {
+          return
+            "\(subjectName) publishes \(events) before the commit, so a crash between the two leaves a phantom event for a change that never happened."
+        }
         return
           "If \(subjectName) crashes after \(done)\(interference), it never completes \(lost)\(retry)."
       }
@@ -377,17 +390,17 @@ extension Narrator {
     let done = effects(applied)
     let writes = missing.flatMap(\.writes)
     let written = applied.flatMap(\.writes).map(\.cell)
-    return effects(missing).map { effect in
+    return combiningWrites(missing).map { action in
       // Two writes to one row are told apart by the state that the second sets.
       if writes.count == 1, writes[0].details.to != 0, written.contains(writes[0].cell),
-        effect.hasPrefix("the write")
+        action.service == nil, action.publication == nil
       {
         let item = design.item(of: writes[0].cell)
         return
           "the change of \(code(item.name)) to \(code(item.name(ofState: writes[0].details.to)))"
       }
-      return done.contains(effect) ? "another" + effect.trimmingPrefix("the") : effect
-    }
+      return done.contains(effect(action)) ? "another \(noun(for: action))" : effect(action)
+    }.uniqued()
   }
 
   /// A description of what is wrong at the end of the trace.
@@ -481,10 +494,14 @@ extension Narrator {
 
   /// Describes the effects as noun phrases, and combines all writes into one phrase.
   func effects(_ actions: [PlannedAction]) -> [String] {
+    combiningWrites(actions).map(effect).uniqued()
+  }
+
+  private func combiningWrites(_ actions: [PlannedAction]) -> [PlannedAction] {
     var writes = PlannedAction(.commit)
     writes.writes = actions.filter { $0.instruction.opcode == .commit }.flatMap(\.writes)
     let others = actions.filter { $0.instruction.opcode != .commit }
-    return (others + (writes.writes.isEmpty ? [] : [writes])).map(effect).uniqued()
+    return others + (writes.writes.isEmpty ? [] : [writes])
   }
 
   private var subjectOperation: AbstractDesign.Operation? {

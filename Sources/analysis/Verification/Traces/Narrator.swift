@@ -97,9 +97,9 @@ struct Narrator {
   }
 
   /// Describes a value of the source cell.
-  func version(_ value: UInt8) -> String {
-    if value == 0 { return "the old value" }
-    return hasTwoWriters ? "version \(letter(History.latest(value)))" : "the new value"
+  func version(_ value: UInt8, withArticle: Bool = true) -> String {
+    if value != 0, hasTwoWriters { return "version \(letter(History.latest(value)))" }
+    return (withArticle ? "the " : "") + (value == 0 ? "old value" : "new value")
   }
 
   var hasTwoWriters: Bool {
@@ -108,10 +108,12 @@ struct Narrator {
   }
 
   /// Describes an effect as a noun phrase.
-  func effect(_ action: PlannedAction) -> String {
-    if let service = action.service { return "the call to \(code(design.services[service].name))" }
-    if action.publication != nil { return "the publication of \(code(action.events[0]))" }
-    return "the write to \(items(action.writes.map(\.cell)))"
+  func effect(_ action: PlannedAction) -> String { "the \(noun(for: action))" }
+
+  func noun(for action: PlannedAction) -> String {
+    if let service = action.service { return "call to \(code(design.services[service].name))" }
+    if action.publication != nil { return "publication of \(code(action.events[0]))" }
+    return "write to \(items(action.writes.map(\.cell)))"
   }
 
   mutating func participant(_ name: String, _ kind: Trace.Participant.Kind) -> Int {
