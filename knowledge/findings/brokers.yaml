@@ -367,7 +367,7 @@
     - say: Increase the capacity of {store.name}, or spread the messages across several such brokers.
     - also: Alternatively, pack several events into one message.
   edit:
-    - if: size(over) > 0 && known(store.shards) && over[0].fix.contains('shard count')
+    - if: size(over) > 0 && known(store.shards) && 'shards' in over[0].fix_keys
       say: ".shards: {int(double(store.shards) * over[0].utilization * 1.25) + 1}"
   decision: how much {store.name} capacity to pay for
   record: .settings; .shards

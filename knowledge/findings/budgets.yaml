@@ -30,9 +30,7 @@
     - say: >-
         {budget.fix} Every server connection costs memory, so prefer a pooler in transaction mode to a much higher limit.
   edit:
-    - if: >-
-        size(clients) == 1 && budget.fix.startsWith('Reduce') && !budget.fix.contains('in total') &&
-        number_after(budget.fix, ' to ') == string(pool)
+    - if: size(clients) == 1 && 'pools' in budget.fix_keys && budget.fix_count == pool
       say: "services.{clients[0].name}.pools.{store.name}: {pool}"
   decision: whether to shrink the pools, add a pooler or raise the limit
   record: services.{clients}.pools.{store.name}; .pooler; .settings
@@ -76,7 +74,7 @@
   instead: >-
     {budget.fix}
   edit:
-    - if: budget.fix.startsWith('Raise')
+    - if: budget.fix_keys == ['max_clients']
       say: ".pooler.max_clients: {int(double(store.pooler.max_clients) * budget.utilization + 0.999)}"
     - if: "!system.services.exists(s, known(s.session_state) && s.session_state)"
       say: ".pooler.mode: transaction"
@@ -128,7 +126,7 @@
         {budget.fix} Check that the database accepts that many. Alternatively, hold connections for less time, for example
         by moving remote calls out of transactions.
   edit:
-    - if: size(pooled) == 1 && budget.fix.startsWith('Raise')
+    - if: size(pooled) == 1 && budget.fix_keys == ['pools']
       say: ".pools.{pooled}: {int(double(service.pools[pooled[0]]) * budget.utilization / 0.8) + 1}"
   decision: how many database connections {service.name} may open
   record: .pools
@@ -305,11 +303,13 @@
     time, so further consumers stay idle.
   instead:
     - say: "{budget.fix}"
-    - if: size(operation.calls) > 0 && budget.fix.contains('partition')
+    - if: size(operation.calls) > 0 && budget.fix_keys == ['shards']
       also: A consumer that mostly waits for a call can instead handle many messages of a partition at once, in order by key.
   decision: whether to process more messages in parallel or each one faster
   record:
-    - if: budget.fix.contains('partition')
+    - if: budget.bound == 'broker'
+      say: stores.{operation.consumes.map(c, c.from)}.settings; system.scale.peak_duration
+    - if: budget.fix_keys == ['shards']
       say: stores.{operation.consumes.map(c, c.from)}.shards; .duration
     - if: known(operation.service.name)
       say: services.{operation.service.name}.instances; services.{operation.service.name}.concurrency; .duration
@@ -343,6 +343,43 @@
         operations:
           click: {rate: 600/s, publishes: {Clicked: {to: bus}}}
           enrich: {service: worker, duration: 20ms, consumes: {Clicked: {from: bus}}}
+
+- id: backlog-without-deadline
+  title: "Backlog: work waits for over an hour after a burst or a peak"
+  category: unbounded-queue
+  severity: medium
+  threatens: []
+  for: operation
+  let:
+    absorbed: >-
+      operation.budgets.filter(b, b.kind == 'consumer-throughput' && b.scenario == 'peak' && b.status == 'absorbed')
+  when:
+    - operation.drain_time > duration('1h')
+    - "!known(operation.requirements.deadline) && !known(operation.requirements.staleness)"
+    # An exceeded limit has a finding of its own.
+    - size(operation.overloads) == 0 && operation.calls.all(c, size(c.overloads) == 0)
+    - none: system.stores.exists(s, s.overloads.exists(b, b.kind == 'backlog'))
+  harm: Messages can wait for {operation.drain_time} before {operation.name} processes them.
+  message:
+    - if: size(absorbed) > 0
+      say: "At peak, the queue of {operation.name} holds the excess: {absorbed[0].sum}."
+    - say: "{operation.name} needs {operation.drain_time} to work off its largest backlog."
+  why: A dispatch limit or a fixed number of workers protects the dependencies, and turns the excess load into a delay.
+  instead: State the `deadline` of {operation.name}, and alert on the age of its oldest message.
+  decision: how long a message may wait for {operation.name}
+  record: .requirements.deadline
+  points: [operation.consumes]
+  sources: [{cite: awsbacklog}]
+  milestone: capacity
+  examples:
+    caught:
+      - system: &short_peak {name: Mail, scale: {peak_duration: 5m}}
+        stores: &paced {jobs: {product: cloud-tasks, settings: {max_dispatches_per_second: 20}}}
+        operations: {send: {rate: 400/s, consumes: {Due: jobs}}}
+      - {stores: *paced, operations: {send: {burst: 90000, consumes: {Due: jobs}}}}
+    allowed:
+      - {system: *short_peak, stores: *paced, operations: {send: {rate: 10/s, consumes: {Due: jobs}}}}
+      - {stores: *paced, operations: {send: {burst: 90000, consumes: {Due: jobs}, requirements: {deadline: 2h}}}}
 
 - id: backlog-exceeds-queue-bound
   title: "Queue overflow: the peak's backlog exceeds the queue's bound"
@@ -405,7 +442,7 @@
     over: >-
       operation.overloads.filter(b, b.kind == 'processing-deadline' && b.scenario == 'peak' && b.bound == 'batch')
     budget: over[0]
-    fitting: number_after(budget.fix, 'Reduce the batch to ')
+    fitting: string(budget.fix_count)
   when:
     - size(operation.overloads) > 0 && size(over) > 0
   pressing: budget.scenario == 'peak'
@@ -419,9 +456,7 @@
   instead: >-
     {budget.fix} Alternatively, move slow work out of the poll loop.
   edit:
-    - if: >-
-        size(operation.consumes) == 1 && budget.fix.contains(' to ' + fitting + ' message') &&
-        !budget.fix.contains('extends_deadline')
+    - if: size(operation.consumes) == 1 && budget.fix_keys == ['batch']
       say: ".consumes.{operation.consumes[0].event}.batch: {fitting}"
   decision: how many messages to fetch at a time
   record: .consumes.{operation.consumes.map(c, c.event)}.batch
@@ -455,8 +490,11 @@
   message: >-
     {budget.condition}, calls to {service.name} exceed its quota: {budget.sum}. {budget.basis}
   why: The provider rejects the excess, and retries count against the same quota.
-  instead: >-
-    {budget.fix} Alternatively, batch or cache the calls.
+  instead:
+    - say: "{budget.fix}"
+    - if: service.callers.exists(c, size(c.consumes) > 0)
+      also: A dispatch limit on the queue, or fewer workers, keeps the excess in the queue.
+    - also: Alternatively, batch or cache the calls.
   decision: whether to negotiate a higher quota or make fewer calls
   record: .rate_limit; operations.{service.callers}.rate
   points: [service.rate_limit]

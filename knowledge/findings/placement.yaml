@@ -172,7 +172,7 @@
 - id: deadline-shorter-than-failover
   title: A failover takes longer than the deadline allows
   category: requirements-conflict
-  severity: medium
+  severity: note
   for: operation
   when:
     - known(operation.requirements.deadline) && operation.required_pause > operation.requirements.deadline
@@ -181,7 +181,7 @@
   message: >-
     {operation.name} must finish within {operation.requirements.deadline} and survive the loss of a
     {operation.requirements.survive}, but that loss stops it for about {operation.required_pause}.
-  why: Work that falls due during a failover waits until the failover ends.
+  why: Work that falls due during a failover waits until it ends. That time counts against availability.
   instead: Accept late work during a failover, or use a store that fails over sooner.
   decision: how late {operation.name} may finish during a failover
   record: ".requirements.deadline: {times(operation.required_pause, 2.0)}"

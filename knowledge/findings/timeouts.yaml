@@ -275,11 +275,10 @@
   instead: "{over[0].fix}"
   edit:
     - if: >-
-        over[0].fix.contains('extends_deadline') && !over[0].fix.startsWith('Reduce') && operation.consumes.all(c,
-        c.from.product in ['sqs', 'kafka'])
+        over[0].fix_keys == ['extends_deadline'] && operation.consumes.all(c, c.from.product in ['sqs', 'kafka'])
       say: ".consumes.{operation.consumes.map(c, c.event)}.extends_deadline: true"
     - if: >-
-        over[0].fix.startsWith('Reduce the batch to 1 message') && over[0].fix.contains('extends_deadline') &&
+        over[0].fix_keys == ['batch', 'extends_deadline'] && over[0].fix_count == 1 &&
         operation.consumes.all(c, c.from.product == 'kafka' && !known(c.batch))
       say: >-
         stores.{operation.consumes.map(c, c.from)}.settings.max.poll.records: 1; .consumes.{operation.consumes.map(c,

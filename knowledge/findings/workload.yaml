@@ -75,7 +75,7 @@
   for: operation
   let:
     over: operation.overloads.filter(b, b.kind == 'deadline' && b.scenario != 'retries')
-    slow_brokers: system.stores.filter(s, 'session.timeout.ms' in s.settings && over[0].fix.contains(s.name + '.settings'))
+    slow_brokers: system.stores.filter(s, 'session.timeout.ms' in s.settings && s.name + '.settings' in over[0].fix_keys)
     limited: operation.calls.filter(c, known(c.rate_limit))
   when: size(operation.overloads) > 0 && size(over) > 0
   harm: The work of {operation.name} can finish after its deadline.
@@ -93,7 +93,7 @@
       record: >-
         stores.{slow_brokers}.settings.session.timeout.ms: {operation.requirements.deadline > duration('20s') ? 10000 :
         6000}
-    - if: over[0].sum.contains('unbounded') && over[0].sum.contains('quota') && size(limited) > 0
+    - if: size(limited) > 0 && 'rate_limit' in over[0].fix_keys
       say: >-
         Make fewer calls to {names(limited)}, or ask for a quota above the rate of calls. A longer deadline does not help,
         because the backlog keeps growing.
@@ -103,7 +103,7 @@
   decision: whether to speed up the work or extend its deadline
   record:
     - if: over[0].scenario == 'failure'
-      say: stores.{system.stores.filter(s, over[0].fix.contains(s.name + '.settings'))}.settings; .requirements.deadline
+      say: stores.{system.stores.filter(s, s.name + '.settings' in over[0].fix_keys)}.settings; .requirements.deadline
     - if: operation.calls.exists(c, known(c.rate_limit))
       say: services.{operation.calls.filter(c, known(c.rate_limit))}.rate_limit; .requirements.deadline
     - if: known(operation.every)
@@ -199,7 +199,7 @@
   edit:
     - if: known(operation.batch.wait) && size(flushers) == 0
       say: ".batch.wait: {half}"
-    - if: size(flushers) == 1 && over[0].fix.contains('.every')
+    - if: size(flushers) == 1 && flushers[0].name + '.every' in over[0].fix_keys
       say: "operations.{flushers}.every: {half}"
   decision: whether to flush more often or accept a larger loss
   record: operations.{flushers}.every; .batch.wait; .requirements.data_loss

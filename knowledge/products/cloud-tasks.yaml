@@ -24,14 +24,28 @@ settings:
     default: "500"
     type: count
     sources: [{cite: cloud-tasks}]
-tuning: [max_concurrent_dispatches, min_backoff, max_backoff, max_doublings]
+  max_concurrent_dispatches:
+    meaning: How many tasks of one queue can be in progress; at most 5,000.
+    default: ""
+    type: count
+    sources: [{cite: cloud-tasks}]
+tuning: [min_backoff, max_backoff, max_doublings]
 limits:
+  dispatch_rate:
+    - value: "{store.settings['max_dispatches_per_second']}"
+      note: "`max_dispatches_per_second`"
+      sources: [{cite: cloud-tasks}]
+  concurrent_dispatches:
+    - when: store.settings['max_concurrent_dispatches'].matches('^[1-9][0-9]*$')
+      value: "{store.settings['max_concurrent_dispatches']}"
+      note: "`max_concurrent_dispatches`"
+      sources: [{cite: cloud-tasks}]
   longest_lock:
     - {value: 30m, note: the longest `dispatch_deadline` of an HTTP task, sources: [{cite: cloud-tasks-api}]}
 profiles:
   - set: {reads: eventual, writes: eventual, redelivers_each: "true", deletes_handled: "true", drops_failing: "true",
       redelivers_after: "{with_unit(store.settings['dispatch_deadline'], 's')}", keeps_for: 31d,
-      rate_limit: "{store.settings['max_dispatches_per_second']}", isolation: none, transactions: "false",
+      isolation: none, transactions: "false",
       tokens: "false", compare_and_set: "false", clock_bound: "false", byzantine: "false"}
     why: A task is retried until its handler succeeds. It is deleted when its attempts are used up, or after 31 days.
     sources: [{cite: cloud-tasks}, {cite: cloud-tasks-quotas}]

@@ -33,7 +33,7 @@ package struct Budget: Sendable {
     case coldCache = "cold-cache"
     case retries
     case deploy
-    /// A link is down, or a store or worker fails and the operation must survive that.
+    /// A link is down, or a worker fails and the operation must survive that.
     case failure
   }
 
@@ -72,6 +72,10 @@ package struct Budget: Sendable {
   package var sum: String
   /// An imperative sentence that recommends values that would bring the demand within the limit.
   package var fix: String
+  /// The spec keys that `fix` changes, for rules that turn it into a patch.
+  package var fixKeys: [String] = []
+  /// The count that `fix` recommends for a pool or a batch.
+  package var fixCount: Double?
   /// The failure domain that is lost in the `zone-loss` scenario: node, zone or region.
   package var loss: String?
   /// The status to use if the demand exceeds the limit. This differs from `over` if the excess is

@@ -17,7 +17,7 @@ package struct BudgetSheet: Sendable {
   package private(set) var rates: [String: OperationRate] = [:]
   /// The load on each data item, by name.
   package private(set) var items: [String: ItemLoad] = [:]
-  /// The seconds in which each consumer works off a burst, if it gets one and its throughput has a limit.
+  /// The seconds in which each consumer works off the backlog of a burst or of a peak of known length.
   package private(set) var drainTimes: [String: Double] = [:]
   /// For each item whose declared `size` is far too small, the calculation that contradicts it.
   package private(set) var understatedSizes: [String: String] = [:]
@@ -29,10 +29,8 @@ package struct BudgetSheet: Sendable {
   package init(_ graph: Graph, knowledge: KnowledgeBase) {
     let model = LoadModel(graph)
     let sheet = Worksheet(model: model, knowledge: knowledge)
-    for operation in graph.operations {
-      sheet.addBudgets(of: operation)
-      drainTimes[operation.name] = sheet.drainTime(of: operation)
-    }
+    drainTimes = sheet.drainTimes
+    for operation in graph.operations { sheet.addBudgets(of: operation) }
     for service in graph.services { sheet.addBudgets(of: service) }
     for store in graph.stores { sheet.addBudgets(of: store) }
     for item in graph.data {
@@ -73,7 +71,11 @@ final class Worksheet {
   var laggingServices: [String: Set<Budget.Scenario>] = [:]
   /// For each store without a pooler, the connections that its clients open at peak.
   var openConnections: [String: Double] = [:]
-  private(set) lazy var eventBursts = findEventBursts()
+  /// For each consumer, the scenarios in which its queue absorbs the excess until the peak ends.
+  var absorbed: [String: Set<Budget.Scenario>] = [:]
+  private(set) lazy var drainTimes: [String: Double] = graph.operations.reduce(into: [:]) {
+    $0[$1.name] = drainTime(of: $1)
+  }
   private(set) lazy var bursts = findBursts()
   private(set) lazy var hasDailyVolumes = graph.operations.contains { $0.value.perDay != nil }
 

@@ -4,13 +4,16 @@ import SystemModel
 /// The rate of every operation in one scenario, propagated along calls and events.
 ///
 /// Each operation and each event is visited once, after the operations and events that send load to
-/// it. Load is propagated around a cycle only once.
+/// it. Load is propagated around a cycle only once. A consumer passes on no more than its workers and
+/// its queue allow, and the rest waits in the queue.
 final class LoadFlow {
   /// The number of first attempts per second for each operation, in spec order, followed by the
   /// rate of each event.
   private var rates: [Estimate]
   /// The load that each operation or event receives from callers and events, indexed like `rates`.
   private var inflows: [Estimate]
+  /// The rate of each operation before the limits of its own queue and workers.
+  private var arrivals: [Estimate]
   private let description: SystemDescription
 
   private struct Edge {
@@ -21,13 +24,16 @@ final class LoadFlow {
     let isCall: Bool
   }
 
-  /// - Parameter peak: The flow in the peak scenario, or `nil` when creating that flow.
-  init(_ model: LoadModel, _ scenario: Budget.Scenario, peak: LoadFlow?) {
+  /// - Parameters:
+  ///   - peak: The flow in the peak scenario, or `nil` when creating that flow.
+  ///   - isLimited: Whether the limits of consumers apply.
+  init(_ model: LoadModel, _ scenario: Budget.Scenario, peak: LoadFlow?, isLimited: Bool = true) {
     let operations = model.graph.operations
     description = model.graph.description
     let edges = Self.edges(model, scenario)
     rates = Array(repeating: .zero, count: edges.count)
     inflows = rates
+    arrivals = rates
     var waiting = Array(repeating: 0, count: edges.count)
     for edge in edges.joined() { waiting[edge.target] += 1 }
     let isFed = waiting.map { $0 > 0 }
@@ -56,6 +62,14 @@ final class LoadFlow {
         } else {
           rates[index] = isFed[index] ? inflows[index] : entryRate(operation)
         }
+        arrivals[index] = rates[index]
+        if isLimited, operation.isDrivenByMessages, !rates[index].isZero {
+          // A queue counts each retry as a dispatch.
+          let dispatches = model.dispatchLimit(of: operation, isShared: true)?.value ?? .unlimited
+          let most = model.drainRate(of: operation).capped(at: dispatches / attempts)
+          // Workers whose number the spec omits protect nothing.
+          rates[index] = rates[index].capped(at: most.with(low: most.high, high: most.high))
+        }
       } else {
         rates[index] = inflows[index]
       }
@@ -73,6 +87,8 @@ final class LoadFlow {
   }
 
   func rate(of operation: OperationNode) -> Estimate { rates[index(of: operation)] }
+
+  func arrivals(at operation: OperationNode) -> Estimate { arrivals[index(of: operation)] }
 
   /// Returns the rate of the events and calls that reach the operation, regardless of its specified
   /// `rate`.

@@ -6,8 +6,8 @@ import SystemModel
 final class LoadModel {
   let graph: Graph
   private var plans: [ObjectIdentifier: RequestPlan] = [:]
-  /// The callers whose plans wait for the time of a callee.
-  private var planning: [OperationNode] = []
+  /// The operations whose plans are finished, or wait for the plan of a callee.
+  private var planned: Set<ObjectIdentifier> = []
   private var flows: [Budget.Scenario: LoadFlow] = [:]
   private var limits: [LimitKey: Limit?] = [:]
   private var responseTimes: [ResponseKey: Time] = [:]
@@ -45,9 +45,6 @@ final class LoadModel {
 
   /// The number of attempts per request to assume if retries are `unbounded`.
   private static let unboundedAttempts = 10.0
-
-  /// The most publishers or callers that a walk follows from one operation.
-  static let sourceLimit = 8
 
   private struct LimitKey: Hashable {
     let store: ObjectIdentifier
@@ -98,6 +95,10 @@ final class LoadModel {
   var scale: Scale? { graph.description.system.value.scale?.value }
 
   // MARK: Rates
+
+  /// The peak rates if every consumer kept up. A queue only delays this work, so volumes follow from them.
+  private(set) lazy var offered = LoadFlow(self, .peak, peak: nil, isLimited: false)
+  private(set) lazy var bursts = BurstFlow(self)
 
   func flow(_ scenario: Budget.Scenario) -> LoadFlow {
     // Losing instances does not change the load.
@@ -191,11 +192,20 @@ final class LoadModel {
 
   func plan(of operation: OperationNode) -> RequestPlan {
     if let plan = plans[ObjectIdentifier(operation)] { return plan }
-    planning.append(operation)
-    let plan = RequestPlan(operation, in: self)
-    planning.removeLast()
-    plans[ObjectIdentifier(operation)] = plan
-    return plan
+    // Callees are planned first, without recursion, so that a chain of calls can have any length.
+    var stack = [operation]
+    while let caller = stack.last {
+      planned.insert(ObjectIdentifier(caller))
+      let callees = (caller.plan.calls + caller.plan.cacheFills.calls).lazy.flatMap(
+        \.handlers.awaited)
+      if let next = callees.first(where: { !planned.contains(ObjectIdentifier($0)) }) {
+        stack.append(next)
+      } else {
+        let plan = RequestPlan(stack.removeLast(), in: self)
+        plans[ObjectIdentifier(caller)] = plan
+      }
+    }
+    return plans[ObjectIdentifier(operation)]!
   }
 
   /// Returns the time to process one request or message, or `nil` if the spec gives no time for any
@@ -235,7 +245,7 @@ final class LoadModel {
     }
     let size = Estimate(stated.size, "batch")
     if operation.countsRuns { return itemsPerRun(of: operation) }
-    let rate = flow(.peak).rate(of: operation)
+    let rate = offered.rate(of: operation)
     guard
       let wait = Estimate(
         stated.wait ?? operation.period, stated.wait == nil ? "every" : "wait"),
@@ -266,6 +276,11 @@ final class LoadModel {
   func runs(of operation: OperationNode, _ scenario: Budget.Scenario) -> Estimate {
     let items = executions(of: operation, scenario)
     return operation.countsRuns ? items : items / batchSize(of: operation)
+  }
+
+  /// Returns the runs per second at peak if every consumer kept up.
+  func offeredRuns(of operation: OperationNode) -> Estimate {
+    offered.rate(of: operation) / (operation.countsRuns ? .one : batchSize(of: operation))
   }
 
   /// Returns the number of rows that one run accesses.
@@ -299,9 +314,8 @@ final class LoadModel {
     let invoked = call.handlers.invoked
     guard let (source, curve) = latency(of: call.service, call.handlers) else {
       return call.handlers.awaited.reduce(Time()) { time, handler in
-        guard planning.count < Self.sourceLimit, !planning.contains(identical: handler) else {
-          return time
-        }
+        // A handler has no plan yet only if the calls form a cycle.
+        guard plans[ObjectIdentifier(handler)] != nil else { return time }
         let count = repeats(invoked.filter { $0.operation === handler }.map(\.count.value))
         return time + (duration(of: handler)?.repeated(count) ?? Time())
       }

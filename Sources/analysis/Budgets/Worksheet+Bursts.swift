@@ -14,63 +14,20 @@ extension Worksheet {
     var work: Estimate { size * time }
   }
 
-  /// Returns for each event the largest number of messages that one publisher enqueues at once. A
-  /// burst passes through callees, and through consumers whose throughput has no known limit.
-  func findEventBursts() -> [String: (publisher: OperationNode?, size: Estimate)] {
-    var largest: [String: (publisher: OperationNode?, size: Estimate)] = [:]
-    var reached: [String: Double] = [:]
-    var queue = graph.operations.map {
-      (
-        operation: $0, count: Estimate($0.value.burst, "burst") ?? model.itemsPerRun(of: $0),
-        earlier: [OperationNode]()
-      )
-    }[...]
-    while let (operation, count, earlier) = queue.popFirst() {
-      func pass(_ size: Estimate, to next: OperationNode) {
-        // A burst goes around a cycle only once.
-        guard next.value.burst == nil, size.low > reached[next.name] ?? 1, next !== operation,
-          !earlier.contains(identical: next)
-        else { return }
-        reached[next.name] = size.low
-        queue.append((next, size, earlier + [operation]))
-      }
-      let size = count * (operation.messageFanOut ?? .one)
-      for event in operation.publishes.map(\.event) where size.low > largest[event]?.size.low ?? 1 {
-        largest[event] = (operation, size)
-        for consumer in model.consumers[event] ?? []
-        where parallelism(of: consumer, .peak) == nil || model.workTime(of: consumer).isZero {
-          pass(size, to: consumer)
-        }
-      }
-      for call in operation.plan.calls where count.low > 1 || call.fanOut.value != nil {
-        for handler in call.handlers.always {
-          pass(count * model.calls(from: operation, to: handler), to: handler)
-        }
-      }
-    }
-    return largest
-  }
-
-  /// Returns the operation's own burst, or else the largest burst of the events.
-  func burst(of operation: OperationNode, from links: [OperationPlan.Consumption])
-    -> (publisher: OperationNode?, size: Estimate)?
-  {
-    if let own = Estimate(operation.value.burst, "burst") { return (nil, own) }
-    return links.compactMap { eventBursts[$0.event] }.max { $0.size.low < $1.size.low }
-  }
-
   /// Returns the bursts of each service and broker, starting with the one that takes the most work.
   func findBursts() -> [[String]: [Burst]] {
     var bursts: [[String]: [Burst]] = [:]
     for consumer in graph.operations {
+      let throughput = model.drainRate(of: consumer).high
       for link in consumer.consumes {
-        guard let (publisher, size) = burst(of: consumer, from: [link]),
+        guard let burst = model.bursts.largest(for: consumer, from: [link], fasterThan: throughput),
           let service = consumer.service,
           let broker = link.store
         else { continue }
         bursts[[service.name, broker.name], default: []].append(
           Burst(
-            publisher: publisher, consumer: consumer, size: size, time: model.workTime(of: consumer)
+            publisher: burst.publisher, consumer: consumer, size: burst.size,
+            time: model.workTime(of: consumer)
           ))
       }
     }

@@ -19,6 +19,9 @@ extension Worksheet {
     var total: Double { instances.low * processes.low * pool.low }
   }
 
+  /// The changes that close enough connections, and the new size if the first one shrinks a single pool.
+  private typealias Reduction = (changes: [String], pool: Double?)
+
   func addConnections(of store: StoreNode) {
     let clients = clientServices(of: store)
     let pooler = pooler(of: store)
@@ -43,8 +46,8 @@ extension Worksheet {
         let surging = connections(to: store, .deploy)
         let worst = surging.demand.low > demand.low ? surging : connections(to: store, scenario)
         let smaller = worst.shrinking(limit.value.high)
-        var fix = sentence(smaller + [raising(limit, to: worst.demand.low)])
-        if smaller.isEmpty, scenario == .peak,
+        var fix = sentence(smaller.changes + [raising(limit, to: worst.demand.low)])
+        if smaller.changes.isEmpty, scenario == .peak,
           let client = self.clients(of: store, .peak).max(by: { $0.total < $1.total })
         {
           fix = raisingBoth(client.service, store, pool: neededPool(of: client, store)) ?? fix
@@ -52,7 +55,8 @@ extension Worksheet {
         return [
           Budget(
             kind: .connections, subject: store, demand: demand, limit: limit.value, unit: .count,
-            sum: "\(text); the limit is \(described(limit, .count))", fix: fix)
+            sum: "\(text); the limit is \(described(limit, .count))", fix: fix,
+            fixKeys: smaller.pool == nil ? [] : ["pools"], fixCount: smaller.pool)
         ]
       }
     } else if !connections(to: store, .peak).demand.isZero {
@@ -63,7 +67,7 @@ extension Worksheet {
   /// Returns the total connections of all clients, the calculation as text, and the changes that
   /// would reduce the total to a given number.
   private func connections(to store: StoreNode, _ scenario: Budget.Scenario)
-    -> (demand: Estimate, text: String, shrinking: (Double) -> [String])
+    -> (demand: Estimate, text: String, shrinking: (Double) -> Reduction)
   {
     let clients = clients(of: store, scenario)
     var sum = Sum()
@@ -108,14 +112,16 @@ extension Worksheet {
         let (busy, terms) = busyConnections(to: store, of: users[store.name] ?? [], scenario)
         let processes = instances * model.processes(of: service)
         let limit = processes * size
+        let both = raisingBoth(service, store, pool: roundedUp(busy.low / processes.high))
         return Budget(
           kind: .pool, subject: service, demand: busy, limit: limit, unit: .count,
           sum:
             "\(terms) = \(Unit.number(busy.low)) busy connections to \(code(store.name)); the limit is "
             + "\(fleet(instances.high, of: service)) × \(Unit.number(size.low)) = \(Unit.number(limit.high))",
-          fix: raisingBoth(service, store, pool: roundedUp(busy.low / processes.high))
+          fix: both
             ?? "Raise the \(code(store.name)) pool of \(code(service.name)) to "
             + "\(withHeadroom(busy.low / processes.high)).",
+          fixKeys: both == nil ? ["pools"] : ["settings", "pools"],
           loss: scenario == .zoneLoss ? model.loss(of: service)?.domain : nil)
       }
     }
@@ -216,8 +222,10 @@ extension Worksheet {
   /// most, unless they would exhaust its pool.
   private func shrinking(
     _ clients: [Client], of store: StoreNode, by excess: Double, _ scenario: Budget.Scenario
-  ) -> [String] {
-    guard excess > 0, let client = clients.max(by: { $0.total < $1.total }) else { return [] }
+  ) -> Reduction {
+    guard excess > 0, let client = clients.max(by: { $0.total < $1.total }) else {
+      return ([], nil)
+    }
     let allowed = client.total - excess
     let pool = roundedDown(allowed / client.instances.low / client.processes.low)
     let instances = roundedDown(allowed / client.pool.low / client.processes.low)
@@ -230,8 +238,11 @@ extension Worksheet {
       "cap \(name) at \(counted(instances, "instance"))"
       + (scenario == .deploy ? " including its \(code("surge"))" : "")
     let busy = peakConnections(of: client, store)
-    return (pool >= max(1, neededPool(of: client, store)) ? [smaller] : [])
+    let fits = pool >= max(1, neededPool(of: client, store))
+    let changes =
+      (fits ? [smaller] : [])
       + (instances >= max(1, busy / client.pool.low / client.processes.low) ? [fewer] : [])
+    return (changes, fits && !isSeveral ? pool : nil)
   }
 
   /// Returns the store's connection limit. A specified setting takes precedence over an entry in
@@ -314,7 +325,8 @@ extension Worksheet {
         Budget(
           kind: .poolerClients, subject: store, demand: clients, limit: limit, unit: .count,
           sum: "\(text); the limit is \(Unit.number(limit.high)) (\(source))",
-          fix: sentence([enlarging] + shrinking(limit.high)))
+          fix: sentence([enlarging] + shrinking(limit.high).changes),
+          fixKeys: [isBySize ? "mode" : "max_clients"])
       ]
     }
     guard let size = pooler.size else { return skip(.connections, store, needs: "pooler.size") }

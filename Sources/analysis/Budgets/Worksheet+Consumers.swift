@@ -5,10 +5,9 @@ import SystemModel
 /// The `consumer-throughput`, `backlog` and `processing-deadline` budgets.
 extension Worksheet {
   func addConsumerBudgets(of operation: OperationNode) {
-    // Skip scheduled consumers, because their duration describes a whole run and not one message.
-    guard !operation.consumes.isEmpty, operation.value.every == nil else { return }
+    guard operation.isDrivenByMessages else { return }
     let duration = model.duration(of: operation)
-    if duration == nil {
+    if duration == nil, model.dispatchLimit(of: operation) == nil {
       skip(.consumerThroughput, operation, needs: "duration")
       guard !model.delays.isEmpty else { return }
     } else {
@@ -28,9 +27,8 @@ extension Worksheet {
   // MARK: Throughput
 
   private func addThroughput(of operation: OperationNode) {
-    let time = model.workTime(of: operation)
     let flow = model.flow(.peak)
-    var arrivals = flow.rate(of: operation)
+    var arrivals = flow.arrivals(at: operation)
     if operation.value.rate != nil, flow.inflow(of: operation).low > arrivals.high {
       arrivals = Estimate(
         best: arrivals.low, worst: flow.inflow(of: operation).low, .perSecond,
@@ -42,24 +40,19 @@ extension Worksheet {
     var budgets: [Budget.Scenario: Budget] = [:]
     for scenario in [.peak, .zoneLoss, .retries] as [Budget.Scenario] where model.applies(scenario)
     {
-      guard let (lanes, text, changes) = parallelism(of: operation, scenario) else {
+      let demand = arrivals * model.attempts(of: operation, scenario)
+      let limits = [
+        workerThroughput(of: operation, for: demand, scenario),
+        dispatches(to: operation, for: demand),
+      ]
+      guard var budget = limits.compactMap(\.self).min(by: { $0.isTighter(than: $1) }) else {
         return skip(.consumerThroughput, operation, needs: "instances")
       }
-      let demand = arrivals * model.attempts(of: operation, scenario)
-      let limit = lanes / time
-      let faster =
-        "reduce the mean duration to \(Unit.seconds.text(Estimate.quotient(lanes.high, demand.low)))"
-      var budget = Budget(
-        kind: .consumerThroughput, subject: operation, demand: demand, limit: limit,
-        unit: .perSecond,
-        sum: "\(Unit.perSecond.text(demand.low)) arrive; the limit is \(text) / "
-          + "\(Unit.seconds.text(time.low)) = \(Unit.perSecond.text(limit.high))",
-        fix: sentence(changes(demand.low * time.low) + [faster]),
-        loss: scenario == .zoneLoss ? operation.service.flatMap(model.loss)?.domain : nil)
       if addBacklog(of: operation, to: &budget, isPeak: scenario == .peak) {
         overflowing.insert(scenario)
       }
       budgets[scenario] = budget
+      if budget.status == .absorbed { absorbed[operation.name, default: []].insert(scenario) }
     }
     let added = add(
       .consumerThroughput, operation, degraded: [.zoneLoss, .retries],
@@ -71,72 +64,49 @@ extension Worksheet {
     }
   }
 
-  /// Returns the number of messages that can be processed concurrently, the calculation as text,
-  /// and the changes that would raise it to a given number. Returns `nil` if no limit is known.
-  func parallelism(of operation: OperationNode, _ scenario: Budget.Scenario)
-    -> (Estimate, String, (Double) -> [String])?
-  {
-    var workers = Estimate.unlimited
-    var workersText = ""
-    if let service = operation.service, let instances = model.instances(of: service, scenario) {
-      let concurrency =
-        Estimate(service.value.concurrency, "concurrency")
-        ?? Estimate(
-          best: .infinity, worst: 1, .count, "the concurrency of \(code(service.name))",
-          path: service.path("concurrency"))
-      workers = instances * model.processes(of: service) * concurrency
-      workersText = "\(fleet(instances.high, of: service)) × \(Unit.number(concurrency.high))"
+  /// Returns `nil` if the time or the number of messages in progress has no known limit.
+  private func workerThroughput(
+    of operation: OperationNode, for demand: Estimate, _ scenario: Budget.Scenario
+  ) -> Budget? {
+    let (workers, lanes) = (model.workers(of: operation, scenario), model.lanes(of: operation))
+    let (parallel, time) = (workers.count.capped(at: lanes.count), model.workTime(of: operation))
+    guard parallel.low.isFinite, model.duration(of: operation) != nil else { return nil }
+    let (limit, needed) = (parallel / time, demand.low * time.low)
+    var changes: [String] = []
+    if needed > workers.count.high, let service = operation.service {
+      changes = scaling(service, toWorkers: needed, scenario)
     }
-    // Each event has its own partitions or its own ordering, so compute the parallelism limit
-    // separately for each event.
-    let orders = operation.consumes.map {
-      orderedLanes(of: operation, $0.entry.value, from: $0.store)
+    if needed > lanes.count.high {
+      let wider = "\(lanes.change) \(withHeadroom(needed))"
+      changes = changes.first.map { ["\(wider) and \($0)"] } ?? [wider]
     }
-    let lanes = orders.reduce(Estimate.zero) { $0 + $1.lanes }
-    let total = workers.capped(at: lanes)
-    guard total.low.isFinite else { return nil }
-    let isByOrder = lanes.high <= workers.high
-    let text =
-      !isByOrder
-      ? workersText : orders.count == 1 ? orders[0].text : "\(Unit.number(lanes.high)) at a time"
-    return (
-      total, text,
-      { needed in
-        var changes =
-          needed > workers.high
-          ? operation.service.map { self.scaling($0, toWorkers: needed, scenario) } ?? [] : []
-        guard needed > lanes.high else { return changes }
-        let wider = "\(orders[0].change) \(withHeadroom(needed))"
-        changes = changes.first.map { ["\(wider) and \($0)"] } ?? [wider]
-        return changes
-      }
+    changes.append(
+      "reduce the mean duration to \(Unit.seconds.text(Estimate.quotient(parallel.high, demand.low)))"
     )
+    let text = lanes.count.high <= workers.count.high ? lanes.text : workers.text
+    return Budget(
+      kind: .consumerThroughput, subject: operation, demand: demand, limit: limit, unit: .perSecond,
+      sum: "\(Unit.perSecond.text(demand.low)) arrive; the limit is \(text) / "
+        + "\(Unit.seconds.text(time.low)) = \(Unit.perSecond.text(limit.high))",
+      fix: sentence(changes),
+      fixKeys: needed > lanes.count.high && lanes.arePartitions ? ["shards"] : [],
+      loss: scenario == .zoneLoss ? operation.service.flatMap(model.loss)?.domain : nil)
   }
 
-  /// Returns the parallelism that the ordering guarantee allows, which is one message at a time per
-  /// partition or per key.
-  private func orderedLanes(
-    of operation: OperationNode, _ consumption: Consumption, from broker: StoreNode?
-  ) -> (lanes: Estimate, text: String, change: String) {
-    let byKey = "order messages by key, and raise the number of keys in progress to"
-    if let ordering = consumption.ordering, ordering.value == .total {
-      return (
-        Estimate(1, "ordering", at: ordering.span), "1 message at a time (total order)", byKey
-      )
+  private func dispatches(to operation: OperationNode, for demand: Estimate) -> Budget? {
+    model.dispatchLimit(of: operation, isShared: true).map { limit in
+      Budget(
+        kind: .consumerThroughput, subject: operation, demand: demand, limit: limit.value,
+        unit: .perSecond, bound: .broker,
+        sum:
+          "\(Unit.perSecond.text(demand.low)) arrive; its queue dispatches \(described(limit, .perSecond))",
+        fix: sentence(["enqueue less work", dispatching(demand.low, to: operation)]))
     }
-    guard let broker else { return (.unlimited, "", byKey) }
-    let isPartitioned = operation.effectiveStore(broker).isPartitionedLog
-    let partitions = isPartitioned ? model.partitions(of: broker, for: operation) : nil
-    let lanes = partitions ?? .unlimited
-    if isPartitioned || consumption.ordering?.value == .perKey,
-      let share = model.hottestShare(in: broker), 1 / share.low < lanes.high
-    {
-      let text = "1 message at a time for the hottest key / \(Unit.fraction.text(share.low))"
-      return (.one / share, text, "use a finer key, and raise the number of equally busy keys to")
-    }
-    return (
-      lanes, counted(lanes.high, "partition"), "raise the \(code(broker.name)) partition count to"
-    )
+  }
+
+  /// A dispatch limit usually protects a dependency, so the advice to raise it has that condition.
+  func dispatching(_ rate: Double, to operation: OperationNode) -> String {
+    "dispatch \(Unit.perSecond.text(rate)) to \(code(operation.name)) if its dependencies can take that load"
   }
 
   /// Computes the backlog that accumulates during a peak of known length, and whether that backlog
@@ -294,7 +264,9 @@ extension Worksheet {
     let advised = [1, 10, 100, 1000].flatMap { [$0, 2 * $0, 5 * $0] }.last { $0 <= fitting / 2 }
     let smaller = "reduce the batch to \(counted(advised ?? 1, "message"))\(setting ?? "")"
     var fix = sentence([smaller, extending(limit, of: store, to: demand.low)])
+    var keys = ["batch"]
     if fitting < 1 || fitting >= batch.low {
+      keys = (batch.low > 1 ? keys : []) + ["extends_deadline"]
       let keepingAlive =
         broker.isPartitionedLog
         ? "run slow work outside the poll loop, and keep polling with its partition paused"
@@ -310,6 +282,6 @@ extension Worksheet {
       kind: .processingDeadline, subject: operation, demand: demand, limit: limit.value,
       unit: .seconds, bound: fitting >= 1 ? .batch : .capacity,
       sum: "\(text); the limit is \(described(limit, .seconds))",
-      fix: fix)
+      fix: fix, fixKeys: keys, fixCount: advised ?? 1)
   }
 }

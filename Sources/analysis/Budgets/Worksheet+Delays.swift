@@ -10,12 +10,14 @@ extension Worksheet {
     let cause: String
     /// An imperative phrase.
     let change: String
+    /// The spec key that `change` is about.
+    var key: String?
   }
 
-  /// The waits from the first trigger until a consumer's message is published, on the slowest path. An
-  /// operation with its own deadline, a schedule and a `delay` each start a new clock.
-  func upstreamWaits(of operation: OperationNode) -> [Wait] {
-    let routes = graph.flow.routes(to: operation) { edge in
+  /// The paths whose time counts against a consumer's deadline. An operation with its own deadline, a schedule
+  /// and a `delay` each start a new clock. If there are too many paths, the requirement's result says so.
+  private func timedRoutes(to operation: OperationNode) -> [[FlowEdge]] {
+    graph.flow.routes(to: operation) { edge in
       switch edge {
       case .deliver: true
       case .publish(let sender, let sent):
@@ -24,8 +26,24 @@ extension Worksheet {
           && sender.value.polls?.value.olderThan == nil
       case .commit, .read, .poll, .call, .copy: false
       }
-    }
-    return (routes ?? []).map { route in
+    } ?? []
+  }
+
+  /// The longest time for which a consumer's work waits in the queue of an earlier consumer.
+  func upstreamBacklog(of operation: OperationNode) -> Delay? {
+    guard !drainTimes.isEmpty else { return nil }
+    return timedRoutes(to: operation).compactMap(\.last?.from.operation).compactMap { relay in
+      drainTimes[relay.name].map {
+        Delay(
+          time: Estimate($0), cause: "the backlog of \(code(relay.name))",
+          change: "raise the throughput of \(code(relay.name))")
+      }
+    }.max { $0.time.low < $1.time.low }
+  }
+
+  /// The waits from the first trigger until a consumer's message is published, on the slowest path.
+  func upstreamWaits(of operation: OperationNode) -> [Wait] {
+    timedRoutes(to: operation).map { route in
       let poller = route.last?.from.operation.flatMap { $0.value.polls == nil ? nil : $0 }
       return (poller?.cycle ?? []) + route.dropFirst().reversed().flatMap(\.delay.waits)
     }.max { $0.seconds < $1.seconds } ?? []
@@ -46,8 +64,7 @@ extension Worksheet {
     }.min { $0.time.low < $1.time.low }
   }
 
-  /// The longest declared delay in a scenario. A failover and the expiry of a lease run
-  /// at the same time, so they do not add up.
+  /// The longest declared delay in a scenario. A store's failover counts against availability instead.
   func delay(of operation: OperationNode, in scenario: Budget.Scenario) -> Delay? {
     guard scenario == .failure else {
       guard scenario == .retries, let retries = operation.value.retries?.value,
@@ -57,7 +74,7 @@ extension Worksheet {
     }
     var all = outages(of: operation)
     if operation.plan.requirements.survive != nil {
-      all += failovers(of: operation) + leases(of: operation)
+      all += leases(of: operation)
     }
     return all.max { $0.time.low < $1.time.low }
   }
@@ -95,24 +112,14 @@ extension Worksheet {
     }
   }
 
-  private func failovers(of operation: OperationNode) -> [Delay] {
-    operation.dependencies.filter { !$0.isOptional }.compactMap { dependency in
-      guard let store = dependency.node as? StoreNode, store.nodes.nodes.count > 1,
-        store.scheme.isAutomatic != false, let time = store.failoverTimeout
-      else { return nil }
-      let name = code(store.name)
-      return Delay(
-        time: Estimate(store.value.failover?.value.timeout, "timeout") ?? Estimate(time.inSeconds),
-        cause: "a failover of \(name)", change: "shorten the failover of \(name)")
-    }
-  }
-
   /// The work of a failed worker waits until its claim ends.
   private func leases(of operation: OperationNode) -> [Delay] {
     operation.claims.compactMap { claim in
       let key = code("\(claim.owner).\(claim.key)")
       return Estimate(claim.time, claim.key).map {
-        Delay(time: $0, cause: key, change: "reduce the time in \(key)")
+        Delay(
+          time: $0, cause: key, change: "reduce the time in \(key)",
+          key: "\(claim.owner).\(claim.key)")
       }
     }
   }

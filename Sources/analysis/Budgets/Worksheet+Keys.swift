@@ -191,7 +191,8 @@ extension Worksheet {
           sum: "\(terms) = \(unit.text(demand.low)); the limit is \(unit.text(limit.high))"
             + (perShard.map { " for \(counted($0, "shard"))" } ?? ""),
           fix: needed.map { "Raise the \(code(store.name)) shard count to \($0)." }
-            ?? "Raise the capacity of \(code(store.name)) to \(unit.text(demand.low)).")
+            ?? "Raise the capacity of \(code(store.name)) to \(unit.text(demand.low)).",
+          fixKeys: needed == nil ? [] : ["shards"])
       }
     }
   }

@@ -7,6 +7,8 @@ extension Worksheet {
   static let lowestAverageShare = 0.1
   /// The lowest plausible number of messages per second that one process pushes to its clients.
   private static let fewestPushes = 10_000.0
+  /// The seconds over which a burst is averaged for a callee's workers. A shorter excess only delays calls.
+  private static let burstWindow = 60.0
 
   func addWorkers(of service: ServiceNode) {
     guard let concurrency = Estimate(service.value.concurrency, "concurrency") else {
@@ -27,6 +29,9 @@ extension Worksheet {
       guard let instances = model.instances(of: service, scenario) else { return [] }
       let (busy, terms) = busyWorkers(of: service, scenario)
       let limit = instances * model.processes(of: service) * concurrency
+      let isAbsorbed =
+        service.operations.count == 1
+        && absorbed[service.operations[0].name]?.contains(scenario) == true
       return [
         Budget(
           kind: .workers, subject: service, demand: busy, limit: limit, unit: .count,
@@ -34,7 +39,8 @@ extension Worksheet {
             + "\(fleet(instances.high, of: service)) × \(Unit.number(concurrency.low)) = "
             + Unit.number(limit.high),
           fix: sentence(scaling(service, toWorkers: busy.low, scenario)),
-          loss: scenario == .zoneLoss ? model.loss(of: service)?.domain : nil)
+          loss: scenario == .zoneLoss ? model.loss(of: service)?.domain : nil,
+          statusIfOver: isAbsorbed ? .absorbed : .over)
       ]
     }
   }
@@ -67,6 +73,12 @@ extension Worksheet {
     var sum = Sum()
     let latency = TimeCurve(service.value.latency?.value, path: service.path("latency"))?.time()
       .mean
+    let hasRequests = service.operations.contains(where: \.isRequest)
+    // If the service has no operations that handle requests, derive its load from its callers.
+    let callers = hasRequests ? [] : model.callers(of: service)
+    let burst = fastestBurst(
+      among: service.operations.filter(\.isRequest) + callers, over: Self.burstWindow
+    ) { _ in 1 }
     for operation in service.operations {
       var time = model.workTime(of: operation)
       if operation.isRequest, operation.value.duration == nil, let latency {
@@ -75,18 +87,34 @@ extension Worksheet {
       if scenario == .coldCache {
         time += model.coldCacheDelay(of: operation) / model.batchPerDuration(of: operation)
       }
-      let rate = time.isZero ? Estimate.zero : model.executions(of: operation, scenario)
+      // The demand on a consumer's workers includes the messages that wait for one of them.
+      let arrivals =
+        model.flow(scenario).arrivals(at: operation) * model.attempts(of: operation, scenario)
+      let dispatches = model.dispatchLimit(of: operation, isShared: true)?.value ?? .unlimited
+      let rate =
+        time.isZero ? Estimate.zero : arrivals.capped(at: dispatches).raised(to: burst(operation))
       sum.add(rate * time, littlesLaw(rate, time, operation))
     }
-    // If the service has no operations that handle requests, derive its load from its callers.
-    let hasRequests = service.operations.contains(where: \.isRequest)
-    for caller in hasRequests ? [] : model.callers(of: service) {
+    for caller in callers {
       let time = latency ?? Estimate(missing: service.path("latency"))
       let rate =
-        model.executions(of: caller, scenario) * model.calls(from: caller, to: service, scenario)
+        model.executions(of: caller, scenario).raised(to: burst(caller))
+        * model.calls(from: caller, to: service, scenario)
       sum.add(rate * time, littlesLaw(rate, time, caller))
     }
     return sum.result(.count)
+  }
+
+  /// Returns each operation's rate during the burst that causes the most load. That is zero for all but one,
+  /// because the spec does not say that bursts coincide.
+  private func fastestBurst(
+    among operations: [OperationNode], over window: Double, weight: (OperationNode) -> Double
+  ) -> (OperationNode) -> Estimate {
+    let rates = operations.map { (operation: $0, rate: model.bursts.rate(of: $0, over: window)) }
+    let fastest = rates.filter { !$0.rate.isZero }.max {
+      $0.rate.low * weight($0.operation) < $1.rate.low * weight($1.operation)
+    }
+    return { $0 === fastest?.operation ? fastest?.rate ?? .zero : .zero }
   }
 
   func addRateLimit(of service: ServiceNode) {
@@ -114,15 +142,22 @@ extension Worksheet {
     _ scenario: Budget.Scenario
   ) -> Budget {
     var sum = Sum()
+    // A cap on the calls to each destination already holds a burst back.
+    let isCapped = ![nil, .unbounded].contains(service.value.destinations?.value.concurrency?.value)
+    let burst = fastestBurst(among: isCapped ? [] : callers, over: quota.value.window) {
+      model.calls(from: $0, to: service, scenario).low
+    }
     for caller in callers {
       let calls = model.calls(from: caller, to: service, scenario) * model.itemsPerRun(of: caller)
       let share = isForTenant ? model.tenantShare(of: caller) ?? .zero : .one
-      let rate =
+      let steady =
         rate(of: caller, over: quota.value.window, scenario) * model.attempts(of: caller, scenario)
+      let rate = steady.raised(to: burst(caller))
+      let source = code(caller.name) + (rate.low > steady.low ? " during a burst" : "")
       let each = calls.low == 1 ? "" : " × \(counted(calls.low, "call"))"
       sum.add(
         rate * calls * share,
-        "\(Unit.perSecond.text(rate.low))\(each)\(times(share)) (\(code(caller.name)))")
+        "\(Unit.perSecond.text(rate.low))\(each)\(times(share)) (\(source))")
     }
     let (demand, terms) = sum.result(.perSecond)
     let spread =
@@ -232,7 +267,8 @@ extension Worksheet {
     guard window > 3600 else { return rate }
     // A daily quota is consumed at the average rate, unless the rate is already specified per day.
     if let stated = operation.value.rate?.value, stated.window >= window { return rate }
-    return rate * averageShare
+    // A consumer with a backlog keeps running after the peak.
+    return (model.offered.rate(of: operation).raised(to: rate) * averageShare).capped(at: rate)
   }
 
   /// The ratio of the average rate to the peak rate.

@@ -38,7 +38,7 @@ extension Worksheet {
         writer.plan.writes.first { $0.item === item }?.rows ?? .unknown, of: writer)
       let share =
         dailyShare(of: writer).map { Estimate.one * $0 } ?? (isAverage ? .one : averageShare)
-      let rate = model.runs(of: writer, .peak) * rows * share
+      let rate = model.offeredRuns(of: writer) * rows * share
       sum.add(
         rate * size * time / factor,
         "\(Unit.perSecond.text(rate.low)) on average × \(Unit.bytes.text(size.low)) × "

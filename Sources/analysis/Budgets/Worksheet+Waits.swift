@@ -14,6 +14,7 @@ extension Worksheet {
     var allowance = 0.0
     /// Whether the items beyond the allowance wait for later runs.
     var spansRuns = false
+    var isQuota = false
     /// Returns the change that would raise the throughput to a given rate.
     let raising: (Double) -> String
   }
@@ -32,14 +33,11 @@ extension Worksheet {
       }
       return
     }
-    let batch = model.itemsPerRun(of: operation)
-    let burst =
-      burst(of: operation, from: operation.consumes)?.size
-      ?? polledBurst(of: operation) ?? (batch.low > 1 && !operation.isQueued ? batch : nil)
+    let burst = burst(of: operation)
     let waits =
       upstreamWaits(of: operation)
       + [operation.isQueued ? operation.interval : nil, operation.batchWait].compactMap(\.self)
-    let rate = operation.countsRuns ? .zero : model.flow(.peak).rate(of: operation)
+    let rate = operation.countsRuns ? .zero : model.offered.rate(of: operation)
     let arrivals = rate.isZero ? .zero : rate
     var run = model.duration(of: operation)?.tail ?? Estimate(missing: operation.path("duration"))
     // Without a burst or a rate, the amount of work is unknown.
@@ -52,6 +50,8 @@ extension Worksheet {
       var (demand, terms) = sum(of: waits)
       // A backlog without an end replaces the sum.
       var endless: String?
+      var keys = [delay?.key, longest(of: waits)].compactMap(\.self)
+      var hasBacklog = false
       var changes = waits.isEmpty ? [] : [shortening(waits)]
       if let delay {
         demand += delay.time
@@ -61,22 +61,14 @@ extension Worksheet {
       var rest = run
       if let bottleneck {
         let most = bottleneck.throughput
-        let excess = arrivals.citing(most).with(
-          low: max(0, arrivals.low - most.high), high: max(0, arrivals.high - most.low))
-        let size = bottleneck.allowance
-        let waiting = (burst ?? .zero).map {
-          bottleneck.spansRuns ? max(0, roundedUp($0 / size) - 1) * size : max(0, $0 - size)
-        }
-        // If a day's volume drains within a day, the peak ends when that volume has arrived.
-        let longest = dailyShare(of: operation).flatMap {
-          $0 * arrivals.high < most.low ? $0 * 86400 : nil
-        }
-        let queued = waiting + excess * peak.map { min($0, longest ?? .infinity) }
+        let queued = backlog(of: operation, behind: bottleneck, peak: peak)
         let drain = queued / most
         let rate = "\(Unit.perSecond.text(most.high)) (\(bottleneck.note))"
         if drain.low.isFinite, drain.low > 0 {
+          hasBacklog = true
           terms.append("\(counted(queued.low, "queued item")) / \(rate)")
         } else if drain.low > 0 {
+          if bottleneck.isQuota { keys.append("rate_limit") }
           endless =
             "its backlog keeps growing, because \(Unit.perSecond.text(arrivals.low)) arrive and the limit is \(rate)"
         }
@@ -97,10 +89,13 @@ extension Worksheet {
       return Budget(
         kind: .deadline, subject: operation, demand: demand, limit: limit, unit: .seconds,
         bound: bound,
-        sum: endless ?? "\(total(terms, demand)); \(limitName) \(Unit.seconds.text(limit.low))",
-        fix: sentence(changes))
+        sum: endless
+          ?? "\(total(terms, demand, hasQuotient: hasBacklog)); \(limitName) \(Unit.seconds.text(limit.low))",
+        fix: sentence(changes), fixKeys: keys)
     }
     let bottlenecks = burst == nil && arrivals.isZero ? [] : bottlenecks(of: operation)
+    // The consumers of a pipeline work at the same time, so their backlogs do not add up.
+    let relayed = upstreamBacklog(of: operation).map { [budget(nil, after: $0)] } ?? []
     add(.deadline, operation, degraded: [.failure, .retries]) { scenario in
       let delay = delay(of: operation, in: scenario)
       guard scenario == .peak || delay != nil else { return [] }
@@ -114,22 +109,53 @@ extension Worksheet {
       let all = bottlenecks.map { budget($0, after: delay) }
       var slowest = all.max { $0.demand.low < $1.demand.low } ?? budget(nil, after: delay)
       // Lifting the tightest limit is not enough if another one misses the deadline too.
+      var advised: Set = [slowest.fix]
       for (bottleneck, other) in zip(bottlenecks, all)
       where other.demand.low > limit.low && other.demand.low < slowest.demand.low
-        && !slowest.fix.contains(other.fix)
+        && advised.insert(other.fix).inserted
       {
         slowest.fix += " That alone is not enough, because of \(bottleneck.note). \(other.fix)"
       }
       for other in all { slowest.demand = slowest.demand.raised(to: other.demand) }
-      return [slowest]
+      return [slowest] + relayed
     }
   }
 
+  /// Returns `nil` if the consumer has no backlog of known size.
   func drainTime(of consumer: OperationNode) -> Double? {
-    guard !consumer.consumes.isEmpty, let size = burst(of: consumer, from: consumer.consumes)?.size
-    else { return nil }
-    return bottlenecks(of: consumer).map { max(0, size.low - $0.allowance) / $0.throughput.high }
-      .max()
+    let peak = Estimate(model.scale?.peakDuration, "peak_duration")
+    guard !consumer.consumes.isEmpty, peak != nil || burst(of: consumer) != nil else { return nil }
+    return bottlenecks(of: consumer).map {
+      (backlog(of: consumer, behind: $0, peak: peak ?? .zero) / $0.throughput).low
+    }.filter { $0 > 0 }.max()
+  }
+
+  /// The items that wait behind a bottleneck after a burst, at the end of a peak of the given length.
+  private func backlog(of operation: OperationNode, behind bottleneck: Bottleneck, peak: Estimate)
+    -> Estimate
+  {
+    let (most, size) = (bottleneck.throughput, bottleneck.allowance)
+    // Work is as late if an earlier queue has held it back, so the whole offered load counts.
+    let rate = model.offered.rate(of: operation)
+    let arrivals = operation.countsRuns || rate.isZero ? .zero : rate
+    let excess = arrivals.citing(most).with(
+      low: max(0, arrivals.low - most.high), high: max(0, arrivals.high - most.low))
+    let waiting = (burst(of: operation, fasterThan: most.low) ?? .zero).map {
+      bottleneck.spansRuns ? max(0, roundedUp($0 / size) - 1) * size : max(0, $0 - size)
+    }
+    // If a day's volume drains within a day, the peak ends when that volume has arrived.
+    let longest = dailyShare(of: operation).flatMap {
+      $0 * arrivals.high < most.low ? $0 * 86400 : nil
+    }
+    return waiting + excess * peak.map { min($0, longest ?? .infinity) }
+  }
+
+  /// The most items that fall due at once.
+  private func burst(of operation: OperationNode, fasterThan throughput: Double = 0) -> Estimate? {
+    let batch = model.itemsPerRun(of: operation)
+    return model.bursts.largest(for: operation, from: operation.consumes, fasterThan: throughput)?
+      .size
+      ?? polledBurst(of: operation) ?? (batch.low > 1 && !operation.isQueued ? batch : nil)
   }
 
   /// The most rows that one writer adds at once to the item that a job polls.
@@ -176,6 +202,12 @@ extension Worksheet {
           note: "\(counted(workers.high, "worker")) / \(Unit.seconds.text(time.low))"
         ) { "process \(withHeadroom($0 * time.low)) items at a time" })
     }
+    if let limit = model.dispatchLimit(of: operation, isShared: burst(of: operation) == nil) {
+      all.append(
+        Bottleneck(throughput: limit.value, note: limit.note) {
+          self.dispatching($0, to: operation)
+        })
+    }
     if let every = Estimate(operation.period, "every"),
       let size = Estimate(operation.value.batch?.value.size, "batch")
     {
@@ -196,7 +228,8 @@ extension Worksheet {
         all.append(
           Bottleneck(
             throughput: throughput, note: "the \(code(callee.name)) quota",
-            allowance: quota.value.window > 1 ? throughput.high * quota.value.window : 0
+            allowance: quota.value.window > 1 ? throughput.high * quota.value.window : 0,
+            isQuota: true
           ) { rate in
             let needed = Unit.number(roundedUp(rate * calls.low * quota.value.window / spread))
             return
@@ -219,8 +252,10 @@ extension Worksheet {
   /// Returns the number of items that the operation can process at a time.
   private func workers(of operation: OperationNode) -> Estimate {
     let isLeaderOnly = model.lock(of: operation)?.value.purpose?.value == .leaderElection
-    if !operation.consumes.isEmpty, !isLeaderOnly, let lanes = parallelism(of: operation, .peak) {
-      return lanes.0
+    if !operation.consumes.isEmpty, !isLeaderOnly {
+      let known = model.workers(of: operation, .peak).count.capped(
+        at: model.lanes(of: operation).count)
+      if known.low.isFinite { return known }
     }
     let subject = "the number of items that \(code(operation.name)) processes at a time"
     let path = operation.service?.path("concurrency") ?? operation.path("service")
@@ -276,7 +311,8 @@ extension Worksheet {
           kind: .dataLoss, subject: operation, demand: demand, limit: limit, unit: .seconds,
           sum: "an acknowledged write can stay only in memory for \(total(terms, demand)); "
             + "the RPO is \(Unit.seconds.text(limit.low))",
-          fix: fitting(waits, into: limit, "data_loss"))
+          fix: fitting(waits, into: limit, "data_loss"),
+          fixKeys: longest(of: waits).map { [$0] } ?? [])
       ]
     }
   }
@@ -289,16 +325,19 @@ extension Worksheet {
   }
 
   /// Formats a sum. A single time needs no total.
-  private func total(_ terms: [String], _ total: Estimate) -> String {
+  private func total(_ terms: [String], _ total: Estimate, hasQuotient: Bool = false) -> String {
     let (text, result) = (terms.joined(separator: " + "), Unit.seconds.text(total.low))
-    return terms.count == 1 && text.hasPrefix(result) ? text : "\(text) = \(result)"
+    return terms.count == 1 && !hasQuotient ? text : "\(text) = \(result)"
   }
 
   private func name(of wait: Wait) -> String { code("\(wait.owner).\(wait.key)") }
 
-  private func shortening(_ waits: [Wait]) -> String {
-    "reduce \(waits.max { $0.time.value < $1.time.value }.map(name) ?? "")"
+  /// The owner and key of the longest wait.
+  private func longest(of waits: [Wait]) -> String? {
+    waits.max { $0.time.value < $1.time.value }.map { "\($0.owner).\($0.key)" }
   }
+
+  private func shortening(_ waits: [Wait]) -> String { "reduce \(code(longest(of: waits) ?? ""))" }
 
   /// Returns the fix that shortens the longest wait until the sum is within the limit.
   private func fitting(_ waits: [Wait], into limit: Estimate, _ key: String) -> String {

@@ -32,7 +32,7 @@ extension Worksheet {
     }
     let origins = ([operation] + reach(from: operation, sources)).filter { sources($0).isEmpty }
     let shares = origins.compactMap { origin -> Double? in
-      let peak = model.executions(of: origin, .peak).low
+      let peak = model.offered.rate(of: origin).low
       return origin.value.perDay.flatMap {
         peak > 0 ? min(1, Double($0.value) / 86400 / peak) : nil
       }
@@ -44,9 +44,9 @@ extension Worksheet {
     var rates: [String: OperationRate] = [:]
     var items: [String: ItemLoad] = [:]
     for operation in graph.operations {
-      let runs = model.runs(of: operation, .peak).low
+      let runs = model.offeredRuns(of: operation).low
       rates[operation.name] = .init(
-        items: model.executions(of: operation, .peak).low, runs: runs,
+        items: model.offered.rate(of: operation).low, runs: runs,
         averageShare: dailyShare(of: operation))
       for step in operation.plan.steps {
         for read in step.reads { items[read.item.name, default: ItemLoad()].reads += runs }

@@ -25,7 +25,13 @@ struct BudgetFacts {
     ]
 
   static let operationFields =
-    fields + [number("peak_rate", "Its `rate`, or else the rate that its triggers imply.")]
+    fields + [
+      number("peak_rate", "Its `rate`, or else the rate that its triggers imply."),
+      RecordField(
+        name: "drain_time", type: .duration,
+        meaning:
+          "The time in which it works off the backlog of a burst or a peak; 0 if it has none."),
+    ]
 
   static let dataFields =
     fields + [
@@ -60,6 +66,12 @@ struct BudgetFacts {
       text("fix", "The values that would fit, as a sentence."),
       text("basis", "Sentences that list the assumptions and the line of each input."),
       text("question", "The question that would settle the budget; empty if there is none."),
+      RecordField(
+        name: "fix_keys", type: .list(.string),
+        meaning: "The keys that `fix` changes, if a patch can follow from them."),
+      RecordField(
+        name: "fix_count", type: .int,
+        meaning: "The pool or batch size that `fix` recommends, or 0."),
     ])
 
   private static func text(_ name: String, _ meaning: String, _ words: [String] = []) -> RecordField
@@ -91,6 +103,8 @@ struct BudgetFacts {
     }
     for operation in graph.operations {
       operation.record.set("peak_rate", .double(base.budgets.rates[operation.name]?.items ?? 0))
+      let drain = min(base.budgets.drainTimes[operation.name] ?? 0, 1e9)
+      operation.record.set("drain_time", .duration(.seconds(drain.rounded())))
     }
     let unbounded = Set(base.budgets.unboundedSlots.map(\.name))
     for store in graph.stores {
@@ -108,7 +122,8 @@ struct BudgetFacts {
       .string(budget.status.rawValue), .string(budget.bound.rawValue),
       .string(budget.loss ?? "none"), .double(budget.utilization), .string(budget.condition),
       .string(budget.sum), .string(budget.fix), .string(basis(budget.basis)),
-      .string(budget.question ?? ""),
+      .string(budget.question ?? ""), .texts(budget.fixKeys),
+      .int(.init(min(budget.fixCount ?? 0, 1e15))),
     ]
     for (index, value) in values.enumerated() { record.values[index] = value }
     return record

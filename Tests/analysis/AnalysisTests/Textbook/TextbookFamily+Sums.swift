@@ -128,7 +128,6 @@ extension TextbookFamily {
           "second: {consumes: {Next: jobs}, \(batch), publishes: {Due: jobs}}",
         ]
       }
-      add { $0.store += ", failover: {mode: automatic, timeout: \(wait)s}" }
       add { $0.work[0] = "consumes: {Due: {from: jobs, visibility_timeout: \(wait)s}}" }
       add { $0.work.append("retries: {max_elapsed: \(wait)s}") }
       add {
