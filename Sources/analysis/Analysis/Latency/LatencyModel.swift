@@ -244,7 +244,7 @@ final class LatencyModel: Sendable {
     var found: [LatencyTerm] = []
     for component in stage.reads where stage.misses[component] != 0 {
       guard let (index, shape) = placed(component, route) else { continue }
-      let way = forced ?? shape.access.read.way
+      let way = forced ?? route.leaderReads[component] ?? shape.access.read.way
       guard let part = parts.access(index, shape, from: place, way) else { return nil }
       found.append(repeated(part, component, stage))
     }

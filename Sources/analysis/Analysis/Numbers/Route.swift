@@ -90,6 +90,8 @@ struct Route: Hashable, Sendable {
   /// replica accepts writes. The array is empty if the locations are unknown.
   var writtenAt: [Place] = []
   var target: ReadTarget?
+  /// The protocol for each store whose leader serves the read, because the client has just written.
+  var leaderReads: [Int: AccessProtocol] = [:]
   var coordination: StepCoordination?
   /// The time that the operation waits for a call before it uses the fallback.
   var fallbackAfterMilliseconds: Double?

@@ -157,6 +157,12 @@ struct ShapeTable: Sendable {
     route.current = read.filter {
       PathGuarantee.models(of: $0, for: operation)?.implies(.regular) == true
     }.map(local)
+    if operation.value.sessionKind?.value == .leader, !operation.value.follows.values.isEmpty {
+      for store in read where store.scheme.hasLeader {
+        route.leaderReads[local(store)] =
+          Access(operation.effectiveStore(store), target: .leader).read.way
+      }
+    }
     if !read.isEmpty { route.origins = operation.origins }
     route.writtenAt = Set(operation.reads.flatMap { writtenAt[ObjectIdentifier($0)] ?? [] })
       .sorted()
