@@ -16,6 +16,8 @@ public struct QuorumNumbers: Sendable {
     public let resilience: Int
     /// The mean response time of the fastest quorum.
     public let latencyMilliseconds: Double
+    /// Whether any nodes form a quorum, as long as there are enough of them.
+    var isByCount = false
   }
 
   public let store: String
@@ -46,7 +48,7 @@ public struct QuorumNumbers: Sendable {
   private func canChoose(_ other: Candidate) -> Bool {
     switch freedom {
     case .none: false
-    case .counts: other.name.hasPrefix("reads ")
+    case .counts: other.isByCount
     case .any: true
     }
   }
@@ -172,6 +174,7 @@ struct QuorumModel {
         "reads \(read), writes \(count - read + 1) of \(count)", .choose(read, all),
         .choose(count - read + 1, all))
     }
+    for index in others.indices { others[index].isByCount = true }
     for (rows, columns) in [(2, 2), (2, 3), (2, 4), (3, 3)] where rows * columns == count {
       let grid = (0..<rows).map { row in (0..<columns).map { row * columns + $0 } }
       let rowReads = QuorumExpression.grid(rows: grid)
