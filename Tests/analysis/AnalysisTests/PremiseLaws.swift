@@ -113,6 +113,8 @@ struct PremiseLaws {
       "consistency", "",
       "put: {writes: x}, op: {reads: x, requirements: {consistency: linearizable}}"
     ),
+    ("session", "", "put: {writes: x}, op: {reads: x, requirements: {session: read-your-writes}}"),
+    ("session", "", "put: {writes: x}, op: {reads: x, requirements: {session: monotonic-reads}}"),
     ("unique", ", invariants: [unique]", "op: {writes: {x: {update: insert}}, guard: constraint}"),
     (
       "exactly_once", "",

@@ -18,7 +18,8 @@ package struct CallChain {
     var chain = CallChain()
     walk(operation, &chain)
     return chain.isTruncated
-      ? .notShown("it waits for more than the \(limit) calls that are followed") : nil
+      ? .notExamined(.searchLimit, "it waits for more than the \(limit) calls that are followed")
+      : nil
   }
 
   /// Applies `work` to each operation in `service` that `caller` waits for.

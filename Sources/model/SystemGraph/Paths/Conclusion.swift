@@ -40,6 +40,13 @@ package struct Conclusion: Sendable {
     case unchecked
   }
 
+  /// Why a premise was not examined.
+  package enum Unexamined: Hashable, Sendable {
+    case omittedKey(String)
+    case searchLimit
+    case notModeled
+  }
+
   package var status: Status
   /// A clause, with names in backticks.
   package var reason: String
@@ -53,6 +60,11 @@ package struct Conclusion: Sendable {
   package var attained = ""
   package var basis = Basis.mechanism
   package var caveat: Caveat?
+  package private(set) var unexamined: Unexamined?
+  fileprivate var isOnlyPremise = false
+
+  /// A premise that was examined and holds. It names no mechanism, so `worst` never returns it.
+  package static let satisfied = Conclusion(status: .met, reason: "", isOnlyPremise: true)
 
   package var holds: Bool { status <= .metIf }
   /// The reason, as a clause that can stand without the status.
@@ -68,14 +80,24 @@ package struct Conclusion: Sendable {
     .init(status: .notShown, reason: reason, causes: causes.compactMap { $0?.name })
   }
 
+  package static func notExamined(_ why: Unexamined, _ reason: String, at cause: Node? = nil)
+    -> Conclusion
+  {
+    var conclusion = notShown(reason, at: cause)
+    conclusion.unexamined = why
+    return conclusion
+  }
+
   /// The spec omits a key that would decide it.
   package static func omitted(_ key: String, of node: Node) -> Conclusion {
-    notShown("the spec omits \(code("\(node.record.path).\(key)"))", at: node)
+    notExamined(.omittedKey(key), "the spec omits \(code("\(node.record.path).\(key)"))", at: node)
   }
 
   /// A search has stopped at its limit.
   package static func cutShort(_ limit: Int, _ things: String, of node: Node) -> Conclusion {
-    notShown("\(node.label) has more than the \(limit) \(things) that are followed", at: node)
+    notExamined(
+      .searchLimit, "\(node.label) has more than the \(limit) \(things) that are followed", at: node
+    )
   }
 
   package static func notMet(_ reason: String, at causes: Node?..., fix: String?) -> Conclusion {
@@ -102,10 +124,12 @@ package struct Conclusion: Sendable {
   package func with(
     ratio: Double? = nil, attained: String? = nil, basis: Basis? = nil, caveat: Caveat? = nil
   ) -> Conclusion {
-    Conclusion(
-      status: status, reason: reason, fix: fix, causes: causes, ratio: ratio ?? self.ratio,
-      attained: attained ?? self.attained, basis: basis ?? self.basis, caveat: caveat ?? self.caveat
-    )
+    var copy = self
+    copy.ratio = ratio ?? self.ratio
+    copy.attained = attained ?? self.attained
+    copy.basis = basis ?? self.basis
+    copy.caveat = caveat ?? self.caveat
+    return copy
   }
 
   package func isBetter(than other: Conclusion) -> Bool {
@@ -118,8 +142,10 @@ package struct Conclusion: Sendable {
 }
 
 /// A path is as good as its worst part. Of equal parts, the first one gives the reason.
+///
+/// A part is `nil` if it does not apply. So is the result, if all other parts are satisfied premises.
 package func worst(_ parts: [Conclusion?]...) -> Conclusion? {
-  parts.joined().compactMap(\.self).max { $0.isBetter(than: $1) }
+  parts.joined().compactMap(\.self).filter { !$0.isOnlyPremise }.max { $0.isBetter(than: $1) }
 }
 
 extension Node {

@@ -28,11 +28,14 @@ package struct DataAge: Sendable {
 
   init(waits: [Wait?] = [], lags: [Lag] = [], obstacle: Conclusion? = nil, isDeferred: Bool = false)
   {
-    self.waits = Array(waits.compactMap(\.self).prefix(Self.limit))
-    self.lags = Array(unique(lags).prefix(Self.limit))
-    self.obstacle =
-      obstacle
-      ?? (waits.count > Self.limit ? .notShown("its chain of copies is too long to follow") : nil)
+    let (waits, lags) = (waits.compactMap(\.self), unique(lags))
+    self.waits = Array(waits.prefix(Self.limit))
+    self.lags = Array(lags.prefix(Self.limit))
+    self.obstacle = obstacle
+    if obstacle == nil, max(waits.count, lags.count) > Self.limit {
+      self.obstacle = .notExamined(
+        .searchLimit, "its data has more than the \(Self.limit) delays that are followed")
+    }
     self.isDeferred = isDeferred
   }
 
@@ -175,6 +178,9 @@ extension OperationNode {
     let written = Set(item.writers.prefix(DataFlow.edgeLimit).flatMap(sites))
     guard !written.isEmpty, let region = sites(self).first(where: { !written.contains($0) }) else {
       return nil
+    }
+    guard item.writers.count <= DataFlow.edgeLimit else {
+      return .cutShort(DataFlow.edgeLimit, "writers", of: item)
     }
     return .notMet(
       "the independent \(store.label) in \(code(region)) never gets the writes from \(codes(written.sorted()) ?? "")",

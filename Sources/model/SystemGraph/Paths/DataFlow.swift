@@ -30,12 +30,14 @@ package struct DataFlow: Sendable {
     package var edges: [FlowEdge] = []
     /// The operations that it has reached, without its start.
     package var operations: [OperationNode] = []
+    fileprivate var isTruncated = false
 
     /// Not shown, if the walk has ended at its limit.
     package var truncation: Conclusion? {
-      edges.count < DataFlow.edgeLimit
-        ? nil
-        : .notShown("its paths have more than the \(DataFlow.edgeLimit) hops that are followed")
+      isTruncated
+        ? .notExamined(
+          .searchLimit, "its paths have more than the \(DataFlow.edgeLimit) hops that are followed")
+        : nil
     }
   }
 
@@ -100,27 +102,32 @@ package struct DataFlow: Sendable {
   }
 
   package func downstream(from start: FlowPoint, over isCrossed: (FlowEdge) -> Bool) -> Paths {
-    walk(from: start, end: \.to) { edges(outOf: $0).filter(isCrossed) }
+    walk(from: start, end: \.to, over: isCrossed) { edges(outOf: $0) }
   }
 
   package func upstream(from start: FlowPoint, over isCrossed: (FlowEdge) -> Bool) -> Paths {
-    walk(from: start, end: \.from) { edges(into: $0).filter(isCrossed) }
+    walk(from: start, end: \.from, over: isCrossed) { edges(into: $0) }
   }
 
   private func walk(
-    from start: FlowPoint, end: (FlowEdge) -> FlowPoint, _ next: (FlowPoint) -> [FlowEdge]
+    from start: FlowPoint, end: (FlowEdge) -> FlowPoint, over isCrossed: (FlowEdge) -> Bool,
+    _ next: (FlowPoint) -> [FlowEdge]
   ) -> Paths {
     var paths = Paths()
     var seen: Set<FlowPoint> = [start]
     var queue: ArraySlice<FlowPoint> = [start]
     while let point = queue.popFirst(), paths.edges.count < Self.edgeLimit {
-      for edge in next(point) {
+      let edges = next(point)
+      // A point lists only that many of its edges, whether or not the walk would cross them.
+      if edges.count >= Self.edgeLimit { paths.isTruncated = true }
+      for edge in edges where isCrossed(edge) {
         paths.edges.append(edge)
         guard seen.insert(end(edge)).inserted else { continue }
         queue.append(end(edge))
         if let operation = end(edge).operation { paths.operations.append(operation) }
       }
     }
+    if paths.edges.count >= Self.edgeLimit { paths.isTruncated = true }
     return paths
   }
 
@@ -132,10 +139,11 @@ package struct DataFlow: Sendable {
     var routes: [[FlowEdge]] = [[]]
     var next = 0
     while next < routes.count {
-      guard routes.count < Self.edgeLimit else { return nil }
       let route = routes[next]
       let start = route.last?.from ?? .operation(operation)
-      for edge in edges(into: start)
+      let edges = edges(into: start)
+      guard max(routes.count, edges.count) < Self.edgeLimit else { return nil }
+      for edge in edges
       where isCrossed(edge) && edge.from != start && !route.contains(where: { $0.to == edge.from })
       {
         routes.append(route + [edge])

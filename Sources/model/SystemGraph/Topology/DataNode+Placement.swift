@@ -31,10 +31,10 @@ extension DataNode {
   /// The regions that the spec names for the writes.
   package var writingRegions: [String] { unique(value.writtenIn.values.map(\.region)) }
 
-  /// The item, and everything that is derived from it.
+  /// The item, and everything that is derived or exported from it.
   package func copies(in graph: Graph) -> [DataNode] {
     let paths = graph.flow.downstream(from: .item(self)) {
-      if case .copy = $0 { true } else { false }
+      if case .copy = $0 { true } else { $0.isExport }
     }
     return unique(
       [self] + paths.edges.compactMap { if case .item(let copy) = $0.to { copy } else { nil } })
@@ -46,7 +46,8 @@ extension DataNode {
       ? unique(writers.flatMap(\.clientRegions)) : writingRegions
   }
 
-  /// The paths that carry the item itself: its copies, and the events of its writers, pollers and relays.
+  /// The paths that carry the item itself: its copies and exports, and the events of its writers,
+  /// pollers and relays.
   package func carriers(in graph: Graph) -> [DataFlow.Paths] {
     let starts =
       [FlowPoint.item(self)]
@@ -56,7 +57,8 @@ extension DataNode {
         switch edge {
         case .copy, .poll, .deliver: true
         case .publish(let sender, _): sender.value.polls != nil || sender.writes.isEmpty
-        case .commit, .read, .call: false
+        case .commit, .read: edge.isExport
+        case .call: false
         }
       }
     }
@@ -69,15 +71,43 @@ extension DataNode {
     guard !homes.isEmpty else { return [] }
     let brokers = writers.flatMap(\.publishes).compactMap(\.store)
     return unique(stores + carriers(in: graph).flatMap(\.edges).flatMap(\.stores) + brokers).filter
-    { store in
-      let backups = store.value.backups?.value.at.values.map(\.region) ?? []
-      let regions = store.allRegions.filter {
-        graph.description.topology?.value.regions[$0]?.value.kind == nil
-      }
-      guard (regions + backups).allSatisfy(homes.contains) else { return true }
-      guard value.home != nil, homes.count > 1, !regions.isEmpty else { return false }
-      return store.value.per == nil || !homes.allSatisfy(regions.contains)
-        || !backups.isEmpty && !homes.allSatisfy(backups.contains)
+    { leaves(homes, in: $0, graph) }
+  }
+
+  /// Whether a row of the item would leave its home region if the store held it.
+  package func leaves(_ homes: [String], in store: StoreNode, _ graph: Graph) -> Bool {
+    let backups = store.value.backups?.value.at.values.map(\.region) ?? []
+    let regions = store.allRegions.filter {
+      graph.description.topology?.value.regions[$0]?.value.kind == nil
     }
+    guard (regions + backups).allSatisfy(homes.contains) else { return true }
+    guard value.home != nil, homes.count > 1, !regions.isEmpty else { return false }
+    return store.value.per == nil || !homes.allSatisfy(regions.contains)
+      || !backups.isEmpty && !homes.allSatisfy(backups.contains)
+  }
+}
+
+extension FlowEdge {
+  /// Whether it is the read or the write of a job that exports an item, for example to an archive.
+  fileprivate var isExport: Bool {
+    switch self {
+    case .read(let job, _), .poll(let job, _):
+      job.value.every != nil && job.plan.writes.contains(where: job.exports)
+    case .commit(let job, let write): job.value.every != nil && job.exports(write)
+    case .call, .publish, .deliver, .copy: false
+    }
+  }
+}
+
+extension OperationNode {
+  /// Whether the written item can get its content only from the one item that this operation reads.
+  /// A count is no copy, and `resident: false` declares that the item holds no resident data.
+  fileprivate func exports(_ write: OperationPlan.ItemAccess) -> Bool {
+    let target = write.item
+    guard reads.count == 1, reads[0] !== target, calls.isEmpty, consumes.isEmpty else {
+      return false
+    }
+    return target.writers.allSatisfy { $0 === self } && target.value.resident?.value != false
+      && ![.increment, .decrement, .delete].contains(write.update.value)
   }
 }

@@ -12,6 +12,8 @@ struct Commits {
   private(set) var causes: [String] = []
   private let isOutboxUsual: Bool
   private var visited: [OperationNode] = []
+  /// The most callees that are followed, which bounds the recursion.
+  private static let callLimit = 32
 
   /// - Parameter isCounted: The items to count alone, without events and external calls.
   init(
@@ -24,8 +26,12 @@ struct Commits {
   private mutating func commits(of node: OperationNode, _ isCounted: ((DataNode) -> Bool)?)
     -> [String]
   {
-    guard !visited.contains(identical: node), visited.count < 32 else {
+    guard !visited.contains(identical: node) else {
       return ["a further call of \(node.label)"]
+    }
+    guard visited.count <= Self.callLimit else {
+      doubts.append(.cutShort(Self.callLimit, "calls", of: visited[0]))
+      return []
     }
     visited.append(node)
     causes += [node.name] + node.writtenStores.map(\.name)

@@ -26,19 +26,22 @@ extension RequirementCheck {
   }
 
   /// What the spec states that keeps a scheduled job from refreshing a copy on time.
-  func stall(of job: OperationNode, beyond slack: Double) -> Conclusion? {
-    budgets(of: job).first { $0.kind == .runTime && $0.bound == .platform && $0.status == .over }
-      .map(Conclusion.init(exceeding:))
-      ?? interruption(
-        of: DataAge.Lag(job), beyond: slack, fix: "Read the source, or relax `staleness`.")
+  func stall(of job: OperationNode, beyond slack: Double) -> Conclusion {
+    let overrun = budgets(of: job).first {
+      $0.kind == .runTime && $0.bound == .platform && $0.status == .over
+    }
+    if let overrun { return Conclusion(exceeding: overrun) }
+    return interruption(
+      of: DataAge.Lag(job), beyond: slack, fix: "Read the source, or relax `staleness`.")
+      ?? .satisfied
   }
 
   /// Not met, if a broker deletes the end of a burst before its consumer gets there.
-  func expiry(on edge: FlowEdge) -> Conclusion? {
+  func expiry(on edge: FlowEdge) -> Conclusion {
     guard case .deliver(let consumer, let taken) = edge, let broker = taken.store,
       let seconds = facts.budgets.drainTimes[consumer.name],
       let kept = broker.limit(.retention)?.best, seconds > kept
-    else { return nil }
+    else { return .satisfied }
     return .notMet(
       "\(consumer.label) needs \(durationText(seconds)) for a burst, but \(broker.label) keeps a message for \(durationText(kept))",
       at: consumer, broker,

@@ -53,14 +53,14 @@ extension RequirementCheck {
         }
       return .init(
         stated.kind, of: subject, .stated(stated.path),
-        conclusion ?? .notShown("a constraint in free text is not checked"))
+        conclusion ?? .notExamined(.notModeled, "a constraint in free text is not checked"))
     }
   }
 
   private func stores(using name: String) -> [StoreNode] { graph.stores(using: name, knowledge) }
 
-  private func management(of store: StoreNode) -> Conclusion? {
-    if store.isManaged || store.isInProcess || store.provided.has(.embedded) { return nil }
+  private func management(of store: StoreNode) -> Conclusion {
+    if store.isManaged || store.isInProcess || store.provided.has(.embedded) { return .satisfied }
     return store.run.deployment?.value.platform == nil && store.product?.managed != Hosting.none
       ? .omitted("deployment.platform", of: store)
       : .notMet(
@@ -101,6 +101,14 @@ extension RequirementCheck {
         "\(store.label) can drop it at any time", at: store,
         fix: "Keep \(item.label) in a durable store that evicts nothing.")
     }
+    if item.value.deletedAfter == nil,
+      let job = jobs.first(where: {
+        $0.value.every != nil && $0.writes.count == 1 && $0.reads.allSatisfy { $0 === item }
+          && $0.value.polls == nil
+      })
+    {
+      return .omitted("polls.older_than", of: job)
+    }
     return .met("no expiry, retention or job deletes it sooner")
   }
 
@@ -115,25 +123,54 @@ extension RequirementCheck {
         fix: "Keep \(abroad.labels) in the regions of \(item.label).")
     }
     let carriers = item.carriers(in: graph)
+    let holders = unique(item.stores + carriers.flatMap(\.edges).flatMap(\.stores))
     // The spec does not say what an operation passes on of the data that it has seen.
     let users = unique(
       item.copies(in: graph).flatMap { $0.readers + $0.writers } + carriers.flatMap(\.operations))
-    let onward = users.flatMap { user in
-      (user.service.map { [$0] } ?? []) + (user.calls + user.writtenStores as [ComponentNode])
-        + user.publishes.compactMap(\.store) + user.awaitedOperations.flatMap(\.writtenStores)
+    func targets(of user: OperationNode) -> [DataNode] {
+      user.writes.filter { $0.value.resident?.value != false }
     }
-    let doubts = unique(onward).map { part -> Conclusion? in
+    let onward = users.flatMap { user -> [ComponentNode] in
+      let services: [ComponentNode] = (user.service.map { [$0] } ?? []) + user.calls
+      let stores: [ComponentNode] =
+        path(of: user).flatMap(targets).flatMap(\.stores) + user.publishes.compactMap(\.store)
+      return services + stores
+    }
+    let unknown = unique(onward).map { part -> Conclusion? in
       codes(regions(of: part, outside: homes)).map {
         .notShown("dsdesign cannot tell whether it reaches \(part.label) in \($0)", at: part)
       }
+    }
+    // Background work can also collect the rows of all home regions in one of them.
+    let pooled = users.filter { !$0.isRequest }.flatMap(targets).map { target -> Conclusion in
+      target.stores.contains { item.leaves(homes, in: $0, graph) }
+        ? .notShown(
+          "dsdesign cannot tell whether its rows reach \(target.label) in another region; set `resident: false` on that item if they do not",
+          at: target) : .satisfied
     }
     return worst(
       [
         .met("no replica, backup, cache, copy or event leaves its region"),
         item.stores.isEmpty ? .omitted("store", of: item) : nil,
       ],
-      unique(item.stores + carriers.flatMap(\.edges).flatMap(\.stores)).map { unplaced($0, homes) },
-      doubts, carriers.map(\.truncation), users.map(CallChain.truncation))
+      holders.map { unplaced($0, homes) }, holders.map { pairedRegion(of: $0, holding: item) },
+      unknown, pooled, carriers.map(\.truncation), users.map(CallChain.truncation))
+  }
+
+  /// Some products always keep a further copy in a region that the provider chooses.
+  private func pairedRegion(of store: StoreNode, holding item: DataNode) -> Conclusion {
+    guard case .string(let pair)? = store.record["paired_region"], !pair.isEmpty else {
+      return .satisfied
+    }
+    let regions = graph.description.topology?.value.regions
+    if item.value.home == nil,
+      item.homeRegions.contains(where: { regions?[$0]?.value.provider?.value == pair })
+    {
+      return .satisfied
+    }
+    return .notMet(
+      "the provider copies \(store.label) to \(code(pair))", at: store, item,
+      fix: "Choose a redundancy for \(store.label) that stays within one region.")
   }
 
   private func residency(in allowed: [String]) -> Conclusion? {
@@ -176,10 +213,11 @@ extension RequirementCheck {
     }
   }
 
-  private func unplaced(_ store: StoreNode, _ allowed: [String]) -> Conclusion? {
+  private func unplaced(_ store: StoreNode, _ allowed: [String]) -> Conclusion {
     let isEnclosed =
       graph.description.topology?.value.regions.names.allSatisfy(allowed.contains) == true
-    return store.isPlaced || store.isLocal || isEnclosed ? nil : .omitted("replicas", of: store)
+    return store.isPlaced || store.isLocal || isEnclosed
+      ? .satisfied : .omitted("replicas", of: store)
   }
 }
 

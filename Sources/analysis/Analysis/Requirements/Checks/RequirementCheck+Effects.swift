@@ -42,14 +42,17 @@ extension RequirementCheck {
     let items = path(of: node).flatMap(\.writes)
     let stores = unique(items.compactMap(\.home).filter(\.isSourceOfTruth))
     guard stores.count > 1 else { return conclusion }
-    let unprepared = stores.map { store -> Conclusion? in
-      guard let family = store.product?.family else { return nil }
+    let unprepared = stores.map { store -> Conclusion in
+      guard let family = store.product?.family else {
+        return store.value.guarantees == nil ? .omitted("guarantees", of: store) : .satisfied
+      }
       if [.relational, .queue].contains(family) {
         let isOneServer =
           family == .relational && !store.provided.has(.splitsItself) && !store.isLocal
         return isOneServer
-          ? nil
-          : .notShown(
+          ? .satisfied
+          : .notExamined(
+            .notModeled,
             "dsdesign does not know whether \(store.label) can prepare a transaction", at: store)
       }
       return .notMet(
@@ -147,24 +150,25 @@ extension RequirementCheck {
   }
 
   /// How a hop can lose its work, including a loss in its broker.
-  private func loss(on edge: FlowEdge) -> Conclusion? {
-    if let loss = edge.loss ?? expiry(on: edge) { return loss }
+  private func loss(on edge: FlowEdge) -> Conclusion {
+    if let loss = edge.loss ?? worst([expiry(on: edge)]) { return loss }
     guard case .publish(let sender, let sent) = edge, let broker = sent.store,
       !broker.isRefilledBySweeper
-    else { return nil }
+    else { return .satisfied }
     if sent.via.value == nil, !sender.writes.isEmpty, !sender.isResumed, practices["outbox"] != true
     {
       return .omitted("publishes.\(sent.event).via", of: sender)
     }
     // An event in the writer's own database is lost only together with its change.
-    guard !sender.writtenStores.contains(identical: broker) else { return nil }
+    guard !sender.writtenStores.contains(identical: broker) else { return .satisfied }
     let kept = durability(
       in: broker, for: sender, within: 0, surviving: sender.plan.requirements.survive?.value)
-    return kept.status == .notMet ? kept.with(caveat: .lostWrite) : nil
+    if kept.lacksReplicationMode, broker.product == nil { return kept }
+    return kept.status == .notMet ? kept.with(caveat: .lostWrite) : .satisfied
   }
 
   /// A call that times out must be repeated or given up, unless its callee can tell a duplicate.
-  private func unknownOutcome(of node: OperationNode) -> Conclusion? {
+  private func unknownOutcome(of node: OperationNode) -> Conclusion {
     let steps = node.plan.steps.filter { step in
       step.tolerates.isEmpty && step.listed?.idempotent?.value != true
         && ![.reconcile, .escalate].contains(step.listed?.onTimeout?.value)
@@ -174,7 +178,7 @@ extension RequirementCheck {
         $0.isExternal && $0.value.idempotencyKeys?.value == false
           && $0.value.statusLookup?.value != true
       })
-    else { return nil }
+    else { return .satisfied }
     return .notMet(
       "\(callee.label) has no idempotency keys or status lookup, so a call that times out must be either repeated or given up",
       at: node, callee,
@@ -182,11 +186,38 @@ extension RequirementCheck {
   }
 
   /// A retry in another region does not find the key that the first attempt has stored.
-  private func secondWriter(for node: OperationNode) -> Conclusion? {
-    worst(
-      node.plan.writes.filter {
-        $0.item.isWrittenInSeveralRegions && [.increment, .decrement].contains($0.update.value)
-      }.map { divergence(of: $0, by: node) }.filter { $0?.status == .notMet })
+  private func secondWriter(for node: OperationNode) -> Conclusion {
+    worst(node.plan.writes.map { secondWriter(of: $0, by: node) }) ?? .satisfied
+  }
+
+  private func secondWriter(of write: OperationPlan.ItemAccess, by node: OperationNode)
+    -> Conclusion
+  {
+    let item = write.item
+    // The retry of a device stays on that device.
+    let regions = Set(node.origins.map(\.region)).filter { !graph.devices.contains($0) }
+    let isSpread =
+      item.writingRegions.isEmpty
+      && regions.count { write.primary?.allRegions.contains($0) == true } > 1
+    guard item.isWrittenInSeveralRegions || isSpread else { return .satisfied }
+    if [.increment, .decrement].contains(write.update.value) {
+      return divergence(of: write, by: node)
+    }
+    guard write.update.value == .append, regions.count > 1, let key = node.plan.idempotencyKey.value
+    else { return .satisfied }
+    // Two rows with one identity become one when the regions exchange them.
+    let isOneRow =
+      item.value.key?.value == key || item.value.type?.value == .set
+      || node.value.idempotent?.value == true
+    guard !isOneRow else { return .satisfied }
+    let split = divergence(of: write, by: node)
+    guard split.status == .notMet, split.caveat == nil else { return split }
+    return .notMet(
+      "a retry of \(node.label) in another region does not find its \(code(key)), and appends a second row to \(item.label)",
+      at: node, item,
+      fix:
+        "Make \(code(key)) the `key` of \(item.label), or give each row a home region (`home: per-item`)."
+    )
   }
 
   private func deduplication(by node: OperationNode) -> Conclusion? {
@@ -248,14 +279,14 @@ extension RequirementCheck {
   }
 
   /// Whether the keys that detect a duplicate outlast the latest one.
-  private func keyLifetime(of node: OperationNode) -> Conclusion? {
+  private func keyLifetime(of node: OperationNode) -> Conclusion {
     let windows = node.plan.steps.filter { $0.listed?.onTimeout?.value != .escalate }.flatMap {
       step in
       [Wait(step.key?.window, "idempotency_key.window", of: node)]
         + step.effectCalls.map { Wait($0.value.idempotencyWindow, "idempotency_window", of: $0) }
     }
     guard let window = windows.compactMap(\.self).min(by: { $0.time.value < $1.time.value }) else {
-      return nil
+      return .satisfied
     }
     let repeats =
       flow.upstream(from: .operation(node)) { _ in true }.edges.flatMap(\.duplicates)
@@ -273,7 +304,7 @@ extension RequirementCheck {
           "Keep the key for longer than the latest duplicate, or reduce \(code("\(latest.owner).\(latest.key)"))."
       )
     }
-    guard node.retrySpan == nil || !node.inputs.isEmpty else { return nil }
+    guard node.retrySpan == nil || !node.inputs.isEmpty else { return .satisfied }
     return .assuming(
       "every duplicate of \(node.label) comes within \([window].text)",
       usual: graph.defaults.outage,

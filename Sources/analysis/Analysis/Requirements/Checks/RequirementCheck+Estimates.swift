@@ -50,9 +50,8 @@ extension RequirementCheck {
       waits.map(Conclusion.init(exceeding:)), overloads(of: node),
       [
         cold, busyRow(of: node), slowTransfer(by: node, within: limit),
-        readAfterWrite(by: node, within: limit),
         node.value.pushes == nil
-          ? nil : .notShown("the delivery to other clients is not estimated"),
+          ? nil : .notExamined(.notModeled, "the delivery to other clients is not estimated"),
       ],
       path(of: node).flatMap(\.requiredCalls).map { workerWait(for: $0, within: limit) },
       path(of: node).map { lockWait(of: $0, within: limit, share: 1 - last.percent.fraction) })
@@ -123,50 +122,37 @@ extension RequirementCheck {
   }
 
   /// A row that is overloaded if its lock is held for a plausible time. Batches take the lock in turn.
-  private func busyRow(of node: OperationNode) -> Conclusion? {
-    guard !facts.budgets.budgets.isEmpty, node.value.batch == nil else { return nil }
-    return path(of: node).flatMap(\.writes).flatMap(budgets).first {
+  private func busyRow(of node: OperationNode) -> Conclusion {
+    guard !facts.budgets.budgets.isEmpty, node.value.batch == nil else { return .satisfied }
+    let row = path(of: node).flatMap(\.writes).flatMap(budgets).first {
       $0.bound == .rowLock && $0.scenario == .peak && $0.status == .question
-    }.map {
+    }
+    return row.map {
       .notShown(
         "requests may queue for the busiest row of \($0.subject.label); set the `duration` of \(node.label)",
         at: $0.subject)
-    }
+    } ?? .satisfied
   }
 
   /// The estimate has no term for the time that large items take over a slow link.
-  private func slowTransfer(by node: OperationNode, within limit: Double) -> Conclusion? {
+  private func slowTransfer(by node: OperationNode, within limit: Double) -> Conclusion {
     let links = graph.description.topology?.value.links.values ?? []
     return worst(
       links.map { link in
         guard let bandwidth = link.bandwidth.map({ Double($0.value.perSecond.bytes) }),
           bandwidth > 0
-        else { return nil }
-        let moved = (node.plan.reads + node.plan.writes).filter {
+        else { return .satisfied }
+        let moved = path(of: node).flatMap { $0.plan.reads + $0.plan.writes }.filter {
           $0.fields.isEmpty && node.crosses(link, toReach: $0.stores.flatMap(\.places))
         }
         let bytes = moved.reduce(0.0) {
           $0 + Double($1.item.value.itemSize?.value.bytes ?? 0) * Double($1.rows.value ?? 1)
         }
-        guard bytes / bandwidth > limit else { return nil }
+        guard bytes / bandwidth > limit else { return .satisfied }
         return .notMet(
           "\(Unit.bytes.text(bytes)) of \(moved.map(\.item).labels) take \(durationText(bytes / bandwidth)) over the link between \(codes(link.regions) ?? "")",
           fix: "Keep a replica near the clients, send less, or raise the `bandwidth`.")
-      })
-  }
-
-  /// The estimate has the usual replica, but `session_by: leader` sends a read that follows a write
-  /// to the leader.
-  private func readAfterWrite(by node: OperationNode, within limit: Double) -> Conclusion? {
-    guard node.value.sessionKind?.value == .leader, !node.value.follows.values.isEmpty
-    else { return nil }
-    let trips = node.plan.reads.flatMap(\.stores).compactMap(\.nodes.leader).flatMap { leader in
-      node.clientRegions.compactMap { graph.distances.roundTrip(Place(region: $0), leader) }
-    }
-    guard let farthest = trips.max()?.inSeconds, farthest > limit else { return nil }
-    return .notMet(
-      "a read that follows a write goes to the leader, and that round trip takes \(durationText(farthest))",
-      fix: "Have the client show its own recent writes, or relax `latency`.")
+      }) ?? .satisfied
   }
 
   /// The estimate assumes that each row is written from its home. Returns `nil` if it need not be.
@@ -182,17 +168,17 @@ extension RequirementCheck {
   }
 
   /// Parallel calls take turns if the callee has fewer workers.
-  private func workerWait(for call: OperationPlan.Call, within limit: Double) -> Conclusion? {
+  private func workerWait(for call: OperationPlan.Call, within limit: Double) -> Conclusion {
     let service = call.service.value
     guard let calls = call.fanOut.value, let each = service.concurrency?.value,
       let instances = service.instanceRange?.max,
       let time =
         (service.latency?.value ?? call.handlers.callee?.value.duration?.value.percentiles)?.entries
         .first?.duration.value.inSeconds
-    else { return nil }
+    else { return .satisfied }
     let workers = Double(each) * Double(instances) * Double(service.processes?.value ?? 1)
     let total = (Double(calls) / workers).rounded(.up) * time
-    guard total > max(limit, time) else { return nil }
+    guard total > max(limit, time) else { return .satisfied }
     return .notMet(
       "its \(calls) calls take \(durationText(total)) on the \(NumberText.decimal(workers)) workers of \(call.service.label)",
       at: call.service,
@@ -200,9 +186,10 @@ extension RequirementCheck {
   }
 
   /// The wait for a mutex that other requests hold during slow work.
-  private func lockWait(of node: OperationNode, within limit: Double, share: Double) -> Conclusion?
-  {
-    guard let store = node.acquiredLockStore, let lock = node.plan.lock.value else { return nil }
+  private func lockWait(of node: OperationNode, within limit: Double, share: Double) -> Conclusion {
+    guard let store = node.acquiredLockStore, let lock = node.plan.lock.value else {
+      return .satisfied
+    }
     for hold in holds[lock.name, default: []] {
       let (holder, time) = (hold.holder, hold.seconds)
       let rate = store.isLocal ? hold.rate / hold.instances : hold.rate
@@ -220,7 +207,7 @@ extension RequirementCheck {
           "Release \(lock.label) before the slow work of \(holder.label), or lock each row separately."
       )
     }
-    return nil
+    return .satisfied
   }
 
   func availability(of node: OperationNode) -> Conclusion? {
@@ -232,17 +219,17 @@ extension RequirementCheck {
   }
 
   /// The estimate has no term for a dependency of other operations that takes all shared workers.
-  private func starvation(of node: OperationNode) -> Conclusion? {
+  private func starvation(of node: OperationNode) -> Conclusion {
     guard let service = node.service,
       let limits = facts.faultMatrix.workerLimits[ObjectIdentifier(service)]
-    else { return nil }
+    else { return .satisfied }
     return limits.values.map(\.dependency).filter { other in
       !node.dependencies.contains { $0.node === other }
     }.min { $0.name < $1.name }.map {
       .notShown(
         "it is down while \($0.label) hangs, because other operations then hold all workers of \(service.label)",
         at: $0)
-    }
+    } ?? .satisfied
   }
 
   /// The requests that fail although no component is down. The estimate has no term for them.
@@ -360,23 +347,19 @@ extension RequirementCheck {
     if let late = worst(over) { return late }
     let budget = own.first { $0.kind == .deadline && $0.scenario == .peak }
     let known = budget?.demand.low ?? 0
-    // The budget counts only a declared failover time, which is certain.
-    let pause = numbers(of: node).requiredPause(surviving: node.plan.requirements.survive?.value)
-    if pause > limit {
-      return .notMet(
-        "a failover that it must survive holds up its work for about \(durationText(roundTime(pause)))",
-        fix: "Shorten the failover, or relax the `deadline`."
-      ).with(basis: .estimate, caveat: .duringFailover)
-    }
     if let row = node.writes.flatMap(budgets).first(where: {
       $0.kind == .hotKey && $0.scenario == .peak && $0.status == .over
     }) {
       return Conclusion(exceeding: row).with(caveat: .overloaded)
     }
-    if pause > 0, pause + known > limit {
-      return .notShown(
-        "a failover of about \(durationText(roundTime(pause))) leaves too little time to decide it"
-      ).with(basis: .estimate)
+    // The backlog of an earlier consumer that never catches up has no length to add.
+    let relays = flow.upstream(from: .operation(node)) {
+      $0.passesWork && $0.from.operation?.states(.deadline) != true
+    }
+    if let relay = relays.operations.flatMap(budgets).first(where: {
+      $0.kind == .consumerThroughput && $0.scenario == .peak && $0.status == .over
+    }) {
+      return Conclusion(exceeding: relay).with(caveat: .overloaded)
     }
     if let budget, budget.demand.high > limit {
       return .notShown(

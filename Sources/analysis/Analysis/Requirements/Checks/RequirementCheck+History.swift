@@ -10,6 +10,8 @@ extension RequirementCheck {
     /// It loses the latest writes, which the spec's `data_loss` accepts.
     case lossAccepted(StoreNode)
     case broken(Conclusion)
+    /// The spec declares a failover, but not whether a replica has each acknowledged write.
+    case notExamined(Conclusion)
   }
 
   /// The history of each store that holds one of some items.
@@ -42,6 +44,9 @@ extension RequirementCheck {
   {
     if let split = store.unfencedFailover { return .broken(split) }
     let kept = durability(in: store, for: writer, within: 0, surviving: nil)
+    if kept.lacksReplicationMode, store.value.failover != nil, store.product == nil {
+      return acceptsLoss ? .lossAccepted(store) : .notExamined(kept)
+    }
     guard kept.status == .notMet else { return .kept }
     return acceptsLoss ? .lossAccepted(store) : .broken(kept.with(caveat: .lostWrite))
   }
@@ -55,6 +60,7 @@ extension RequirementCheck {
       case .kept: break
       case .lossAccepted(let store): lossy.append(store)
       case .broken(let reason): return reason
+      case .notExamined(let reason): if conclusion.holds { conclusion = reason }
       }
     }
     guard conclusion.holds, !lossy.isEmpty else { return conclusion }
@@ -62,6 +68,10 @@ extension RequirementCheck {
       ", except for the writes that a failover of \(lossy.labels) loses, which `data_loss` accepts"
     return conclusion.with(caveat: .acceptedLoss)
   }
+}
+
+extension Conclusion {
+  var lacksReplicationMode: Bool { unexamined == .omittedKey("guarantees.replication") }
 }
 
 extension StoreNode {

@@ -140,7 +140,7 @@ extension RequirementCheck {
     return worst(
       parts,
       [
-        delivery,
+        delivery, before.truncation,
         checks.conclusion(.noLostUpdate, of: item) == nil && writer.reads.contains(identical: item)
           && writer.plan.guardKind.value == nil ? .omitted("guard", of: writer) : nil,
       ])

@@ -65,7 +65,7 @@ extension RequirementCheck {
       unconsumed.map { order(on: $0, level) }, [paths.truncation])
   }
 
-  private func orderUpstream(of node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
+  func orderUpstream(of node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
     if [.wallClock, .timeOrderedID].contains(node.value.orderingBy?.value) {
       return .notMet(
         "\(node.label) orders by clocks that can disagree", at: node,
@@ -137,7 +137,8 @@ extension RequirementCheck {
         : .notMet(
           "\(handler.label) responds before it works, so a later call can overtake", at: handler,
           fix: "Respond after the work.")
-    case .commit, .read, .copy: .notShown("dsdesign cannot follow an order through stored data")
+    case .commit, .read, .copy:
+      .notExamined(.notModeled, "dsdesign cannot follow an order through stored data")
     }
   }
 
@@ -271,8 +272,9 @@ extension RequirementCheck {
             "the shards of \(store.label) have no common order", at: store,
             fix: "Use one log, or require `per-key`.")
         }
-        return divergence(of: write, by: node)
-          ?? .met("\(store.label) orders the writes to each item")
+        return worst([
+          .met("\(store.label) orders the writes to each item"), divergence(of: write, by: node),
+        ])
       })
   }
 }

@@ -23,7 +23,7 @@ extension RequirementCheck {
             {
               return rejecting
             }
-            return divergence(of: write, by: user) ?? rejecting
+            return worst([rejecting, divergence(of: write, by: user)])
           }
         }
         guard !user.reads.isEmpty else {
@@ -57,11 +57,11 @@ extension RequirementCheck {
       })
   }
 
-  /// Why two places can each accept a conflicting write; `nil` if the item has one history.
-  func divergence(of write: OperationPlan.ItemAccess, by user: OperationNode) -> Conclusion? {
+  /// The premise that no two places can each accept a conflicting write.
+  func divergence(of write: OperationPlan.ItemAccess, by user: OperationNode) -> Conclusion {
     let item = write.item
     guard let store = write.primary else {
-      return user.replays(item) ? nil : .omitted("store", of: item)
+      return user.replays(item) ? .satisfied : .omitted("store", of: item)
     }
     let fix =
       "Give \(item.label) one leader or a majority quorum, or give each row a home region (`home: per-item`)."
@@ -78,7 +78,7 @@ extension RequirementCheck {
     if let split = store.unfencedFailover { return split }
     if store.run.deployment?.value.stopsInMinority?.value == false { return store.deposedLeader }
     if item.value.home != nil || store.hasLeaderPerRegion && item.hasSingleWriteRegion {
-      return nil
+      return .satisfied
     }
     let isConditional = [.compareAndSet, .uniqueIndex].contains(
       write.effectiveGuard.value?.writeGuard)
@@ -86,7 +86,7 @@ extension RequirementCheck {
       switch Access(user.effectiveStore(store), isConditional: isConditional).write
       .partitionBehavior
     {
-    case .refuses, .independentSites: nil
+    case .refuses, .independentSites: .satisfied
     case .staysAvailable, .diverges:
       .notMet(
         "\(store.label) accepts writes to \(item.label) on both sides of a network partition",
@@ -166,6 +166,8 @@ extension RequirementCheck {
       hasRegions
       ? uncertainty(of: node, in: links)
       : OperationAccess.outcome(of: node) == .staysAvailable ? nil : missingLocation(of: node)
-    return worst([.met(local), open, blocking, waiting], remote)
+    let unsearched: Conclusion =
+      numbers.areLinksLeftOut ? .cutShort(Survival.regionLimit, "regions", of: node) : .satisfied
+    return worst([.met(local), open, blocking, waiting, unsearched], remote)
   }
 }

@@ -51,7 +51,7 @@ extension RequirementCheck {
     let isQueued =
       [.monotonicWrites, .writesFollowReads, .pram, .causal, .sequential].contains(model)
       && node.writes.isEmpty
-    return worst(
+    let provided = worst(
       users.map { provision(of: model, byStoresOf: $0) },
       users.flatMap { user in
         user.plan.reads.map { provision(of: model, by: $0, of: user, after: node) }
@@ -61,6 +61,15 @@ extension RequirementCheck {
         model.family == .liveness ? nil : undeclaredCache(of: node),
         isQueued ? orderDownstream(of: node, .perKey) : nil,
       ])
+    guard isAboutReads else { return provided }
+    // A new leader that lacks the latest writes takes back what a client has written or seen. A client
+    // that overlays its own writes still has them.
+    if model == .readYourWrites, path(of: node).contains(where: \.plan.overlaysOwnWrites) {
+      return provided
+    }
+    return resting(
+      provided,
+      on: histories(of: users.flatMap(\.reads).filter { $0.home?.scheme.hasLeader == true }))
   }
 
   private func provision(of model: ConsistencyModel, byStoresOf user: OperationNode) -> Conclusion?
@@ -150,7 +159,9 @@ extension RequirementCheck {
     }
     // A copy that can miss a change never converges.
     if model.family == .liveness {
-      return item.age.obstacle.flatMap { $0.status == .notMet ? $0 : nil }
+      return item.age.obstacle.flatMap {
+        $0.status == .notMet || $0.unexamined == .searchLimit ? $0 : nil
+      }
     }
     guard model.implies(.readYourWrites) || model.implies(.regular), !user.replays(item),
       user.isRequest || !user.writes.contains(identical: item)
@@ -164,14 +175,17 @@ extension RequirementCheck {
     }
     let session = user.value.sessionKind?.value ?? entry.value.sessionKind?.value
     if model.family == .session,
-      session == .position || session == .overlay || user.plan.overlaysOwnWrites
+      session == .overlay || user.plan.overlaysOwnWrites
     {
       return nil
     }
     if model.family == .session, isWrittenDirectly(item, by: earlier, for: entry) { return nil }
+    if model.family == .session, session == .position {
+      return position(in: read, of: user, after: entry)
+    }
     let fix =
       model.family == .session
-      ? "Make the read wait until \(item.label) has the client's write (`session_by: position`), or read its source."
+      ? "Store the source's version in \(item.label) (`guard: version`), and make the read wait for it (`session_by: position`). Alternatively, read the source."
       : "Read the source of \(item.label), or update both in one transaction."
     if item.age.isDeferred {
       let bypasses =
@@ -186,8 +200,9 @@ extension RequirementCheck {
     }
     for before in earlier {
       let awaited = path(of: before).filter(\.worksBeforeResponding)
-      let later =
-        [before] + flow.downstream(from: .operation(before), over: \.passesWork).operations
+      let paths = flow.downstream(from: .operation(before), over: \.passesWork)
+      if let truncation = paths.truncation { return truncation }
+      let later = [before] + paths.operations
       if !awaited.contains(where: { $0.writes.contains(identical: item) }),
         let writer = later.first(where: { $0.writes.contains(identical: item) })
       {
@@ -200,23 +215,69 @@ extension RequirementCheck {
     return model.family == .session ? nil : staleFill(of: item)
   }
 
+  /// A replica knows its position in the leader's log. A view knows it only if its writers record the
+  /// source's version, or apply the source's log in order.
+  private func position(
+    in read: OperationPlan.ItemAccess, of user: OperationNode, after entry: OperationNode
+  ) -> Conclusion {
+    let (view, sources) = (read.item, read.item.value.derivedFrom.values)
+    // A reader of the source can use that while the view is behind.
+    guard !sources.isEmpty, !view.isOnlyCached,
+      !user.reads.contains(where: { sources.contains($0.name) })
+    else { return .satisfied }
+    if let obstacle = view.age.obstacle { return obstacle }
+    guard view.age.isDeferred else { return .satisfied }
+    if let timeout = entry.value.timeout?.value
+      ?? entry.plan.requirements.latency?.value.entries.last?.duration.value,
+      view.age.waits.seconds > timeout.inSeconds
+    {
+      return .notMet(
+        "\(view.label) reaches the client's position after up to \(view.age.waits.text), but \(entry.label) has only \(durationText(timeout.inSeconds))",
+        at: view, user, fix: "Read the source of \(view.label) while the view is behind.")
+    }
+    let unversioned = view.writers.first { writer in
+      let isVersioned = writer.plan.writes.contains {
+        $0.item === view && $0.guardKind.value == .version
+      }
+      return !writer.isRequest && !isVersioned && writer.value.orderingBy?.value != .sequence
+        && !followsLog(writer)
+    }
+    return unversioned.map {
+      .notShown(
+        "a read can wait for a position in \(view.label) only if \($0.label) stores the source's version there (`guard: version`)",
+        at: view, $0)
+    } ?? .satisfied
+  }
+
+  /// Whether an operation gets the changes of a store from its log, and in order.
+  private func followsLog(_ writer: OperationNode) -> Bool {
+    let isFromLog = flow.upstream(from: .operation(writer)) { _ in true }.edges.contains { edge in
+      switch edge {
+      case .publish(_, let sent): [.cdc, .eventSourcing].contains(sent.via.value)
+      case .poll(let poller, _): poller.value.polls?.value.cursor != nil
+      case .commit, .read, .call, .deliver, .copy: false
+      }
+    }
+    return isFromLog && orderUpstream(of: writer, .perKey)?.holds == true
+  }
+
   /// A reader can store the old value in a cache after the writer has evicted it.
-  private func staleFill(of copy: DataNode) -> Conclusion? {
+  private func staleFill(of copy: DataNode) -> Conclusion {
     let sources = copy.value.derivedFrom.values.compactMap(graph.item)
-    guard sources.contains(where: { !$0.writers.isEmpty }) else { return nil }
+    guard sources.contains(where: { !$0.writers.isEmpty }) else { return .satisfied }
     let fillers = copy.writers.filter { !$0.writes.contains(where: sources.contains(identical:)) }
     return worst(
       fillers.flatMap { filler in
         filler.plan.writes.filter { $0.item === copy && $0.update.value != .delete }.map { fill in
           guard let kind = fill.guardKind.value else { return .omitted("guard", of: filler) }
           return kind != .unguarded || filler.plan.needsLock
-            ? nil
+            ? .satisfied
             : .notMet(
               "\(filler.label) can cache an old value of \(copy.label) after its eviction",
               at: filler,
               fix: "Fill \(copy.label) only with a lease or a version check (`guard: version`).")
         }
-      })
+      }) ?? .satisfied
   }
 
   /// Whether a client's own requests update a copy before they respond, so that only others' changes lag.
@@ -251,10 +312,10 @@ extension RequirementCheck {
   /// A model over several items holds only within one transaction.
   private func isolation(
     _ model: ConsistencyModel, of node: OperationNode, across users: [OperationNode]
-  ) -> Conclusion? {
+  ) -> Conclusion {
     guard model.family == .transactional, !ConsistencyModel.strongReadCommitted.implies(model),
       node.value.coordinatedBy?.value != .twoPhaseCommit
-    else { return nil }
+    else { return .satisfied }
     let invocations = flow.edges(outOf: .operation(node)).filter {
       $0.to.operation.map(users.contains(identical:)) == true
     }
@@ -268,7 +329,7 @@ extension RequirementCheck {
     }
     guard let user = users.first, let store = user.stores.first, user.commitsPerShard(in: store),
       Set((user.reads + user.writes).compactMap(\.value.key?.value)).count > 1
-    else { return nil }
+    else { return .satisfied }
     return .notMet(
       "its items have different shard keys, and \(store.label) isolates only one shard", at: store,
       fix: "Give the items one `key`, or use a store with cross-shard transactions.")
@@ -315,12 +376,12 @@ extension RequirementCheck {
       conclusion.holds ? jobs.map { stall(of: $0, beyond: bound - age.waits.seconds) } : [])
   }
 
-  private func undeclaredCache(of node: OperationNode) -> Conclusion? {
+  private func undeclaredCache(of node: OperationNode) -> Conclusion {
     path(of: node).flatMap(\.plan.calls).first {
       $0.hitRatio != nil && $0.cache == nil && !$0.handlers.awaited.isEmpty
     }.map {
       .notShown(
         "the cache in front of \($0.service.label) is not declared as a store with a `cache.ttl`")
-    }
+    } ?? .satisfied
   }
 }

@@ -168,8 +168,7 @@ extension RequirementCheck {
   }
 
   /// What the locations of a component do not show.
-  private func redundancy(of part: ComponentNode, surviving level: SystemModel.Loss) -> Conclusion?
-  {
+  private func redundancy(of part: ComponentNode, surviving level: SystemModel.Loss) -> Conclusion {
     let isReplaced = (part as? ServiceNode)?.isReplaced == true
     if let limit = deploymentLimit(of: part), limit.spares < 1, !isReplaced || part.isOnOneMachine {
       return .notMet(limit.reason, at: part, fix: limit.fix)
@@ -177,7 +176,7 @@ extension RequirementCheck {
     guard let failover = (part as? ServiceNode)?.value.failover?.value,
       failover.mode?.value == .never
         || level == .region && failover.crossesRegions == false
-    else { return nil }
+    else { return .satisfied }
     return .notMet(
       "no failover replaces the active instance of \(part.label) after the loss of its \(level.rawValue)",
       at: part,
@@ -186,15 +185,15 @@ extension RequirementCheck {
 
   private func capacity(
     of part: ComponentNode, surviving level: SystemModel.Loss, _ outcomes: [Outcome]
-  ) -> Conclusion? {
+  ) -> Conclusion {
     guard let capacity = part.run.capacity?.value,
       capacity.survivesLossOf != nil || capacity.headroom != nil
-    else { return nil }
+    else { return .satisfied }
     let covered = capacity.survivesLossOf.flatMap { SystemModel.Loss(rawValue: $0.value.rawValue) }?
       .failureKinds.count
     guard covered.map({ $0 < level.failureKinds.count }) ?? (part is ServiceNode),
       part is StoreNode || outcomes.contains(where: \.outcome.isShort)
-    else { return nil }
+    else { return .satisfied }
     return .notMet(
       "by its stated `capacity`, \(part.label) cannot carry its peak load after the loss of a \(level.rawValue)",
       at: part,
@@ -203,9 +202,9 @@ extension RequirementCheck {
     )
   }
 
-  private func abandonedLock(of node: OperationNode) -> Conclusion? {
+  private func abandonedLock(of node: OperationNode) -> Conclusion {
     guard node.plan.needsLock, let lock = node.plan.lock.value, lock.value.expires?.value == false
-    else { return nil }
+    else { return .satisfied }
     return .notMet(
       "\(lock.label) stays locked if its holder fails", at: lock,
       fix: "Give \(lock.label) a `lease`.")

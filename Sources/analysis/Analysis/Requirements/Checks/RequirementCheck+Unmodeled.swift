@@ -7,8 +7,9 @@ extension RequirementCheck {
   func unmodeledKeys(for kind: RequirementKind, of node: OperationNode) -> [Conclusion?] {
     func key(_ key: String, of owner: Node, _ effect: String, if applies: Bool) -> Conclusion? {
       applies
-        ? .notShown(
-          "dsdesign does not model \(effect) (\(code("\(owner.record.path).\(key)")))", at: owner)
+        ? .notExamined(
+          .notModeled, "dsdesign does not model \(effect) (\(code("\(owner.record.path).\(key)")))",
+          at: owner)
         : nil
     }
     switch kind {
@@ -42,19 +43,20 @@ extension RequirementCheck {
     }
   }
 
-  private func packetLoss(of node: OperationNode) -> Conclusion? {
+  private func packetLoss(of node: OperationNode) -> Conclusion {
     guard let tail = node.plan.requirements.latency?.value.entries.last,
       let links = graph.description.topology?.value.links.values.filter({
         $0.loss?.value.fraction ?? 0 > 1 - tail.percent.fraction + 1e-9
       }), !links.isEmpty
-    else { return nil }
+    else { return .satisfied }
     let isCrossed = links.contains { link in
       components(of: node).contains { node.crosses(link, toReach: $0.places) }
     }
     return isCrossed
-      ? .notShown(
+      ? .notExamined(
+        .notModeled,
         "dsdesign does not model the retransmissions that decide its \(tail.key) (`topology.links[].loss`)"
-      ) : nil
+      ) : .satisfied
   }
 }
 

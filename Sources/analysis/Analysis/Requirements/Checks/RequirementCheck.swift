@@ -10,7 +10,8 @@ import TextFormatting
 /// Decides each requirement from the mechanisms of the design. It reads no finding.
 ///
 /// Each extension has one function for a kind of requirement. It returns `nil` if the requirement does
-/// not apply, and otherwise the worst conclusion over all paths.
+/// not apply, and otherwise the worst conclusion over all paths. The check of a premise has no
+/// `nil`: it returns `.satisfied`, `.notExamined` or a failure.
 final class RequirementCheck: Sendable {
   let facts: FactBase
   let knowledge: KnowledgeBase
