@@ -379,3 +379,12 @@
   stores: {db: {product: postgresql, replicas: [eu/a]}}
   uses:
     jobs: {blueprint: handover, duration: 1s, rate: 5/s, store: db, service: app, from: [us], requirements: {latency: {p99: 10ms}}}
+
+# The routing of a read after a write
+- topology: {regions: {eu: {}, us: {}}, links: [{between: [eu, us], rtt: 100ms}]}
+  stores: {db: {product: postgresql, replicas: [eu, us]}}
+  data: {x: {store: db}}
+  operations:
+    put: {from: us, writes: x}
+    get: {from: us, reads: x, reads_from: nearest, follows: put, session_by: leader, requirements: {latency: {p99: 50ms}}}
+    list: {from: us, reads: x, reads_from: nearest, session_by: position, requirements: {on_partition: continue}}

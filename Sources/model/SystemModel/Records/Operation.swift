@@ -118,7 +118,7 @@ public struct Operation: Record {
       affects: [.atomicity, .exactlyOnce])
     Field(
       "session_by", \.sessionKind, "Mechanism that ensures that a client reads its own writes.",
-      affects: [.session])
+      affects: [.session, .latency, .onPartition])
     Field(
       "isolation", \.isolation, "Isolation level that the operation's transaction requests.",
       affects: [.consistency, .session, .invariants])
@@ -219,7 +219,7 @@ public struct Operation: Record {
     Field(
       "follows", \.follows,
       "Operations that the same user runs just before this one, such as the write before a redirect.",
-      affects: [.session])
+      affects: [.session, .latency])
     Field(
       "caused_by", \.causedBy,
       "For a webhook, the calls that make its sender send it: `OPERATION.STEP`, or `OPERATION` if the whole operation must succeed first.",
