@@ -324,6 +324,26 @@ causes:
             say: ".on_error: fail"
           - say: .steps
 
+  # A smaller pool runs out if its connections wait for remote calls.
+
+  - findings: [connection-limit-exceeded]
+    for: store
+    each: {service: "system.services.filter(s, known(s.pools) && store.name in s.pools)"}
+    let:
+      holders: >-
+        service.operations.filter(o, o.steps.exists(c, size(c.calls) > 0 && o.steps.exists(a, a.index < c.index &&
+        (known(o.coordinated_by) && o.uses_a_transaction && size(a.writes) > 0 || known(a.transaction) &&
+        o.steps.exists(b, b.index >= c.index && known(b.transaction) && b.transaction == a.transaction)))))
+    when: size(holders) > 0
+    options:
+      - do: >-
+          Move the remote call in {names(holders)} out of its transaction before you limit connections. Until then, each slow
+          call holds a connection, and a smaller pool would run out. {store.overloads.filter(b, b.kind ==
+          'connections')[0].fix}
+        after: [scaling-limit, two-phase-commit-misuse]
+        decision: whether to shrink the pools, add a pooler or raise the limit
+        record: services.{service.name}.pools.{store.name}; .pooler; .settings
+
   # An outage, by the component that stops.
 
   - findings: [stopped-by-a-loss-to-be-survived]

@@ -149,6 +149,7 @@
 - id: connection-held-across-remote-call
   title: "Idle in transaction: a connection is held across a remote call"
   category: scaling-limit
+  cause: call-in-transaction
   severity: medium
   for: operation
   let:

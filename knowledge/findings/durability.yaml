@@ -585,8 +585,9 @@
   caution:
     - if: store.region_count > 1 && topology.regions.exists(r, r.name in store.regions && size(r.zones) == 2)
       also: >-
-        {names(topology.regions.filter(r, r.name in store.regions && size(r.zones) == 2).map(r, r.name))} needs a third
-        zone first, or a single zone outage can block writes there.
+        First add a third zone with a {store.name} node to {names(topology.regions.filter(r, r.name in store.regions &&
+        size(r.zones) == 2).map(r, r.name))}, so that a local majority survives a zone outage.
+      remedy: add-zone
   message: >-
     {store.name} acknowledges writes from {names(store.durable_writers)} as soon as a single replica
     has them. If that node fails permanently before a write reaches the others, the write is lost.
@@ -761,6 +762,7 @@
 - id: acknowledged-inside-one-region
   title: "Data loss on region failure: writes are acknowledged in one region"
   category: ack-write-loss
+  cause: regional-quorum
   severity: high
   for: store
   let:

@@ -399,7 +399,7 @@
     both.
   instead:
     - say: >-
-        Store the message ID in the same transaction as its effect, under a unique index. Pass the ID to downstream
+        Store the message ID atomically with its effect, and skip an ID that is already stored. Pass the ID to downstream
         services as an idempotency key. Keep IDs for longer than the redelivery window.
     - if: operation.counts_repeats && size(operation.external_calls) == 0
       also: If a total is computed from a log in order, you can store the offset of the last applied message instead.

@@ -84,6 +84,7 @@
 - id: load-far-above-capacity
   title: "Capacity: the load is far beyond what the store can handle"
   category: scaling-limit
+  cause: over-capacity
   severity: high
   for: store
   # A spec may list only some nodes of a cluster, so a cluster needs a wider gap.
@@ -124,6 +125,7 @@
 - id: load-above-capacity
   title: "Capacity: the load exceeds what the store is known to handle"
   category: scaling-limit
+  cause: over-capacity
   severity: medium
   for: store
   let:
@@ -148,6 +150,8 @@
       say: Split the largest tenant by a second key, or archive its old data.
       decision: how to divide the data of the largest tenant
       record: data.{store.data.filter(d, known(d.largest_tenant))}.largest_tenant
+    - if: known(store.family) && store.family == 'coordination'
+      say: Move the busiest data out of {store.name}. Every node stores every write, so more nodes add no write capacity.
     - if: size(keyed) > 0
       say: Add shards or nodes to {store.name}, and partition {keyed[0].name} by {keyed[0].key}.
     - say: Add shards or nodes to {store.name}.

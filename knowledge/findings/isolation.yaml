@@ -187,7 +187,7 @@
     outdated-state-check:
       title: "Status race: the state changes between the check and the write"
       why: A status check in application code holds only at the moment of the read. No failure is needed.
-      instead: Put the expected state in the WHERE clause of the update, and stop if no row matches.
+      instead: Make the update conditional on the expected state, and stop if the condition fails.
       decision: in which states the write may apply (`from`)
       record:
         - if: operation.is_short_form

@@ -311,8 +311,8 @@
     - size(sent_apart) > 0
   unless: operation.publishes.all(p, p.via in ['outbox', 'cdc', 'transaction', 'event-sourcing'])
   message: >-
-    {operation.name} requires {operation.requirements.ordering} order but publishes {names(sent_apart.map(p, p.event))}
-    separately, after the commit.
+    {operation.name} requires {operation.requirements.ordering} order but publishes {names(events)} outside its
+    transaction.
   why: >-
     Two requests can commit in one order and reach {names(sent_apart.map(p, p.to))} in the opposite order. Consumers
     then end up with the older state.

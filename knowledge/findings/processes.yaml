@@ -7,7 +7,9 @@
   for: data
   let:
     home: data.stores[0]
-    databases: &databases system.stores.filter(s, s.role == 'source-of-truth' && !s.in_process && !known(s.per))
+    databases: &databases >-
+      system.stores.filter(s, s.role == 'source-of-truth' && !s.in_process && !known(s.per) &&
+      !(known(s.family) && s.family == 'coordination'))
     is_forwarded: &forwarded >-
       size(data.readers) > 0 &&
       data.readers.all(o, known(o.fires_on) && o.fires_on == 'every-instance' && size(o.calls) > 0)

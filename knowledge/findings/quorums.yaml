@@ -273,6 +273,8 @@
   message:
     - if: store.splits_itself && store.region_count > 2
       say: "{store.name} runs in {store.region_count} regions but keeps each item's voting replicas in one of them."
+    - if: store.splits_itself
+      say: "{store.name} runs in only two regions, so one of them always holds at least half of an item's voting replicas."
     - say: "{store.name} has {store.largest_region_voters} of its {store.voters} voting nodes in one region."
     - if: size(concerned) > 0
       also: "{names(concerned)} must survive a region outage but cannot write without that region."

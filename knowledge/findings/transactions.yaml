@@ -683,6 +683,7 @@
 - id: transaction-open-across-remote-call
   title: "Long-running transaction: locks are held across a remote call"
   category: two-phase-commit-misuse
+  cause: call-in-transaction
   severity: medium
   for: operation
   let:

@@ -548,7 +548,7 @@
   why: >-
     Requests, webhooks and jobs arrive late, twice and in any order. A write that does not name the state that it
     expects can undo a newer status.
-  instead: Put the states that the row may be in into the WHERE clause of the update, and stop if no row matches.
+  instead: Make the update conditional on the allowed previous states, and stop if the condition fails.
   decision: in which states the write may apply (`from`)
   record:
     - if: operation.is_short_form

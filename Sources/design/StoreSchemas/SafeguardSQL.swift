@@ -15,6 +15,13 @@ package struct SafeguardSQL {
     dialect = if case .sql(let dialect) = StoreSchema.Output(store) { dialect } else { nil }
   }
 
+  /// Whether the write has a stored version to compare.
+  package var updatesExistingRow: Bool {
+    let others: [UpdateKind?] = [.insert, .append, .insertIfAbsent, .upsert, .delete]
+    return operation?.plan.writes.contains { $0.item === item && others.contains($0.update.value) }
+      != true
+  }
+
   /// Replaces the placeholders `TABLE_NAME` and `INDEX_NAME` in a snippet of the catalog.
   package func naming(_ code: String) -> String {
     let name = Names.identifier(item?.name ?? "protected_rows")
@@ -50,7 +57,7 @@ package struct SafeguardSQL {
       let relay = Outbox.relayName(
         to: operation.publishes.first { $0.event == event }?.store?.name ?? "broker")
       return commented(
-        "In the transaction that makes the change. A relay publishes each row, and then deletes it.",
+        "Run this in the transaction that makes the change. A relay publishes each row, and then deletes it.",
         Outbox(name: "outbox").insert(event, for: relay))
     case ("guard", "serializable"), ("isolation", "serializable"):
       let failure =
@@ -69,11 +76,9 @@ package struct SafeguardSQL {
         $0.selectsAll = true
         $0.lock = .wait
       }
-      return commented("On the primary, in the transaction that writes the row.", query)
+      return commented("Run this on the primary, in the transaction that writes the row.", query)
     case .compareAndSet, .version:
-      let updates = operation.plan.writes.filter { $0.item === item }.map(\.update.value)
-      let others: [UpdateKind?] = [.insert, .append, .insertIfAbsent, .upsert, .delete]
-      guard !updates.contains(where: { others.contains($0) }) else { return nil }
+      guard updatesExistingRow else { return nil }
       let version = Value.computed(rows.parameter("version"))
       let isNewer =
         value == GuardKind.version.rawValue && !operation.reads.contains(identical: rows.item)
@@ -83,11 +88,11 @@ package struct SafeguardSQL {
         ]
         $0.conditions = [Condition(.version, isNewer ? .less : .equal, version)]
       }
-      let miss =
+      let reason =
         isNewer
-        ? "the row is missing, or already as new"
+        ? "the row is missing or already has this version or a newer one"
         : "another writer came first, so read again and retry"
-      return commented("Also set your own columns. No row updated: \(miss).", update)
+      return commented("Also set your own columns. If no row is updated, \(reason).", update)
     case .constraint where !rows.table.bounds.isEmpty:
       let caveat =
         dialect == .mySQL

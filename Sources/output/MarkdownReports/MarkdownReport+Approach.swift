@@ -31,9 +31,13 @@ extension MarkdownReport {
       blocks.append(omission(kept.count - limit(8), "decision"))
     } else {
       let parts = kept.filter { $0.aspect != .consistency }.map {
-        "\(English.lowercasingFirst($0.title)) (\(subjects(of: $0)))"
+        "*\($0.title)* for \(subjects(of: $0))"
       }
-      blocks.append(parts.isEmpty ? nil : "The plan keeps \(Phrasing.joined(parts)).")
+      blocks.append(
+        parts.isEmpty
+          ? nil
+          : "The plan leaves \(parts.count == 1 ? "this decision" : "these decisions") unchanged: \(parts.joined(separator: "; "))."
+      )
     }
     blocks.append(unneeded.isEmpty ? nil : "Not needed: \(unneeded.joined(separator: "; ")).")
     let all = blocks.compactMap(\.self)
@@ -46,13 +50,20 @@ extension MarkdownReport {
       ([title] + (isProposal ? [] : [today]) + [recommended, why]).map(MarkdownText.cell)
     }
     // Beside a long plan, each topic has only its leading decision.
+    let all = result.recommendation.value.changes
     var topics: Set<DesignTopic> = []
-    let shown = result.recommendation.value.changes.filter { change in
-      !result.plan.value.isBrief || change.topic.map { topics.insert($0).inserted } ?? true
+    let planned = all.filter { change in
+      change.topic.map { topics.insert($0).inserted || !result.plan.value.isBrief } ?? false
     }
+    let shown = planned.prefix(limit(8)) + all.filter { $0.topic == nil }
+    let note =
+      shown.count == all.count
+      ? ""
+      : "\n\nThe table has \(shown.count) of \(all.count) decisions. The steps below cover the rest."
     return MarkdownText.table(
       cells("decision", "today", "recommended", "why"),
-      shown.map { cells($0.title, $0.today, $0.recommended, $0.why) })
+      shown.map { cells($0.title, $0.today, $0.recommended, $0.why) }
+    ).map { $0 + note }
   }
 
   private func subjects(of decision: ReportedApproach.Decision) -> String {

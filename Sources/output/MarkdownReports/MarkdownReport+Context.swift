@@ -51,24 +51,26 @@ extension MarkdownReport {
     let note =
       rest.isEmpty
       ? ""
-      : "\n\n`\(isFull ? "--format json" : "--detail full")` has the others: \(Phrasing.joined(rest))."
+      : "\n\n`\(isFull ? "--format json" : "--detail full")` lists the remaining requirements (\(Phrasing.joined(rest)))."
     return MarkdownText.table(
       ["requirement", "result", "reason"] + (outcomes == nil ? [] : ["after the plan"]),
       lines.prefix(limit).flatMap { alike in
         // Each reason has a row of its own.
-        ([alike[0].reason] + alike[0].otherReasons.prefix(self.limit(2))).map { reason in
-          var cells = cells(alike[0])
-          cells[1] = reason
-          return ([alike.names] + cells).map(MarkdownText.cell)
-        }
+        ([alike[0].reason] + alike[0].otherReasons.prefix(self.limit(2))
+          + [omission(alike[0].otherReasons.count - self.limit(2), "reason")].compactMap(\.self))
+          .map { reason in
+            var cells = cells(alike[0])
+            cells[1] = reason
+            return ([alike.names] + cells).map(MarkdownText.cell)
+          }
       }
     ).map { $0 + note }
   }
 
-  /// The conflicts that no step shows, because the design itself depends on them.
+  /// The conflicts that no step shows, because a long plan shortens its later steps.
   private var conflicts: [String] {
     result.conflicts.value.filter { $0.step.map { $0 > laidOutSteps.count } ?? true }.flatMap {
-      ["**\($0.title).** \($0.reason)"] + $0.optionBlocks
+      ["**\($0.title).** \($0.reason)"] + $0.optionBlocks(hasFix: false)
     }
   }
 

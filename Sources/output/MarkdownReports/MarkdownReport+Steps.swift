@@ -69,7 +69,10 @@ extension MarkdownReport {
 
   /// On a page, the figure of a lifecycle comes before its source.
   private func blocksToBuild(_ step: ReportedStep) -> [String] {
-    [
+    if let conflict = conflicts(in: step).first {
+      return [conflict.reason] + conflict.optionBlocks(hasFix: false)
+    }
+    return [
       step.lifecycle.flatMap { isForPage ? PageAnchor.builtLifecycle($0.index).mark : nil },
       step.lifecycle.map { MarkdownText.fenced($0.mermaid, language: "mermaid") },
       step.instruction.isEmpty ? nil : step.instruction, step.test.map { "*Done when* \($0)." },
@@ -112,7 +115,7 @@ extension MarkdownReport {
     let code = step.code.filter { !given.contains($0) }.map(\.markdown)
     let fix = step.fixBlocks(inPlanWith: code, option: conflicts.first?.options.first?.action)
     let details = (diagram == nil && isFolded ? [figure].compactMap(\.self) : []) + background(step)
-    return problem.compactMap(\.self) + conflicts.flatMap(\.optionBlocks) + fix
+    return problem.compactMap(\.self) + conflicts.flatMap { $0.optionBlocks(hasFix: true) } + fix
       + rollback(step) + (isFolded ? folded("Reasoning and sources", details) : details)
   }
 

@@ -39,7 +39,7 @@ extension MarkdownReport {
     steps.filter { $0.cost != nil && $0.choice == nil }.groups(by: \.cost).map { alike in
       let cost = Sentences.split(alike[0].cost ?? "").prefix(limit(2)).joined(separator: " ")
       let numbers = Phrasing.steps(alike.map { $0.number - 1 })
-      return "\(Phrasing.capitalized(numbers)): \(English.lowercasingFirst(cost))"
+      return "Cost of \(numbers): \(English.lowercasingFirst(cost))"
     }
   }
 
@@ -89,14 +89,19 @@ extension MarkdownReport {
   private var failures: TemplateParts? {
     let all = result.failures.value
     guard !all.rows.isEmpty else { return nil }
-    let rows = all.rows.prefix(limit(10)).map { row -> TemplateParts in
-      let cells = [row.failure, row.effect, row.loss ?? (row.coversLoss ? "none" : "–")].map {
-        MarkdownText.cell(Phrasing.capitalized($0))
+    let shown = all.rows.prefix(limit(10))
+    // A cell holds one statement, so a failure continues in rows without a title.
+    let rows = shown.flatMap { row in
+      let losses = row.losses.isEmpty ? [row.coversLoss ? "none" : "–"] : row.losses
+      return (0..<max(row.effects.count, losses.count)).map { index -> TemplateParts in
+        let cells = [[row.failure], row.effects, losses].map {
+          MarkdownText.cell(Phrasing.capitalized($0.dropFirst(index).first ?? ""))
+        }
+        return ["failure": cells[0], "down": cells[1], "losing": cells[2]]
       }
-      return ["failure": cells[0], "down": cells[1], "losing": cells[2]]
     }
     var view: TemplateParts = ["rows": rows]
-    let notes = [omission(all.rows.count - rows.count, "failure")].compactMap(\.self) + all.notes
+    let notes = [omission(all.rows.count - shown.count, "failure")].compactMap(\.self) + all.notes
     if !notes.isEmpty { view["more"] = notes.joined(separator: " ") }
     return view
   }

@@ -3,16 +3,20 @@ import ReportModel
 
 extension ReportedConflict {
   /// The table of options, and what the rest of the report assumes about them.
-  var optionBlocks: [String] {
+  ///
+  /// - Parameter hasFix: Whether the fix for the recommended option follows the table.
+  func optionBlocks(hasFix: Bool) -> [String] {
     let hasChanges = options.contains { $0.change != nil }
     let rows = options.enumerated().map { index, option in
-      let change = option.change ?? (index == 0 && step != nil ? "See below" : "–")
+      let change = option.change ?? (index == 0 && hasFix ? "See below" : "–")
       return [index == 0 ? "**Recommended:** \(option.action)" : option.action, option.cost ?? "–"]
         + (hasChanges ? [change] : [])
     }
     let header = ["option", "cost"] + (hasChanges ? ["change in the spec"] : [])
     let table = MarkdownText.table(header, rows.map { $0.map(MarkdownText.cell) })
-    let reason = priority.map { "The recommendation follows your `priorities` (\($0)). " } ?? ""
+    let reason =
+      priority.map { "The first option is recommended because your `priorities` favor \($0). " }
+      ?? ""
     return [table, reason + assumption].compactMap(\.self)
   }
 
@@ -20,9 +24,9 @@ extension ReportedConflict {
     switch treatment {
     case .followed: "The rest of this report assumes the recommended option."
     case .followedWithNewFlow:
-      "Analyze again after you choose, because some later steps may become unnecessary."
-    case .taken: "The design below assumes the recommended option."
-    case .open: "The design below keeps your requirements. To take an option, change the spec."
+      "After you choose, update the spec and run `dsdesign analyze` again, because some later steps may become unnecessary."
+    case .taken: "This design assumes the recommended option."
+    case .open: "This design keeps your requirements. To take an option, change the spec."
     }
   }
 }

@@ -20,9 +20,9 @@ package struct ContextParagraph {
       MarkdownText.code(store.name)
         + (store.product.map { " (\(MarkdownText.inline($0.name)))" } ?? "")
     }
-    let count = Phrasing.capitalized(Phrasing.count(analysis.operations.count, "operation"))
+    let count = Phrasing.count(analysis.operations.count, "operation")
     let uses =
-      "\(count) \(analysis.operations.count > 1 ? "use" : "uses") \(Phrasing.subjects(stores, limit: 4) { $0 })."
+      "The spec has \(count), which \(analysis.operations.count > 1 ? "use" : "uses") \(Phrasing.subjects(stores, limit: 4) { $0 })."
     return [purpose, stores.isEmpty ? nil : uses, place].compactMap(\.self).joined(separator: " ")
   }
 

@@ -36,7 +36,7 @@ package struct QuestionText {
     let words =
       question.words.map { prose.full($0) }
       ?? "What is \(MarkdownText.code(question.facts[0]))? \(prose.plain(question.meaning))"
-    return "\(words) (\(Phrasing.subjects(question.facts, limit: 1, style: MarkdownText.code)))"
+    return "\(words) (\(Phrasing.subjects(question.facts, limit: 2, style: MarkdownText.code)))"
   }
 
   /// The consequences of each answer.

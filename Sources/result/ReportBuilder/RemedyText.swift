@@ -63,9 +63,10 @@ package enum RemedyText {
     Phrasing.joined(
       changes.enumerated().map { index, change in
         let store = MarkdownText.code(change.store)
+        let namesStore = index == 0 || changes[index - 1].store != change.store
         if let how = change.how {
           let line = MarkdownText.code("\(change.setting): \(change.to.isEmpty ? "''" : change.to)")
-          return "for \(store), \(MarkdownText.fragment(how))"
+          return (namesStore ? "for \(store), " : "") + MarkdownText.fragment(how)
             + (isBrief ? "" : " (in the spec: \(line))")
         }
         let from =
@@ -73,9 +74,8 @@ package enum RemedyText {
           ? "unset" : MarkdownText.code(change.from) + (change.isDefault ? ", the default" : "")
         let to = change.to.isEmpty ? "an empty value" : MarkdownText.code(change.to)
         let assignment = "\(MarkdownText.code(change.setting)) to \(to)"
-        let isSequel =
-          index > 0 && changes[index - 1].store == change.store && changes[index - 1].how == nil
-        return (isSequel ? assignment : "on \(store), set \(assignment)")
+        let verb = namesStore ? "on \(store), set " : changes[index - 1].how == nil ? "" : "set "
+        return verb + assignment
           + (isBrief ? "" : " (currently \(from))")
       })
   }

@@ -37,7 +37,7 @@ package struct ReportedConflict: Sendable {
   /// The priority of the user that selects the recommended option.
   package var priority: String?
   package var treatment = Treatment.followed
-  /// The number of the step in which the user decides; `nil` in a proposal.
+  /// The number of the step in which the user decides.
   package var step: Int?
 
   package init(letter: String, title: String, reason: String, subjects: [String], keys: [String]) {

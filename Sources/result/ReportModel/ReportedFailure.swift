@@ -6,9 +6,10 @@ package struct ReportedFailure: Sendable {
   package enum Impact: Comparable, Sendable { case degraded, failover, down }
 
   package let failure: String
-  package let effect: String
-  /// The acknowledged writes that are lost; `nil` if there are none.
-  package let loss: String?
+  /// One statement for each group of operations that behave alike.
+  package let effects: [String]
+  /// The acknowledged writes that are lost.
+  package let losses: [String]
   /// The value is `false` for a row that only shows how a fault spreads.
   package var coversLoss = true
   package var scope = Scope.dependency
@@ -17,9 +18,16 @@ package struct ReportedFailure: Sendable {
   /// or whose writes it loses.
   package var requirements: [[String]] = []
 
-  package init(failure: String, effect: String, loss: String? = nil) {
-    (self.failure, self.effect, self.loss) = (failure, effect, loss)
+  package init(failure: String, effects: [String], losses: [String] = []) {
+    (self.failure, self.effects, self.losses) = (failure, effects, losses)
   }
+
+  package init(failure: String, effect: String, loss: String? = nil) {
+    self.init(failure: failure, effects: [effect], losses: loss.map { [$0] } ?? [])
+  }
+
+  package var effect: String { effects.joined(separator: "; ") }
+  package var loss: String? { losses.isEmpty ? nil : losses.joined(separator: "; ") }
 }
 
 package struct ReportedFailures: Sendable {

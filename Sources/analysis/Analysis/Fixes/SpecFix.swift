@@ -108,32 +108,7 @@ extension Finding {
           costs: changes.compactMap(\.cost))
       ]
     }
-    let standby = needsStandbyFirst ? standbyEdit(for: changes[0].store) : nil
-    return verified + [
-      fix(.settings(changes), [standby].compactMap(\.self) + edits, settingsSummary)
-    ]
-  }
-
-  /// Whether its rule's caution is a precondition of the fix.
-  package var needsStandbyFirst: Bool {
-    rule.caution.map { message.facts.bind($0, subject).remedy } == "add-standby"
-  }
-
-  /// Adds a replica in the leader's region, in a zone without one if there is such a zone.
-  private func standbyEdit(for name: String) -> SpecEdit? {
-    guard let store = subject.graph.store(name), let leader = store.nodes.leader,
-      !store.value.replicas.isEmpty
-    else { return nil }
-    let zones = subject.graph.description.topology?.value.regions[leader.region]?.value.zoneNames
-    let free = (zones ?? []).map { Place(region: leader.region, zone: $0) }.first { place in
-      !store.nodes.nodes.contains { $0.place == place }
-    }
-    let place = (free ?? leader).description
-    return SpecEdit(
-      components: [
-        .key("stores"), .key(name), .key("replicas"),
-        .entry(store.value.replicas.count, name: place),
-      ], change: .set(.text(place)))
+    return verified + [fix(.settings(changes), preconditionEdits + edits, settingsSummary)]
   }
 }
 
@@ -226,8 +201,11 @@ extension Analysis {
     let remedies =
       finding.advice.isEmpty || finding.advice.contains(where: \.text.isLiteral)
       ? [] : [finding.instead]
+    let edits = Resolution(finding.ruleAdvice).edits
+    let placesNodes = edits.contains { $0.keys.contains("replicas") }
     let own = SpecFix(
-      finding: finding, origin: .catalog, edits: Resolution(finding.ruleAdvice).edits,
+      finding: finding, origin: .catalog,
+      edits: edits + (edits.isEmpty || placesNodes ? [] : finding.preconditionEdits),
       text: finding.ruleAdvice)
     return (remedies.map { finding.fix(byAdvice: Resolution($0).edits) } + [own]).filter {
       !$0.edits.isEmpty

@@ -115,7 +115,7 @@ extension LayoutSearch {
       }
       guard hasNodes else { return regions.count > 1 ? "use \(regions.count) regions" : nil }
       return regions.count > 1
-        ? "place its nodes \(regions.map { "\($0.count)" }.joined(separator: " + ")) in \(regions.count) regions"
+        ? "use \(regions.count) regions, with \(English.list(regions.map { "\($0.count)" })) nodes"
         : "place \(change.places.count) nodes in \(English.count(unique(change.places).count, "zone"))"
     }
     guard hasNodes else {

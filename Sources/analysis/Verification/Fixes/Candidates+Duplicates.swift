@@ -120,29 +120,32 @@ extension Candidates {
           design.stores[$0].lacksConditionalWrites && design.stores[$0].transactions == .unsupported
         })
       else { return [] }
+      let store = design.store(of: cell)
       let how =
         if stores.count > 1 {
-          "record it with the write in each store, because no transaction spans them"
-        } else if design.store(of: cell).transactions != .unsupported {
-          "insert it under a unique constraint in the same transaction as the write"
+          "Record the key with the write in each store, because no transaction spans them."
+        } else if store.transactions != .unsupported, store.offersUniqueIndex {
+          "Insert the key under a unique constraint, in the same transaction as the write."
+        } else if store.transactions != .unsupported {
+          "Store the key and make the write in one atomic request, which must do neither if the key already exists."
         } else if design.item(of: cell).type == .counter {
-          "write one permanent row for each key, and compute \(name(ofCell: cell)) "
-            + "as the sum of those rows"
+          "Write one permanent row for each key, and compute \(name(ofCell: cell)) "
+            + "as the sum of those rows."
         } else {
-          "store it in each \(name(ofCell: cell)) record and deduplicate on it"
+          "Store the key in each \(name(ofCell: cell)) record, and deduplicate on it."
         }
       let hasLaterWork = witness.plans[witness.culpritRole].actions.contains {
         $0.step ?? 0 > action.step ?? 0 && $0.instruction.opcode == .commit
       }
       let rest =
-        hasLaterWork ? " A duplicate skips that write, but must still finish the later steps." : ""
+        hasLaterWork ? " If the key exists, skip that write, but still run the later steps." : ""
       let caution =
         key == "message-id"
-        ? " The broker's own ID changes if the event is republished." : ""
+        ? " Do not use the broker's message ID, which changes if the event is republished." : ""
       return [
         Candidate(
           summary:
-            "Use \(meaning) as an idempotency key in \(name(index)): \(how).\(caution)\(rest)",
+            "Give \(name(index)) an idempotency key: \(meaning).\(caution) \(how)\(rest)",
           edits: edits)
       ]
     }
@@ -181,7 +184,8 @@ extension Candidates {
         $0.instruction.opcode == .commit && $0.instruction.onRepeat == .doubles
       })
     {
-      summary += ". Store the key with the writes of \(name(index)), under a unique constraint"
+      summary +=
+        ". Also store the key atomically with the writes of \(name(index)), and skip them if it already exists"
     }
 
     return [Candidate(summary: summary + ".", edits: edits)]

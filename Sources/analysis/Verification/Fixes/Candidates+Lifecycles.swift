@@ -19,12 +19,12 @@ extension Candidates {
     let verb = write.details.update == .delete ? "delete" : "update"
     let item = design.item(of: write.cell)
     var summary =
-      "Have \(name(operation)) \(verb) \(name(ofCell: write.cell)) only where it is "
-      + "\(alternatives(states, of: write.cell)), in the same statement"
+      "Have \(name(operation)) \(verb) \(name(ofCell: write.cell)) with a conditional write that "
+      + "requires the state \(alternatives(states, of: write.cell))"
     let dropped = droppedStates(of: write, in: operation, accepting: states)
     summary +=
       dropped.isEmpty
-      ? ", and stop if no row matches."
+      ? ", and stop if the condition fails."
       : ". If the row is \(alternatives(dropped, of: write.cell)) instead, the sender has acted all the same, so do not just "
         + "acknowledge the event. Decide whether to reverse its effect, as with a refund, or to reinstate the \(code(item.name)) row."
     return [
@@ -116,7 +116,7 @@ extension Candidates {
       let items = English.list(writes.map { name(ofCell: $0.cell) }.uniqued())
       return Candidate(
         summary:
-          "Have \(name(operation)) put the allowed previous states into the WHERE clause of each update of \(items), and stop if no row matches.",
+          "Have \(name(operation)) make each update of \(items) conditional on the allowed previous states, and stop if the condition fails.",
         edits: guarded.map {
           design.edit($0.write, of: operation, "from", to: value($0.states, of: $0.write.cell))
         }.uniqued(),
@@ -155,8 +155,9 @@ extension Candidates {
     {
       candidates.append(
         Candidate(
-          summary:
-            "Add a unique index on the columns by which \(name(index)) looks up \(name(ofCell: cell)), and have it roll back and stop if its insert conflicts.",
+          summary: design.store(of: cell).offersUniqueIndex
+            ? "Add a unique index on the fields by which \(name(index)) looks up \(name(ofCell: cell)), and have it roll back and stop if its insert conflicts."
+            : "Have \(name(index)) create the \(name(ofCell: cell)) item only if its key is absent, and stop if the key exists.",
           edits: [("update", "insert-if-absent"), ("otherwise", "stop")].map {
             design.edit(write, of: index, $0, to: .text($1))
           }))

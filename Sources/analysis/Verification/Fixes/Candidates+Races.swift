@@ -1,6 +1,7 @@
-import TextFormatting
 import Knowledge
+import SystemGraph
 import SystemModel
+import TextFormatting
 
 /// Fixes for races, locks and deadlocks.
 extension Candidates {
@@ -75,11 +76,11 @@ extension Candidates {
     if write.kind != .insert || item.isUnique && !item.isBounded, !store.lacksConditionalWrites,
       !checksOtherRows
     {
-      offer(
-        .compareAndSet,
-        "Make the write to \(data) in \(actor) conditional on the value that was read, and retry on conflict."
-          + caveat
-      )
+      let summary =
+        write.kind == .insert && !store.isRelational
+        ? "Use the unique value as the key of \(data), and have \(actor) create the item only if that key is absent."
+        : "Make the write to \(data) in \(actor) conditional on the value that was read, and retry on conflict."
+      offer(.compareAndSet, summary + caveat)
     }
     if store.isRelational, !store.lacksRowLocks {
       // A row lock could be held for the whole of an external call, so it is then tried later.
@@ -173,15 +174,24 @@ extension Candidates {
     } ?? ""
   }
 
-  /// A sentence on the unique items that the holder of a lock inserts without an index.
-  private var missingUniqueIndex: String {
-    let cells = group.operations.flatMap { design.operations[$0].steps.flatMap(\.writes) }.filter {
-      design.item(of: $0).isUnique && !design.item(of: $0).isEnforced
-        && design.store(of: $0).offersUniqueIndex
+  /// Starts the fix of a lock with a unique index on what its holders insert, because the index needs no lock.
+  private func afterUniqueIndex(_ candidate: Candidate) -> Candidate {
+    let inserts = actions(.committed).flatMap { operation, action in
+      action.writes.filter { write in
+        let item = design.item(of: write.cell)
+        return write.kind == .insert && item.isUnique && !item.isBounded && !item.isEnforced
+          && design.store(of: write.cell).offersUniqueIndex
+      }.map { (operation: operation, write: $0) }
     }
-    return cells.first.map {
-      " Also add a unique index on what must be unique in \(name(ofCell: $0)), so that the store rejects a second holder's insert."
-    } ?? ""
+    guard !inserts.isEmpty else { return candidate }
+    let names = English.list(inserts.map { name(ofCell: $0.write.cell) }.uniqued())
+    let edits = inserts.map {
+      design.edit($0.write, of: $0.operation, "guard", to: .text(GuardKind.uniqueIndex.rawValue))
+    }
+    return Candidate(
+      summary: "Add a unique index on \(names), which rejects a duplicate even if the lock fails. "
+        + "Then \(English.lowercasingFirst(candidate.summary))",
+      edits: edits.uniqued() + candidate.edits)
   }
 
   var lockFixes: [Candidate] {
@@ -210,7 +220,7 @@ extension Candidates {
         Candidate(
           summary:
             "Send the fencing token of \(code(lock.name)) with every write, and reject writes "
-            + "with an older token." + missingUniqueIndex, edits: [set("fencing", "token")]))
+            + "with an older token.", edits: [set("fencing", "token")]))
     }
     let stores = actions(.committed).map { design.cells[$0.action.writes[0].cell].store }.uniqued()
     if stores.count == 1, design.stores[stores[0]].isRelational {
@@ -220,7 +230,7 @@ extension Candidates {
           Candidate(
             summary:
               "Store the \(code(lock.name)) lease and its epoch in a row of \(code(store.name)), and "
-              + "check the epoch in every write." + missingUniqueIndex,
+              + "check the epoch in every write.",
             edits: [
               set("store", store.name), set("mechanism", "database-row"), set("fencing", "token"),
             ]))
@@ -236,7 +246,7 @@ extension Candidates {
             set("lease", nil), set("mechanism", nil), set("fencing", nil),
           ]))
     }
-    return candidates
+    return candidates.map(afterUniqueIndex)
   }
 
   /// Fixes that keep the effects correct even if two lock holders overlap.
@@ -293,9 +303,16 @@ extension Candidates {
       path = ["data", item.name, "store"]
     }
     guard let path else { return nil }
-    let shared = design.stores.filter {
-      $0.product != nil && !$0.hasSeparateCopies
-        && [.sourceOfTruth, .coordination].contains($0.role)
+    // A coordination service replicates every write by consensus, and is sized only for metadata.
+    let isMetadata =
+      path[0] == "coordination"
+      || design.items.contains { $0.name == path[1] && $0.dataClass == .configuration }
+    let shared = design.stores.filter { store in
+      guard let product = facts.graph.store(store.name)?.product, !store.hasSeparateCopies
+      else { return false }
+      return isMetadata
+        ? [.sourceOfTruth, .coordination].contains(store.role)
+        : store.role == .sourceOfTruth && product.family != .coordination
     }
     let routing = Candidate(
       summary: "Route all requests for one \(code(path[1])) key to the same copy.",

@@ -1,7 +1,9 @@
-import TextFormatting
 import Analysis
+import Expressions
+import Knowledge
 import SystemGraph
 import SystemModel
+import TextFormatting
 import Verification
 
 /// Something that a spec has before an edit and lacks after it. No fix may cause one.
@@ -17,6 +19,8 @@ struct FixSideEffect {
     return brokenConstraints(from: before, to: after) + missedRequirements(from: before, to: after)
       + threatenedRequirements(from: before.analysis, to: after.analysis)
       + droppedWork(from: before.analysis, to: after.analysis)
+      + overloadedStores(from: before.analysis, to: after.analysis)
+      + starvedPools(from: before.analysis, to: after.analysis)
       + after.analysis.weakened(since: before.analysis).map {
         FixSideEffect(path: $0.path, failure: .weakens($0.name))
       }
@@ -62,7 +66,43 @@ struct FixSideEffect {
     }
   }
 
-  /// The requirements that held, and that a finding now puts in doubt.
+  /// The stores that get more load, and that cannot handle the total.
+  private static func overloadedStores(from old: Analysis, to new: Analysis) -> [FixSideEffect] {
+    func load(of store: String, in analysis: Analysis) -> Double {
+      guard case .double(let factor)? = analysis.facts.graph.store(store)?.record["load_factor"]
+      else { return 0 }
+      return factor
+    }
+    let known = Set(old.findings(causedBy: "over-capacity").map(\.subject.name))
+    return new.findings(causedBy: "over-capacity").map(\.subject).filter {
+      // A safeguard adds a little load, which must not block it on a store that needs more capacity anyway.
+      !known.contains($0.name) || load(of: $0.name, in: new) > 2 * load(of: $0.name, in: old)
+    }.map { store in
+      FixSideEffect(
+        path: store.path,
+        failure: .harms(
+          "overload \(code(store.name)) with \(store.record.string("load_text") ?? "requests")"))
+    }
+  }
+
+  /// The services whose pool shrinks, although an operation holds a connection during a remote call.
+  private static func starvedPools(from old: Analysis, to new: Analysis) -> [FixSideEffect] {
+    new.findings(causedBy: "call-in-transaction").compactMap { finding in
+      guard let service = new.facts.graph.operation(finding.subject.name)?.service,
+        let before = old.facts.graph.service(service.name)?.value.pools,
+        service.value.pools.entries.contains(where: {
+          $0.value.total < before[$0.name]?.value.total ?? 0
+        })
+      else { return nil }
+      return FixSideEffect(
+        path: service.record.path,
+        failure: .harms(
+          "shrink the pool of \(service.label) while \(code(finding.subject.name)) holds a connection during a remote call"
+        ))
+    }
+  }
+
+  /// The requirements that held, and that a finding now threatens.
   private static func threatenedRequirements(from old: Analysis, to new: Analysis)
     -> [FixSideEffect]
   {
@@ -90,5 +130,11 @@ struct FixSideEffect {
         failure: .harms(
           "miss `\(miss.requirement)`\(subject)\(miss.reason.isEmpty ? "" : ": \(miss.reason)")"))
     }
+  }
+}
+
+extension Analysis {
+  fileprivate func findings(causedBy cause: String) -> [Finding] {
+    (findings + suppressed).filter { $0.rule.causes.contains(cause) }
   }
 }

@@ -114,6 +114,18 @@ package struct RepairPlan: Sendable {
     }
   }
 
+  /// The step that moves each store to another product, by the store's name.
+  package var replacements: [String: Int] {
+    let pairs = steps.indices.flatMap { index in
+      let advised = open(in: index).prefix(1).flatMap(\.resolution.needs).compactMap(
+        \.record.first?.edit)
+      return (steps[index].patches.flatMap(\.fix.edits) + advised).map(\.keys).filter {
+        $0.count == 3 && $0[0] == "stores" && $0[2] == "product"
+      }.map { ($0[1], index) }
+    }
+    return Dictionary(pairs, uniquingKeysWith: min)
+  }
+
   /// The spec before the first step and after each one; `nil` if an edit cannot be made in that order.
   package func editors(withChoices: Bool = true) -> [SpecEditor]? {
     var editors = [SpecEditor(source.facts.file)]

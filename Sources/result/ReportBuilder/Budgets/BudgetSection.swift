@@ -72,6 +72,7 @@ struct BudgetSection {
   private func unchecked(limit: Int) -> String? {
     let groups = BudgetsJSON.grouped(analysis.budgets.unchecked)
     guard !groups.isEmpty else { return nil }
+    let limit = groups.count == limit + 1 ? groups.count : limit
     let listed = groups.prefix(limit).map { group in
       let subjects = Phrasing.subjects(group.subjects, limit: 2, style: MarkdownText.code)
       return "\(group.kind.rawValue) for \(subjects) (needs \(MarkdownText.code(group.needs)))"

@@ -13,9 +13,6 @@ import TextFormatting
 package struct DecisionTable {
   private typealias Change = (step: Int, finding: Finding, direction: Direction)
 
-  /// The rows of the default report.
-  private static let rowLimit = 8
-
   private let report: Report
   private let steps: [PresentedFinding]
   private let prose: Prose
@@ -28,16 +25,9 @@ package struct DecisionTable {
     prose = Prose(report.analysis)
   }
 
+  /// In the order of the steps.
   var rows: [ReportedRecommendation.Change] {
-    let changes = changes
-    let rows = DesignTopic.allCases.flatMap { topic in
-      changes.filter { $0.direction.topic == topic }.groups(by: decision)
-    }
-    // The later steps matter less, so they lose their rows first.
-    let last = rows.map { $0[0].step }.sorted().prefix(
-      isFull ? ReportResult.rowLimit : Self.rowLimit
-    ).last
-    return rows.filter { $0[0].step <= last ?? 0 }.map(row) + ownTopics
+    changes.groups { [$0.direction.topic.rawValue, decision($0)] }.map(row) + ownTopics
   }
 
   /// Whether a step questions a decision: it concerns the same topic, or is about one of its subjects.
@@ -87,14 +77,19 @@ package struct DecisionTable {
     let steps = Phrasing.steps(unique(changes.map(\.step)))
     return .init(
       topic: topic, title: topic.title + (subjects.isEmpty ? "" : ": \(names(subjects))"),
-      today: today(topic, for: findings, about: subjects),
+      today: Phrasing.capitalized(
+        today(topic, for: findings, about: subjects)
+          ?? MarkdownText.fragment(findings[0].label.problem)),
       recommended: Phrasing.capitalized("\(decision(changes[0])) (\(steps)\(condition))"),
       why: changes[0].direction.why)
   }
 
   /// The option that the first subject of some findings uses, even if an argument rules it out.
-  private func today(_ topic: DesignTopic, for findings: [Finding], about named: [String]) -> String
+  private func today(_ topic: DesignTopic, for findings: [Finding], about named: [String])
+    -> String?
   {
+    // Locking, idempotency, sagas and events share this topic, so one says nothing about another.
+    guard topic != .transactions else { return nil }
     let subjects = Set(findings.flatMap { $0.culprits + [$0.subject.name] })
     let related = subjects.union(
       findings.flatMap { finding in
@@ -108,10 +103,9 @@ package struct DecisionTable {
         .compactMap { decision in practice(decision).map { (name: decision.subject.name, text: $0) }
         }
     }.first { !$0.isEmpty }
-    guard let alike = uses?.groups(by: \.text).first else { return "–" }
+    guard let alike = uses?.groups(by: \.text).first else { return nil }
     let users = unique(alike.map(\.name))
-    return Phrasing.capitalized(alike[0].text)
-      + (Set(users) == Set(named) ? "" : " (\(names(users)))")
+    return alike[0].text + (Set(users) == Set(named) ? "" : " (\(names(users)))")
   }
 
   private func practice(_ decision: Decision) -> String? {

@@ -58,7 +58,7 @@ extension FailureRows {
     }.map(\.subject.name)
     return unique(names).compactMap(graph.store).filter(\.isCache).map { cache in
       ReportedFailure(
-        failure: "\(MarkdownText.code(cache.name)) is empty or down, as after the loss of its zone",
+        failure: "\(MarkdownText.code(cache.name)) is empty or down",
         effect:
           "\(self.names(cache.readers.map(\.name))): every read goes to the source, and can overload it"
       )
@@ -77,8 +77,7 @@ extension FailureRows {
     }
     return ReportedFailure(
       failure: "\(MarkdownText.code(service.name)) hangs or is down",
-      effect: effects.joined(separator: "; "),
-      loss: losses.isEmpty ? nil : unique(losses).joined(separator: "; "))
+      effects: effects, losses: unique(losses))
   }
 
   private func reaction(

@@ -1,13 +1,14 @@
 import Analysis
 import Design
+import Knowledge
 import Markup
 import SystemGraph
 import SystemModel
 
 /// The acknowledged writes that a failure loses, apart from those that the spec allows to be lost.
 extension FailureRows {
-  /// Returns `nil` if nothing is lost.
-  func loss(by key: FailureColumn.Key, _ outcomes: Outcomes) -> String? {
+  /// A phrase for each kind of loss.
+  func losses(by key: FailureColumn.Key, _ outcomes: Outcomes) -> [String] {
     var phrases = lostData(by: key, outcomes).groups(by: \.text).map { alike in
       alike[0].text.replacing(
         "%", with: names(alike.flatMap { keptData(in: $0.store) }), maxReplacements: 1)
@@ -23,7 +24,7 @@ extension FailureRows {
     }
     let unknown = outcomes.filter(\.outcome.isLossUnknown).map(\.operation.name)
     if !unknown.isEmpty { phrases.append("unknown for \(names(unknown))") }
-    return phrases.isEmpty ? nil : phrases.joined(separator: "; ")
+    return phrases
   }
 
   /// The stores that lose writes, and what each loses.
@@ -73,7 +74,7 @@ extension FailureRows {
     }
     // A write that several nodes of one region have acknowledged outlasts a smaller failure.
     let harms = storeFindings[store.name, default: []]
-      .filter { key.kind == .region || $0.rule.id != "acknowledged-inside-one-region" }
+      .filter { key.kind == .region || !$0.rule.causes.contains("regional-quorum") }
       .map { analysis.knowledge.category(of: $0.rule)?.harm }
     if key.separates(store.allRegions), harms.contains(.twoLeaders) {
       return "the writes to % on one side of a split brain"

@@ -9,7 +9,7 @@ import TextFormatting
 package struct FailureRows {
   typealias Outcomes = [(operation: OperationNode, outcome: FailureOutcome)]
   private typealias Located = (
-    key: FailureColumn.Key, effect: String, loss: String?, outcomes: Outcomes
+    key: FailureColumn.Key, effects: [String], losses: [String], outcomes: Outcomes
   )
 
   package static let unaffected = "available"
@@ -58,13 +58,14 @@ package struct FailureRows {
   /// Failures with the same consequences share a row.
   package var rows: [ReportedFailure] {
     func located(_ key: FailureColumn.Key, _ outcomes: Outcomes) -> Located? {
-      let (effect, loss) = (effect(of: key, outcomes), loss(by: key, outcomes))
-      if loss == nil, effect == nil || key.kind == .power { return nil }
-      return (key, effect ?? "no outage", loss, outcomes)
+      let (effects, losses) = (effects(of: key, outcomes), losses(by: key, outcomes))
+      if losses.isEmpty, effects.isEmpty || key.kind == .power { return nil }
+      return (key, effects.isEmpty ? ["no outage"] : effects, losses, outcomes)
     }
     let outcomes = outcomes.filter { isFull || !isTrueOfAnySystem($0.key) }
     var all = outcomes.compactMap(located)
-    if !isFull, unique(all.filter { $0.key.kind == .zone }.map { [$0.effect, $0.loss] }).count > 1,
+    if !isFull,
+      unique(all.filter { $0.key.kind == .zone }.map { [$0.effects, $0.losses] }).count > 1,
       let first = all.firstIndex(where: { $0.key.kind == .zone }),
       let worst = located(
         Self.anyZone, outcomes.filter { $0.key.kind == .zone }.flatMap(\.outcomes))
@@ -73,7 +74,7 @@ package struct FailureRows {
       all.insert(worst, at: first)
     }
     let merged = all.groups {
-      [$0.effect, $0.loss, $0.key.kind <= .region ? "" : "\($0.key.kind)"]
+      [$0.effects, $0.losses, $0.key.kind <= .zone ? [] : ["\($0.key.kind)"]]
     }.map { alike in
       let titles = alike.map(\.key).groups {
         [$0.kind == .region && isSite($0.name) ? "site" : "\($0.kind)"]
@@ -82,7 +83,8 @@ package struct FailureRows {
         .node: .node, .zone: .zone, .link: .network, .faultyLink: .network, .cutOff: .network,
       ]
       var row = ReportedFailure(
-        failure: titles.joined(separator: ", or "), effect: alike[0].effect, loss: alike[0].loss)
+        failure: titles.joined(separator: ", or "), effects: alike[0].effects,
+        losses: alike[0].losses)
       row.scope = scopes[alike[0].key.kind] ?? .site
       let state = alike[0].outcomes.map(\.outcome.state).max()
       row.impact =
@@ -102,7 +104,7 @@ package struct FailureRows {
       let cells = all.prefix(limit).map { key, outcomes in
         let own = outcomes.filter { $0.operation === operation }
         let state = worstInterruption(in: own, by: key) ?? Self.unaffected
-        return MarkdownText.cell(state + (loss(by: key, own).map { "; loses: \($0)" } ?? ""))
+        return MarkdownText.cell(state + losses(by: key, own).map { "; loses: \($0)" }.joined())
       }
       return (name: operation.name, cells: cells)
     }
@@ -160,13 +162,12 @@ package struct FailureRows {
 
   private func title(_ keys: [FailureColumn.Key]) -> String {
     let codes = keys.map { MarkdownText.code($0.name) }
-    let list =
-      codes.count > 4
-      ? "\(codes[0]) or one of \(codes.count - 1) others"
-      : [codes.dropLast().joined(separator: ", "), codes[codes.count - 1]].filter { !$0.isEmpty }
-        .joined(separator: " or ")
+    let list = English.list(
+      codes.count > 6 ? codes.prefix(3) + ["\(codes.count - 3) others"] : codes,
+      lastSeparator: " or ")
     return switch keys[0].kind {
     case .node: "a node of \(list)"
+    case .zone where keys.count > 6: "any one of \(keys.count) zones"
     case .zone: keys == [Self.anyZone] ? "any one zone (worst case)" : "zone \(list)"
     case .region where isSite(keys[0].name): "one of \(list) is destroyed"
     case .region:
@@ -181,19 +182,17 @@ package struct FailureRows {
 
   // MARK: Effects
 
-  /// What the operations do, with those that behave alike together; `nil` if all continue.
-  private func effect(of key: FailureColumn.Key, _ outcomes: Outcomes) -> String? {
+  /// What the operations do, with those that behave alike together; empty if all continue.
+  private func effects(of key: FailureColumn.Key, _ outcomes: Outcomes) -> [String] {
     let regions = graph.description.topology?.value.regions.entries.count ?? 0
     if key.kind == .power || key.kind == .region && regions == 1 {
-      return "all operations: down"
+      return ["all operations: down"]
     }
     let phrases = outcomes.groups { $0.operation.name }.compactMap {
       own -> (name: String, text: String)? in
       worstInterruption(in: own, by: key).map { (own[0].operation.name, $0) }
     }
-    guard !phrases.isEmpty else { return nil }
     return phrases.groups(by: \.text).map { "\(title(of: $0.map(\.name))): \($0[0].text)" }
-      .joined(separator: "; ")
   }
 
   private func worstInterruption(in own: Outcomes, by key: FailureColumn.Key) -> String? {

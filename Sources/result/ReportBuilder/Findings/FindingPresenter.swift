@@ -41,6 +41,7 @@ package final class FindingPresenter: Sendable {
       StepPart.all(of: $0, in: plan, prose: prose)
     }
     let patches = withPatches ? StepPatch.all(of: plan, count: parts.count) : parts.map { _ in nil }
+    let replacements = plan.replacements
     return Chunks.map(Array(shown), smallest: 4) {
       $0.map { index in
         let entry = entries[index]
@@ -56,9 +57,32 @@ package final class FindingPresenter: Sendable {
         finding.step.earlierProblems =
           earlier.isEmpty ? nil : earlier.map { entries[$0].first.label }.phrase()
         finding.step.operations = FindingOperations.names(of: finding.findings)
+        if let note = Self.replacementNote(for: finding, replacements) {
+          finding.step.checkNote = [finding.checkNote, note].compactMap(\.self).joined(
+            separator: " ")
+        }
         return finding
       }
     }.flatMap(\.self)
+  }
+
+  /// Says that a fix is for a product that another step replaces.
+  ///
+  /// - Parameter replacements: The index of the step that replaces each store.
+  private static func replacementNote(for step: PresentedFinding, _ replacements: [String: Int])
+    -> String?
+  {
+    let subject = step.first.subject
+    let isStore = subject.kind == .store
+    let stores =
+      isStore ? step.culprits : step.snippets.isEmpty ? [] : subject.names(of: "written_stores")
+    guard let store = stores.first(where: { replacements[$0] != nil }),
+      let index = replacements[store], index + 1 != step.number
+    else { return nil }
+    return "Step \(index + 1) moves \(MarkdownText.code(store)) to another product. "
+      + (isStore
+        ? "This fix protects the current one until then."
+        : "The code above is for the current one, so port this safeguard when you migrate.")
   }
 
   /// The steps that must be deployed before a step, or with it, for the system to be safe in between.
@@ -237,15 +261,14 @@ package final class FindingPresenter: Sendable {
         "The spec omits \(MarkdownText.code(requirement)), but the data suggests it. On that assumption, \(consequence)"
     }
     let source = report.hasSpec ? "The spec mentions" : "The files show"
-    return
-      "\(source) nothing that \(MarkdownText.fragment(presumption.does)). Without that safeguard, \(consequence)"
+    return "\(message) \(source) nothing that \(MarkdownText.fragment(presumption.does)).\(assumed)"
   }
 
   private func toVerify(_ finding: Finding, hasEdits: Bool) -> String? {
     guard report.hasSpec, let presumption = finding.presumption else { return nil }
     let action =
       hasEdits
-      ? "If so, keep your code, and only update the spec."
+      ? "If so, your system needs no change, and only the spec does."
       : "If so, declare it in the spec, for example with \(MarkdownText.code(presumption.settledBy))."
     return "\(MarkdownText.fragment(presumption.question)) \(action)"
   }

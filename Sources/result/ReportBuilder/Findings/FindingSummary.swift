@@ -165,7 +165,9 @@ package struct FindingSummary: Sendable {
       !$0.group.rule.isAnalysisGap
     }
     let conflict = ranked.lazy.compactMap { entry in
-      entry.first.choice?.heading(for: entry.first, prose: prose)
+      entry.first.choice.map {
+        (title: $0.heading(for: entry.first, prose: prose), finding: entry.first)
+      }
     }.first
     let defects = ranked.filter { $0.first.choice == nil }
     let serious = defects.prefix { $0.severity >= .high }
@@ -175,8 +177,10 @@ package struct FindingSummary: Sendable {
       return entry.first.isPresumed
         ? "\(text) The spec mentions no safeguard against this." : text
     }
-    let choice = conflict.map {
-      "\(harms.isEmpty ? $0 : "Also, \(English.lowercasingFirst($0))"), so you must choose what to change."
+    let choice = conflict.map { title, finding in
+      let number = entries.prefix { $0.first !== finding }.count + 1
+      return
+        "\(harms.isEmpty ? title : "Also, \(English.lowercasingFirst(title))"). Step \(number) lists your options."
     }
     return unique(harms) + [choice].compactMap(\.self)
   }

@@ -35,7 +35,11 @@ extension ReportedConflict {
     var all =
       stated
       + zip(letters.dropFirst(stated.count), alike).map { ReportedConflict($0, $1, prose: prose) }
-    for index in all.indices { all[index].treatment = treatment(at: index, in: report) }
+    for index in all.indices {
+      all[index].treatment = treatment(at: index, in: report)
+      // The design depends on the options, so choosing them comes before building it.
+      if report.isProposal { all[index].step = index + 1 }
+    }
     return all
   }
 

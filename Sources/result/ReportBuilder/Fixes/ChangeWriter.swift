@@ -5,6 +5,7 @@ import Expressions
 import Knowledge
 import Markup
 import ReportModel
+import SystemGraph
 import TextFormatting
 
 /// Writes the text of a finding's fix, together with its cost, the edits to the spec and the
@@ -55,7 +56,8 @@ struct ChangeWriter {
       cost: cost.isEmpty ? nil : cost.joined(separator: " "), fixes: fixes)
     func address() {
       change.action.instruction = addressed(
-        change.action.instruction, to: findings, namesSubject: namesSubject,
+        change.action.instruction, naming: (fix?.text ?? finding.instead).mentionedNames,
+        to: findings, namesSubject: namesSubject,
         isSameForAll: fix?.isFromModelChecker == true)
     }
     switch fix?.origin {
@@ -108,9 +110,16 @@ struct ChangeWriter {
         ? text
         : "\(text) Do the same for \(Phrasing.subjects(others, limit: 3, style: MarkdownText.code))."
     }
+    let rest = unique(alike.dropFirst(Self.remedyLimit).compactMap { $0[0].component })
+    let note =
+      rest.isEmpty
+      ? []
+      : [
+        "The problem also affects \(Phrasing.subjects(rest, limit: 20, style: MarkdownText.code))."
+      ]
     let costs = Array(shown.compactMap { $0[0].cost.map(prose.full) }.uniqued())
     return PresentedFinding.Change(
-      action: .init(instruction: texts.joined(separator: " ")),
+      action: .init(instruction: (texts + note).joined(separator: " ")),
       cost: costs.isEmpty ? nil : costs.joined(separator: " ")
     )
   }
@@ -124,7 +133,7 @@ struct ChangeWriter {
     let text = shortened(prose.full(template, analysis.facts.bindings(finding.subject)))
     if text.isEmpty || action.text.contains(text) { return action }
     var action = action
-    if finding.needsStandbyFirst {
+    if finding.hasPrecondition {
       action.precondition = text
     } else {
       action.instruction += " \(text)"
@@ -134,33 +143,28 @@ struct ChangeWriter {
 
   /// Returns the advice, extended with the names of the subjects that it applies to but does not
   /// mention.
+  ///
+  /// - Parameter mentioned: The names in the advice.
   private func addressed(
-    _ advice: String, to findings: [Finding], namesSubject: Bool, isSameForAll: Bool
+    _ advice: String, naming mentioned: Set<String>, to findings: [Finding], namesSubject: Bool,
+    isSameForAll: Bool
   ) -> String {
     let first = findings[0]
-    var seen: Set = [first.subject.name]
-    let others = findings.filter {
+    let subjects = findings.filter {
       isSameForAll || !$0.hasCause(of: first) && !first.hasCause(of: $0)
-    }
-    .map(\.subject.name).filter { seen.insert($0).inserted }.map(MarkdownText.code)
-    .filter { !advice.contains($0) }
-    let subject = MarkdownText.code(first.subject.name)
-    let isNamed =
-      advice.contains(subject) || first.subject.kind == .system
+    }.map(\.subject.name)
+    let others = unique(subjects).filter { $0 != first.subject.name && !mentioned.contains($0) }
+    let isNamed = mentioned.contains(first.subject.name) || first.subject.kind == .system
     let text =
       isNamed || !namesSubject && others.isEmpty
-      ? advice : "For \(subject), \(English.lowercasingFirst(advice))"
+      ? advice : "For \(MarkdownText.code(first.subject.name)), \(English.lowercasingFirst(advice))"
     guard !others.isEmpty else { return text }
-    let names = Phrasing.subjects(others, limit: 20, style: { $0 })
-    // If the instruction changes another component, the other subjects are not what must change.
-    let instruction = Sentences.first(advice)
+    let names = Phrasing.subjects(others, limit: 20, style: MarkdownText.code)
     // The fix of a budget is calculated for one subject.
     let isCalculated = first.rule.when.referencedFields.contains { $0.field == "overloads" }
-    guard !isSameForAll, isCalculated || instruction.contains("`") && !instruction.contains(subject)
-    else {
-      return "\(text) Do the same for \(names)."
-    }
-    return "\(text) The problem also affects \(names)."
+    let changesOtherComponent = !isNamed && !mentioned.isEmpty
+    return !isSameForAll && (isCalculated || changesOtherComponent)
+      ? "\(text) The problem also affects \(names)." : "\(text) Do the same for \(names)."
   }
 }
 

@@ -24,6 +24,9 @@ struct ProductSnippets {
         let node = analysis.facts.graph.store(store.name)
       else { continue }
       let safeguards = safeguards(for: change, among: changes, of: subject, in: node)
+      let comparesVersion =
+        change.key == "guard" && [.compareAndSet, .version].contains(GuardKind(rawValue: value))
+      if comparesVersion, !safeguards.contains(where: \.updatesExistingRow) { continue }
       // A product's own snippet says what is special about it.
       guard let (snippet, key) = snippet(for: change, value, in: store) else {
         generated += safeguards.compactMap { $0.text(setting: change.keys, to: value) }

@@ -65,7 +65,7 @@ extension NumbersSections {
         return
           "\(Phrasing.subjects(names, limit: 3, style: MarkdownText.code)): \(effects[0].effect.text), through \(path)"
       }
-      var failure = ReportedFailure(failure: row.heading, effect: texts.joined(separator: "; "))
+      var failure = ReportedFailure(failure: row.heading, effects: texts)
       failure.coversLoss = false
       return failure
     }.prefix(3).map(\.self)

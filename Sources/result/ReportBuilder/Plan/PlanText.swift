@@ -36,7 +36,7 @@ package struct PlanText {
     let isConcrete =
       step.changes.count == 1 && !step.changes[0].fixes.isEmpty
       && step.changes[0].action.precondition == nil
-      && instruction.contains("`") && instruction.count < 160
+      && !step.changes[0].fixes[0].fix.text.mentionedNames.isEmpty && instruction.count < 160
     let direction = report.analysis.direction(of: step.first, patch: step.edits)
     let subject = Phrasing.subjects(step.culprits, limit: 3, style: MarkdownText.code)
     let action =
@@ -47,9 +47,24 @@ package struct PlanText {
     let main =
       "**\(Phrasing.capitalized(String(Sentences.first(action).trimmingSuffix("."))))** (step \(index + 1))."
     // A migration takes far longer than the steps, so it comes after them.
-    return [TargetSections(report)?.newArchitecture, main, ending].compactMap(\.self)
+    let warnings = lostWithNewStores.map {
+      "In the proposed stores, \(MarkdownText.code($0.text)) is \(Answer.Status($0.status).label), because \($0.reason). Resolve that before you migrate."
+    }
+    return
+      ([main, TargetSections(report)?.newArchitecture].compactMap(\.self) + unique(warnings) + [
+        ending
+      ])
       .joined(separator: " ")
       + (report.simplerDesign.map { "\n\n" + text($0, isMain: false) } ?? "")
+  }
+
+  /// The requirements that hold in today's stores, with their results in the stores that replace those.
+  var lostWithNewStores: [StatedRequirement] {
+    guard let target = report.target, !target.stores.isEmpty else { return [] }
+    let held = Set(plan.unconditional.requirements.stated.filter(\.conclusion.holds).map(\.path))
+    return target.analysis.requirements.stated.filter {
+      held.contains($0.path) && !$0.conclusion.holds
+    }
   }
 
   /// Why a design without steps may stay as it is.
@@ -121,7 +136,7 @@ package struct PlanText {
       let names = steps.count > 12 ? Phrasing.count(steps.count, "step") : Phrasing.steps(steps)
       let verb = steps.count == 1 ? "needs" : "need"
       return steps.isEmpty
-        ? nil : "\(Phrasing.capitalized(names)) \(verb) a \(kind.rawValue) from you."
+        ? nil : "\(Phrasing.capitalized(names)) \(verb) \(kind.request)."
     }
     let closed = needs.count { $0 == nil }
     guard open.isEmpty else {
@@ -146,9 +161,9 @@ package struct PlanText {
     let steps = FindingPresenter(report, isBrief: true).all(atLeast: .medium)
     return steps.enumerated().map { (index: Int, step: PresentedFinding) -> String in
       let patches = plan.steps[index].patches
-      let way = patches.filter(\.isChoice).flatMap(\.fix.edits)
+      let option = patches.filter(\.isChoice).flatMap(\.fix.edits)
       let edits =
-        way.isEmpty ? "" : " For the recommended option, write \(ResolutionText.list(way))."
+        option.isEmpty ? "" : " For the recommended option, write \(ResolutionText.list(option))."
       let choice = step.choice.map { _ in "needs your decision.\(edits)" }
 
       let state =
@@ -164,7 +179,7 @@ package struct PlanText {
       Dictionary(analysis.requirements.stated.map { ($0.path, $0) }) { first, _ in first }
     }
     let (chosen, unconditional) = (byPath(plan.result), byPath(plan.unconditional))
-    let ways = plan.patches.filter(\.isChoice).map(\.fix)
+    let options = plan.patches.filter(\.isChoice).map(\.fix)
     let indices = plan.stepIndices()
     func steps(of findings: some Sequence<Finding>) -> String {
       let all = Set(findings.prefix(ReportResult.rowLimit).compactMap { indices[$0.fingerprint] })
@@ -173,20 +188,24 @@ package struct PlanText {
     func causes(_ stated: StatedRequirement) -> [Finding] {
       stated.results.filter { !$0.conclusion.holds }.compactMap(\.finding)
     }
+    let lost = lostWithNewStores
     return byPath(report.analysis).mapValues { stated in
-      let relaxing = ways.filter { $0.edits.contains(where: stated.isChanged) }.map(\.finding)
+      if let moved = lost.first(where: { $0.path == stated.path }) {
+        return "\(Answer.Status(moved.status).label) in the new stores"
+      }
+      let relaxing = options.filter { $0.edits.contains(where: stated.isChanged) }.map(\.finding)
       let relaxed = relaxing.isEmpty ? nil : "relaxed\(steps(of: relaxing))"
       guard let after = chosen[stated.path] else { return relaxed ?? "–" }
       guard after.conclusion.holds else {
         let open = steps(of: causes(after))
-        return open.isEmpty ? Answer.Status(after.status).label : "depends on you\(open)"
+        return open.isEmpty ? Answer.Status(after.status).label : "needs your input\(open)"
       }
       let needsChoice = unconditional[stated.path]?.conclusion.holds != true
       let result =
         after.status == .met
-        ? "met" : after.reason == stated.reason ? "unchanged" : "met if \(after.reason)"
+        ? "met" : after.reason == stated.reason ? "same condition" : "met if \(after.reason)"
       return relaxed ?? result
-        + steps(of: causes(stated) + (needsChoice ? ways.map(\.finding) : []))
+        + steps(of: causes(stated) + (needsChoice ? options.map(\.finding) : []))
     }
   }
 

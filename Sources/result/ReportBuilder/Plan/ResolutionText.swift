@@ -24,7 +24,7 @@ struct ResolutionText {
     let edits = resolutions[0].edits
     if rejected?.refutes(findings[0]) == true {
       return [
-        "**Needs a decision:** whether to change the design, or to list this under `accepted_risks`."
+        "**Decide** whether to change the design, or to list this finding under `accepted_risks`."
       ]
     }
     if let rejected, let failure = rejected.failure, failure.isSideEffect,
@@ -33,11 +33,11 @@ struct ResolutionText {
     {
       let lines = Self.list(edits.isEmpty ? rejected.fix.edits : edits)
       return [
-        "**Needs a decision:** whether to write \(lines) despite its side effect. \(failure.sentence)"
+        "This fix has no patch, because it has a side effect. \(failure.sentence) **Decide** whether to accept that. If you do, update the spec with \(lines)."
       ]
     }
     let needs = resolutions.flatMap(\.needs).groups { DistinctTexts.shape(of: prose.part($0.text)) }
-    guard needs.isEmpty else { return needs.prefix(3).map { paragraph($0, of: findings[0]) } }
+    guard needs.isEmpty else { return needs.map { paragraph($0, of: findings[0]) } }
     guard !edits.isEmpty else { return [] }
     let reason =
       rejected?.failure?.sentence ?? "The plan has not checked this edit with the others."
@@ -53,7 +53,7 @@ struct ResolutionText {
       Self.keys(narrowed(alike.flatMap(\.record), to: analysis.causes(of: finding))).map {
         " \($0)"
       } ?? ""
-    return "**Needs a \(need.kind.rawValue):** \(prose.part(need.text)).\(record)\(page)"
+    return "**\(need.kind.verb)** \(prose.part(need.text)).\(record)\(page)"
   }
 
   /// Replaces a whole section of the spec with its entries that are at fault, if those are known.
@@ -83,7 +83,7 @@ struct ResolutionText {
     let texts = (relaxed.isEmpty ? lines : relaxed).map {
       $0.hasValue ? line($0.edit) : MarkdownText.code($0.edit.path)
     }
-    return texts.isEmpty ? nil : list(texts)
+    return texts.isEmpty ? nil : (lines.allSatisfy(\.hasValue) ? "" : "Edit ") + list(texts)
   }
 
   private static func keys(_ lines: [Resolution.Line]) -> String? {
@@ -93,7 +93,7 @@ struct ResolutionText {
       paths.isEmpty ? nil : "Then update \(list(paths)) in the spec.",
       examples.isEmpty
         ? nil
-        : "\(paths.isEmpty ? "Then update the spec, for example with" : "Also write") \(list(examples)).",
+        : "\(paths.isEmpty ? "Then update the spec, for example with" : "Also set") \(list(examples)).",
     ].compactMap(\.self)
     return parts.isEmpty ? nil : parts.joined(separator: " ")
   }
@@ -115,5 +115,16 @@ extension CheckedFix {
   func refutes(_ finding: Finding) -> Bool {
     let edits = finding.resolution.edits
     return failure == .remains && !edits.isEmpty && Set(edits).isSubset(of: fix.edits)
+  }
+}
+
+extension ResolutionKey {
+  /// What the user does about a need of this kind.
+  fileprivate var verb: String { self == .fact ? "Find out" : self == .test ? "Test" : "Decide" }
+
+  /// What a step with such a need asks for.
+  var request: String {
+    self == .fact
+      ? "information from you" : self == .test ? "a test on your system" : "a decision from you"
   }
 }

@@ -5,6 +5,8 @@ import Markup
 import Parallel
 import ReportModel
 import SystemGraph
+import SystemModel
+import TextFormatting
 
 /// The plan: one ranked list of steps.
 extension ResultBuilder {
@@ -13,7 +15,8 @@ extension ResultBuilder {
       return ResultBuilder(presented.value, detail: detail).plan
     }
     if let proposal {
-      var built = proposal.target.obstacles.isEmpty ? BuildSteps(proposal).all : []
+      guard proposal.target.obstacles.isEmpty else { return ReportedPlan(steps: []) }
+      var built = conflicts.map(\.decision) + BuildSteps(proposal).all
       for index in built.indices { built[index].number = index + 1 }
       return ReportedPlan(steps: built)
     }
@@ -82,5 +85,16 @@ extension ResultBuilder {
       : changesInterface
         ? "Clients will depend on the new responses, so offer them as a new API version. To go back, finish the open requests first."
         : directions.compactMap(\.rollback).first
+  }
+}
+
+extension ReportedConflict {
+  /// The step of a proposal in which the user chooses an option.
+  fileprivate var decision: ReportedStep {
+    var step = ReportedStep(
+      title: "Conflict: \(English.lowercasingFirst(title))",
+      actions: options.prefix(1).map { .init(instruction: $0.action) })
+    (step.choice, step.problem, step.subjects) = (letter, reason, subjects)
+    return step
   }
 }

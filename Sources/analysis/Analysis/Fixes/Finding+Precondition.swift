@@ -1,0 +1,59 @@
+import Knowledge
+import SystemGraph
+import SystemModel
+import YAMLDocument
+
+/// The replicas that a store needs before a stricter acknowledgment is safe. The `remedy` label of the
+/// rule's caution says which.
+extension Finding {
+  private var cautionLabel: String? {
+    rule.caution.flatMap { message.facts.bind($0, subject).remedy }
+  }
+
+  package var needsStandbyFirst: Bool { cautionLabel == "add-standby" }
+  private var needsZoneFirst: Bool { cautionLabel == "add-zone" }
+
+  /// Whether its rule's caution must be carried out before the fix.
+  package var hasPrecondition: Bool { needsStandbyFirst || needsZoneFirst }
+
+  /// The edits that carry out the precondition.
+  var preconditionEdits: [SpecEdit] {
+    guard hasPrecondition, let store = subject.graph.store(subject.name),
+      !store.value.replicas.isEmpty
+    else { return [] }
+    let places = needsZoneFirst ? thirdZones(of: store) : [standby(of: store)].compactMap(\.self)
+    let declarations = (needsZoneFirst ? places : []).map { place in
+      SpecEdit(
+        ["topology", "regions", place.region, "zones"],
+        to: .texts(zones(of: place.region) + [place.zone].compactMap(\.self)))
+    }
+    return declarations
+      + places.enumerated().map { offset, place in
+        SpecEdit(
+          components: [
+            .key("stores"), .key(store.name), .key("replicas"),
+            .entry(store.value.replicas.count + offset, name: place.description),
+          ], change: .set(.text(place.description)))
+      }
+  }
+
+  private func zones(of region: String) -> [String] {
+    subject.graph.description.topology?.value.regions[region]?.value.zoneNames ?? []
+  }
+
+  /// A place in the leader's region, in a zone without a replica if there is one.
+  private func standby(of store: StoreNode) -> Place? {
+    store.nodes.leader.map { leader in
+      zones(of: leader.region).map { Place(region: leader.region, zone: $0) }.first { place in
+        !store.nodes.nodes.contains { $0.place == place }
+      } ?? leader
+    }
+  }
+
+  /// A new zone in each of the store's regions that has only two.
+  private func thirdZones(of store: StoreNode) -> [Place] {
+    store.nodes.regions.filter { zones(of: $0).count == 2 }.map { region in
+      Place(region: region, zone: ["c", "b", "a"].first { !zones(of: region).contains($0) })
+    }
+  }
+}
