@@ -31,7 +31,16 @@ directions:
     why: A replica can lag
     drill: pause replication, and check what % reads
   - topic: consistency
+    rules: [state-not-shared]
+    do: keep one copy of each item for all processes
+    why: A process cannot see the memory of another
+    drill: change % through one instance, and read it through another
+  - topic: consistency
     rules: [convergence]
+    do: keep the copy in step with its source
+    why: A lost or reordered change leaves the copy wrong
+    drill: drop and reorder the updates that reach %, and compare it with its source
+  - topic: consistency
     categories: [stale-read]
     do: limit how stale a read can be
     why: A copy is only as fresh as its last update
@@ -70,14 +79,19 @@ directions:
   - topic: replication
     rules:
       [empty-restart-wipes-replicas, full-memory-drops-data, full-memory-ends-holds-early, full-memory-ends-sessions,
-       full-memory-resets-counts, index-as-system-of-record, state-lost-on-restart, in-memory-queue-loses-messages,
+       full-memory-resets-counts, state-lost-on-restart, in-memory-queue-loses-messages,
        evicting-data-store]
     do: keep the data on durable storage
     sets: [stores.product, data.store]
-    rollback: >-
+    rollback: &old_store >-
       If the data moves, keep the old store up to date for a week. To go back, stop the writes, wait for that copy, and
       switch.
     why: A restart or an eviction loses what is only in memory
+  - topic: replication
+    rules: [index-as-system-of-record]
+    do: keep the records in a transactional store, and derive this copy from it
+    rollback: *old_store
+    why: A search or analytics store enforces no constraints
   - topic: replication
     categories: [no-durable-flush]
     do: make a write durable before acknowledging it
@@ -298,7 +312,7 @@ directions:
     why: Several replicas accept writes to one item
   - topic: conflicts
     categories: [invariant-not-mergeable]
-    do: give each item one owner, or divide the limit among the regions
+    do: check each change to an item in only one place
     sets: [data.home, data.escrow]
     rollback: >-
       To go back, stop the writes, wait until replication has caught up, and remove the routing. Add up any shares
@@ -329,7 +343,7 @@ directions:
     drill: stop an instance of % without warning, and time the recovery
   - topic: detection
     categories: [recovery-time-infeasible]
-    do: detect a failure and recover sooner
+    do: shorten the recovery from a failure
     why: Detection and takeover both count toward the recovery time
     drill: stop % without warning, and time the recovery
   - topic: detection

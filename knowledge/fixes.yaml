@@ -83,7 +83,7 @@ costs:
   "guard: single-writer": An item cannot be written while its owner is unreachable.
   "isolation: serializable": Aborted transactions must be retried.
   "escrow: true": A site rejects requests when its share runs out, even if other sites have some left.
-  "home: per-item": Writes from other regions take at least one cross-region round trip, and fail during a partition.
+  "home: per-item": Each write takes a round trip to the item's home, and fails while that is unreachable.
   "conflict: merge": Each element needs merge metadata.
   "reads_from: leader": The leader serves more reads, and they fail while it is unreachable.
   "session_by: leader": For a few seconds after each write, a client's reads go to the leader, however far away it is.
@@ -92,7 +92,7 @@ costs:
   "on_timeout: escalate": A person must resolve each unknown outcome.
   "session_by: overlay": Clients must keep their recent writes until a read includes them.
   tombstones: Deleted rows take up space until their tombstones are purged.
-  idempotency_key: Stored keys take up space and must outlast any duplicate.
+  idempotency_key: You must keep each key for as long as a duplicate can arrive.
   "via: outbox": You must run a relay, and events can be late or duplicated.
   "via: cdc": You must run a connector, and events can be late or duplicated.
   send-after-commit: &worker-cost The work happens after the response, and you must run a worker.

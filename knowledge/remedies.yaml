@@ -170,7 +170,7 @@ causes:
       between: [operation.requirements.exactly_once, service.idempotency_keys]
       explains: [non-idempotent-retry, exactly-once-assumed]
       relaxations:
-        - to: Call at most once, and have a person reconcile the unknown outcomes.
+        - to: Have {operation.name} call {service.name} at most once, and have a person check each call whose outcome is unknown.
           favours: correctness
           how: >-
             Before the call, claim the {unit} with a conditional write that only one attempt can win, such as a move to a
@@ -256,8 +256,8 @@ causes:
     options:
       - do: >-
           {store.name} cannot reject a duplicate. Give each row an ID that stays the same when {operation.name} is
-          repeated, and have readers count each ID once. If they cannot, keep these records in a store with unique keys.
-        decision: whether every reader of {store.name} can count each ID once
+          repeated, and deduplicate by that ID in every query. If you cannot, keep these records in a store with unique keys.
+        decision: whether every query on {store.name} can deduplicate by ID
         record: ".idempotent: true"
 
   - findings: [event-beside-the-write]

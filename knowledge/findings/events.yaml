@@ -112,9 +112,8 @@
     - if: operation.calls_know_no_repeat
       say: >-
         Record the call to {names(operation.calls)} as `pending` before making it, and send that record's ID as a
-        reference. Without idempotency key support, a retry can apply the call twice. After a crash or timeout, do not
-        repeat the call.
-        Look it up if the service allows that, or have a person reconcile it.
+        reference. After a crash or timeout, do not repeat the call, because it could take effect twice. Look up its
+        outcome if the service allows that, or have a person check it.
       decision: which row records the pending call, and who resolves an unknown outcome
       record:
         - if: size(keyless_steps) > 0 && !operation.is_short_form

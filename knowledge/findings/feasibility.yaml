@@ -52,6 +52,10 @@
       say: >-
         Have distant clients publish to a log in their own region, and replicate the events from there. Alternatively,
         move the clients and the components they use into one region.
+    - if: &needs_latest known(operation.requires_latest) && operation.requires_latest
+      say: &leader_nearby >-
+        Move the leader of each item to the region of the clients that use it. A nearby replica is not enough, because
+        {operation.name} needs the latest value.
     - say: >-
         Serve distant clients from a nearby replica, through a nearby service. Alternatively, give each item or customer
         a home region near its users.
@@ -443,7 +447,7 @@
         record: .steps
         pattern: reserve-and-settle
       - if:
-          - size(operation.acts_at) > 0 || operation.is_write
+          - size(operation.acts_at) > 0 || operation.writes.exists(d, !d.stores.exists(s, s.in_process))
           - "!(known(operation.requirements.on_partition) && operation.requirements.on_partition == 'refuse')"
           - none: operation.writes.exists(d, known(d.class) && d.class in ['money', 'inventory'])
         to: >-
@@ -640,12 +644,17 @@
     - operation.floor >= duration('20ms') && times(operation.floor, 2.0) > target
     - operation.latency_p99 > times(target, 1.25)
   message: >-
-    {operation.name} must respond within {target}, but for its farthest clients the speed of light alone accounts for
-    {operation.floor}, and the estimate over real networks is {operation.latency_p99}.
+    {operation.name} must respond within {target}, but for its farthest clients the estimate is {operation.latency_p99}.
+    The network round trips alone take at least {operation.floor}.
   why: Cables do not follow the shortest path, and every router adds delay. Faster machines do not help.
-  instead: >-
-    Serve distant clients of {operation.name} from a nearby replica that is populated in advance. Alternatively, measure
-    the round-trip time and declare it as a link.
+  instead:
+    - if: operation.is_write
+      say: Move the leader of each item to the region of the clients that write it, or make fewer round trips per request.
+    - if: *needs_latest
+      say: *leader_nearby
+    - say: Serve distant clients of {operation.name} from a replica in their own region.
+    - if: size(topology.links) == 0
+      also: The round-trip time is an estimate, so first measure it, and declare it under `links`.
   decision: whether to serve distant clients locally or to relax their SLO
   record: ".requirements.latency.{operation.latency_percentile}: {times(operation.latency_p99, 1.25)}"
   points: [operation.requirements.latency]

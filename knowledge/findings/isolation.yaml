@@ -187,7 +187,12 @@
     outdated-state-check:
       title: "Status race: the state changes between the check and the write"
       why: A status check in application code holds only at the moment of the read. No failure is needed.
-      instead: Make the update conditional on the expected state, and stop if the condition fails.
+      instead:
+        - if: size(operation.effect_calls) > 0
+          say: >-
+            Before the call to {names(operation.effect_calls)}, move the row to an in-progress state with a conditional
+            write, and stop if the condition fails. A condition that fails after the call cannot undo the call.
+        - say: Make the update conditional on the expected state, and stop if the condition fails.
       decision: in which states the write may apply (`from`)
       record:
         - if: operation.is_short_form

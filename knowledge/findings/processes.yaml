@@ -4,12 +4,13 @@
   title: "Per-process state: each instance has its own copy"
   category: stale-read
   severity: high
+  threatens: [consistency, staleness, session, invariants]
   for: data
   let:
     home: data.stores[0]
     databases: &databases >-
       system.stores.filter(s, s.role == 'source-of-truth' && !s.in_process && !known(s.per) &&
-      !(known(s.family) && s.family == 'coordination'))
+      !(known(s.family) && s.family in ['coordination', 'analytics', 'search']))
     is_forwarded: &forwarded >-
       size(data.readers) > 0 &&
       data.readers.all(o, known(o.fires_on) && o.fires_on == 'every-instance' && size(o.calls) > 0)

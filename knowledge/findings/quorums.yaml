@@ -434,8 +434,7 @@
   instead: >-
     Keep a replica of {store.name} in another region, and test running without {store.regions[0]}. An asynchronous
     replica loses seconds of writes and must be promoted. With voters in three regions, no data is lost, but each commit
-    waits
-    for a cross-region round trip.
+    waits for a cross-region round trip.
   decision: which other region hosts {store.name}
   record: .replicas; .failover
   points: [store.replicas]
@@ -934,6 +933,7 @@
       operation.stores.filter(s, s.nodes == 2 && s.replication == 'sync' && known(s.failover.mode) && s.failover.mode ==
       'automatic' && !known(s.refuses_when_short) && (s.fails_over == 'majority' || known(s.failover_tested) &&
       s.failover_tested <= duration('8784h')))
+    fragile: distinct(operation.stopping_components)
     certain: >-
       operation.stopping_components.filter(c, !pairs.exists(s, s.name == c)) +
       operation.stopping_domains.filter(z, !pairs.exists(s, z in s.zones))
@@ -954,7 +954,7 @@
   unless_found: [spof, quorum-shared-domain, too-few-replicas, even-voters, hidden-site-dependency, recovery-time-infeasible, failover-untested]
   harm:
     - if: size(operation.stopping_components) > 0
-      say: One failed node of {names(distinct(operation.stopping_components))} can take down {operation.name}.
+      say: One failed node in {pick(fragile, '', 'any of ')}{names(fragile)} can take down {operation.name}.
     - say: The loss of one {loss} can take down {operation.name}.
   message:
     - if: size(operation.stopping_components) == 0
@@ -963,8 +963,8 @@
         {pick(operation.stopped_by, 'that', 'any of these')} fails, the operation is unavailable until it recovers or an
         operator intervenes.
     - say: >-
-        {operation.name} must survive the loss of any one {loss}, but one failed node of
-        {names(distinct(operation.stopping_components))} can stop it until the node recovers or an operator intervenes.
+        {operation.name} must survive the loss of any one {loss}, but one failed node in {pick(fragile, '', 'any of ')}{names(fragile)}
+        can stop it until the node recovers or an operator intervenes.
     - if: size(operation.stopping_components) > 0 && size(operation.stopping_domains) > 0
       also: So can the loss of {pick(operation.stopping_domains, '', 'any one of ')}{names(operation.stopping_domains)}.
   why: >-

@@ -228,7 +228,7 @@
   unless: store.cache.invalidation in ['before-ack', 'stream']
   message:
     - if: known(store.cache.invalidation) && store.cache.invalidation in ['none', 'ttl']
-      say: "{store.name} keeps entries for {ttl} and does not invalidate them when the data changes."
+      say: "{store.name} keeps entries for {ttl}, and the spec declares no invalidation when the data changes."
     - say: An entry in {store.name} that misses its invalidation stays stale for up to {ttl}.
     - also: "{names(strict)} {pick(strict, 'needs', 'need')} fresher data. The strictest staleness bound is {limit}."
   why: >-

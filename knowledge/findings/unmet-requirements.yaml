@@ -280,27 +280,26 @@
   instead:
     - if: operation.latency_cause != '' && operation.latency_cause_assumed
       say: >-
-        Address the slowest part of {operation.name}, the wait for {operation.latency_cause}: its latency is assumed, so
-        measure it and declare `latency`. If the estimate still misses the SLO, take it off the request path, move it
-        closer or relax the SLO.
+        Measure the latency of {operation.latency_cause}, and declare it with `latency`, because the estimate assumes a
+        default. If {operation.name} is still too slow, move {operation.latency_cause} closer to the clients, or relax the SLO.
     - if: operation.latency_cause_kind == 'call'
       say: >-
-        Address the slowest part of {operation.name}, the call to {operation.latency_cause}: make it asynchronous, or give
+        Make the call to {operation.latency_cause}, which is the slowest part of {operation.name}, asynchronous, or give
         it a deadline within the SLO and a fallback. Alternatively, relax the SLO.
     - if: operation.latency_cause_kind == 'store'
       say: >-
-        Address the slowest part of {operation.name}, the wait for {operation.latency_cause}: make fewer or cheaper
-        requests to it, or move it closer. Alternatively, relax the SLO.
+        Send fewer or cheaper requests to {operation.latency_cause}, or move it closer. {operation.name} spends the most
+        time waiting for that store. Alternatively, relax the SLO.
     - if: operation.latency_cause_kind == 'network'
       say: >-
-        Address the slowest part of {operation.name}, the round trip from its farthest clients: run the service closer to
-        them. Alternatively, relax the SLO.
+        Run {operation.name} closer to its farthest clients, because their round trip takes the most
+        time. Alternatively, relax the SLO.
     - if: operation.latency_cause_assumed
       say: >-
-        Address the slowest part of {operation.name}, its own processing: that time is assumed, so measure it and declare
-        the service's `latency`.
+        Measure the processing time of {operation.name}, and declare it as the service's `latency`, because the estimate
+        assumes a default.
     - say: >-
-        Address the slowest part of {operation.name}, its own processing: shorten it, or move work off the request path.
+        Shorten the processing time of {operation.name}, or move work off the request path.
         Alternatively, relax the SLO.
   decision: whether to speed up the slowest part, or relax the SLO
   record: stores; services; .requirements.latency

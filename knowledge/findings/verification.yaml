@@ -50,9 +50,14 @@
     invariant-across-replicas:
       title: Invariant violation across replicas
       category: invariant-not-mergeable
+      instead: >-
+        Send all writes to one item of {data.name} to the same leader, or use a conditional write that a majority of all
+        replicas checks.
+      decision: whether each item gets a home region, or each write waits for a majority
+      record: .home; operations.{data.writers}.guard
+      pattern: concurrency-control
       described_by: [uniqueness-does-not-merge, bound-does-not-merge, each-place-decides-alone,
-        reference-does-not-merge,
-        guard-of-one-copy-among-writers, state-not-shared]
+        reference-does-not-merge, guard-of-one-copy-among-writers, state-not-shared]
     check-in-earlier-handler:
       title: "Oversell: the limit is checked in an earlier handler"
       instead: >-
@@ -401,8 +406,8 @@
     A cache, index or projection is correct only if every change reaches it and no older value overwrites a newer one.
     Nothing reports the difference, and it lasts until the next change or until the entry expires.
   instead: >-
-    Make sure that every change of the source reaches {data.name}, and that an older value cannot overwrite a newer one:
-    apply the changes to one row one at a time, or write only newer versions.
+    Deliver every change of the source to {data.name}. Apply each row's changes in order, or skip a change that is older
+    than the stored version.
   decision: how changes reach {data.name}, and which field tells a newer change from an older one
   record:
     - if: size(caches) > 0

@@ -24,9 +24,11 @@ extension ReportResult {
       return "\(step.number == 1 ? "First" : "Then"): \(text)\(listed(step.rules))"
     }
     let rest = urgent.dropFirst(first.count).filter { !$0.findings.isEmpty }
-    let names = rest.prefix(Self.nextStepLimit).map {
-      English.lowercasingFirst(MarkdownText.plain($0.title)) + listed(Array($0.subjects.prefix(3)))
-    }
+    let names = rest.prefix(rest.count == Self.nextStepLimit + 1 ? rest.count : Self.nextStepLimit)
+      .map {
+        English.lowercasingFirst(MarkdownText.plain($0.title))
+          + listed(Array($0.subjects.prefix(3)))
+      }
     let more = rest.count > names.count ? ["\(rest.count - names.count) more"] : []
     return first
       + (rest.isEmpty

@@ -33,7 +33,9 @@ extension MarkdownReport {
     let rows = result.requirements.value
     let shown = rows.filter { row in
       isFull || row.support != nil || !row.status.holds
-        || row.path.contains { ["requirements", "constraints", "invariants"].contains($0) }
+        || row.path.contains {
+          ["requirements", "constraints", "invariants", "resident"].contains($0)
+        }
     }
     let outcomes = result.plan.value.outcomes?.value
     func cells(_ row: ReportedRequirement) -> [String] {

@@ -66,8 +66,13 @@ extension MarkdownReport {
 
   private var acceptedRisks: [String] {
     let risks = result.risks.value.filter { !$0.isReopened }
-    let lines = risks.prefix(limit(5)).map { risk in
-      let start = "\(risk.severity.rawValue) · `\(risk.id)` for \(MarkdownText.code(risk.subject))"
+    let groups = risks.groups {
+      [$0.id, $0.title, $0.severity.rawValue, $0.acceptance == nil ? "" : $0.subject]
+    }
+    let lines = groups.prefix(limit(5)).map { alike in
+      let risk = alike[0]
+      let start =
+        "\(risk.severity.rawValue) · `\(risk.id)` for \(names(alike.map(\.subject), limit: 6))"
       guard let entry = risk.acceptance, !entry.isExpired else {
         return
           "**\(MarkdownText.fragment(risk.title))** · \(start)."
@@ -78,7 +83,7 @@ extension MarkdownReport {
         .compactMap { link, text in text.map { link + MarkdownText.inline($0) } }
       return "**Accepted risk** · \(start), accepted\(parts.joined())"
     }
-    let more = risks.count - lines.count
+    let more = groups.dropFirst(lines.count).joined().count
     return more > 0
       ? lines + ["`dsdesign review` lists \(Phrasing.count(more, "more risk"))."] : lines
   }

@@ -238,7 +238,7 @@ struct BlameTests {
       """)
     let scope = AnalysisScope(Report(result.analysis)).text
     #expect(
-      scope.contains("the arithmetic in `move`")
+      scope.contains("the amounts that your code computes in `move`")
         && scope.contains("between the rows of one item in `move`"))
   }
 }

@@ -92,7 +92,7 @@ struct HarmfulFixTests {
     #expect(!edits.contains { $0.hasSuffix("state: [open, paid]") })
     // The webhook could meet a void order, so its condition is a decision and not a patch.
     #expect(!edits.contains { $0.hasPrefix("operations.paid.steps.mark.writes.order.from") })
-    #expect(try result.report().contains("only where it is `open`"))
+    #expect(try result.report().contains("requires the state `open`"))
   }
 
   @Test func `the record of a payment is not rolled back with a later step`() throws {

@@ -38,6 +38,16 @@ import Testing
     #expect(text.contains("**Recommended:** Raise the latency target to 150 ms"))
   }
 
+  @Test(arguments: [(76, false), (150, true)])
+  func `the recommended latency target can be met, unlike the round trip alone`(
+    milliseconds: Int, isMet: Bool
+  ) throws {
+    let report = try Sample.report(
+      Self.system.replacing("p99: 20ms", with: "p99: \(milliseconds)ms"))
+    let latency = report.result().requirements.value.first { $0.path.last == "latency" }
+    #expect(latency?.status.holds == isMet)
+  }
+
   @Test func `an infeasible availability SLO is shown with its calculation`() throws {
     let text = try Sample.markdown(Sample.report(Self.system))
     #expect(text.contains("`pay` cannot be more available than a service that it waits for"))
@@ -72,7 +82,7 @@ import Testing
         """))
     #expect(
       text.contains(
-        "`log`, if the failure is permanent and no backup exists elsewhere; the latest writes to `db`"
+        "`log`, if the failure is permanent and no backup exists elsewhere |\n|  |  | The latest writes to `db`"
       ))
 
   }

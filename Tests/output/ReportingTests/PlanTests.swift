@@ -128,6 +128,13 @@ struct PlanTests {
       target.migration.firstIndex { $0.contains(name) }
     }
     #expect(phases == [2, 3, 3])
+    // The data changes its owner once, together with the writes.
+    let owners = ["still `old`", "now \(hasDestination ? "`new`" : "the new store")"].map { owner in
+      target.migration.indices.filter {
+        target.migration[$0].contains("source of truth is \(owner)")
+      }
+    }
+    #expect(owners == [[0], [3]])
     #expect((target.migrationQuestion == nil) == hasDestination)
     #expect(
       target.migration.allSatisfy {

@@ -41,7 +41,12 @@ struct ShortReportTests {
           topology: {regions: {r: {zones: [a, b]}}}
           services: {bank: {external: true}}
           """))
-    #expect(lead(report).headline.markdown.hasPrefix("**Shop: needs verification.** If "))
+    let steps = report.result().plan.value.steps
+    let first = try #require(steps.first)
+    #expect(first.isPresumed && first.subjects == ["buy"] && steps.contains { !$0.isPresumed })
+    let headline = lead(report).headline.markdown
+    #expect(headline.hasPrefix("**Shop: needs verification.** \(first.impact ?? first.headline)"))
+    #expect(headline.contains("The spec mentions no safeguard"))
   }
 
   @Test func `a presumed finding explains the risk and how to declare the safeguard`() throws {
@@ -49,7 +54,7 @@ struct ShortReportTests {
     let text = FindingPresenter(report).all()[0].step.markdown()
     #expect(
       text.contains("mentions nothing that")
-        && text.contains("Without that safeguard, two concurrent runs of `buy`"))
+        && text.contains("Two concurrent runs of `buy`"))
     #expect(text.contains("guard: row-lock") && text.contains("Already handled?"))
     #expect(OperationRows(analysis: report.analysis).rows[1].verdict == "**to verify**")
   }

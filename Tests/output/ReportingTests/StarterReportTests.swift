@@ -24,9 +24,9 @@ import Testing
         """))
     #expect(
       text.contains(
-        "| `a` is cut off | `put`: down there, and for about 12 s elsewhere |"
+        "| `a` is cut off | `put`: down in that region, and down for about 12 s in the others |"
       ))
-    #expect(text.contains("| `b` or `c` is cut off | `put`: down there |"))
+    #expect(text.contains("| `b` or `c` is cut off | `put`: down in that region |"))
   }
 
   @Test func `consumers get no new messages while their broker rejects writes`() throws {

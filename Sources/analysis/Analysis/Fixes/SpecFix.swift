@@ -118,12 +118,15 @@ extension Analysis {
     // The user settles a conflict, and no patch does.
     guard finding.choice == nil, conflict(explaining: finding) == nil else { return [] }
     let searched = finding.searchedFixes
-    let all =
-      expiryFixes(for: finding) + searched.filter(\.isFromModelChecker)
-      + readPathFixes(for: finding)
+    let isExpiry = searched.first?.edits.allSatisfy { $0.key == "ttl" } == true
+    let advised = finding.layoutFixes + productFixes(for: finding) + adviceFixes(for: finding)
+    let found =
+      searched.filter(\.isFromModelChecker) + readPathFixes(for: finding)
       + searched.filter { !$0.isFromModelChecker } + queueTableFixes(for: finding)
-      + finding.layoutFixes + productFixes(for: finding)
-      + adviceFixes(for: finding)
+    // A search stops at a value without a margin, such as two replicas or a TTL that equals the bound.
+    let needsMargin =
+      finding.subject.kind == .store && (isExpiry || finding.rule.category == "too-few-replicas")
+    let all = expiryFixes(for: finding) + (needsMargin ? advised + found : found + advised)
     return all.filter { $0.edits.allSatisfy(mayPatch) }.map { fix in
       guard fix.costs.isEmpty else { return fix }
       var fix = fix

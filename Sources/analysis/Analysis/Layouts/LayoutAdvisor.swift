@@ -152,12 +152,21 @@ struct LayoutAdvisor {
       return nil
     }
 
-    let best = search.candidates(for: needs).first
+    let candidates = search.candidates(for: needs)
+    let best = candidates.first
     if let best, best.newRegions == 0 {
       var step = step(to: best, for: needs, by: search)
       if best.newZones > 0, hasZones, !store.isManaged, store.scheme.tolerance == .leaderBased {
         step.text +=
           " If you cannot add a zone, keep a replica in each zone and fail over by hand. In that case, replace `survive` with the `recovery_time` that an operator can achieve."
+      }
+      if best.layout.isPromotedManually, store.scheme.isConsensus,
+        let automatic = candidates.first(where: {
+          $0.newRegions == 1 && $0.layout.shape.has(.remoteCommit)
+        })
+      {
+        step.text +=
+          " For an automatic failover, add a third region instead, and run \(store.label) as \(search.name(of: automatic.layout))."
       }
       return step.change?.edits.isEmpty == true ? nil : .step(step)
     }

@@ -125,8 +125,13 @@ extension LayoutSearch {
     let keepsAll =
       unmatched.count == remote.count
       || candidate.regions.count > 1 && !candidate.layout.shape.has(.remoteCommit)
+    let keepsVoter = unmatched.contains { node in
+      let peers = wanted.filter { $0.place.region == node.place.region }
+      return node["role"] == nil && !peers.isEmpty && peers.allSatisfy { $0["role"] != nil }
+    }
     return (existing.count >= wanted.count ? [existing] : [])
-      + (keepsAll && !candidate.layout.offering.has(.serverless) ? [existing + missing] : []) + [
+      + (keepsAll && !keepsVoter && !candidate.layout.offering.has(.serverless)
+        ? [existing + missing] : []) + [
         respread
       ]
   }

@@ -114,8 +114,13 @@ extension LayoutSearch {
         return "use regions that the provider combines, such as \(offered)"
       }
       guard hasNodes else { return regions.count > 1 ? "use \(regions.count) regions" : nil }
+      let counts = regions.map { places in
+        let isKnown = graph.description.topology?.value.regions[places[0].region] != nil
+        return
+          "\(English.count(places.count, "node")) in \(isKnown ? code(places[0].region) : "a new region")"
+      }
       return regions.count > 1
-        ? "use \(regions.count) regions, with \(English.list(regions.map { "\($0.count)" })) nodes"
+        ? "place \(English.list(counts))"
         : "place \(change.places.count) nodes in \(English.count(unique(change.places).count, "zone"))"
     }
     guard hasNodes else {

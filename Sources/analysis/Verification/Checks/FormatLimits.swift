@@ -140,7 +140,7 @@ extension AbstractDesign {
       return codes(names).map { "\(start) \($0)" }
     }
     return [
-      phrase("the arithmetic in") { _, operation in
+      phrase("the amounts that your code computes in") { _, operation in
         operation.steps.flatMap(\.writes).map(item(of:)).contains {
           $0.isBounded || $0.invariants.contains { [.sumPreserved, .balanced].contains($0) }
         }

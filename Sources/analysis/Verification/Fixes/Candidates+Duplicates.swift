@@ -139,13 +139,20 @@ extension Candidates {
       }
       let rest =
         hasLaterWork ? " If the key exists, skip that write, but still run the later steps." : ""
+      // Without a transaction, the key in one record does not protect a counter beside it.
+      let counters = operation.steps.flatMap(\.writes).uniqued().filter {
+        $0 != cell && design.item(of: $0).isCounter
+          && design.store(of: $0).transactions == .unsupported
+      }.map {
+        " A retry could still count twice in \(name(ofCell: $0)), so compute it from those records."
+      }.joined()
       let caution =
         key == "message-id"
         ? " Do not use the broker's message ID, which changes if the event is republished." : ""
       return [
         Candidate(
           summary:
-            "Give \(name(index)) an idempotency key: \(meaning).\(caution) \(how)\(rest)",
+            "Give \(name(index)) an idempotency key: \(meaning).\(caution) \(how)\(counters)\(rest)",
           edits: edits)
       ]
     }

@@ -303,7 +303,7 @@ extension Candidates {
       path = ["data", item.name, "store"]
     }
     guard let path else { return nil }
-    // A coordination service replicates every write by consensus, and is sized only for metadata.
+    // A coordination service is sized only for metadata, and an index or a column store for bulk writes.
     let isMetadata =
       path[0] == "coordination"
       || design.items.contains { $0.name == path[1] && $0.dataClass == .configuration }
@@ -312,10 +312,11 @@ extension Candidates {
       else { return false }
       return isMetadata
         ? [.sourceOfTruth, .coordination].contains(store.role)
-        : store.role == .sourceOfTruth && product.family != .coordination
+        : store.role == .sourceOfTruth
+          && ![.coordination, .analytics, .search].contains(product.family)
     }
     let routing = Candidate(
-      summary: "Route all requests for one \(code(path[1])) key to the same copy.",
+      summary: "Route all requests for one \(code(path[1])) key to the same instance.",
       edits: [design.edit(["data", path[1], "home"], to: "per-item")])
     return shared.map {
       Candidate(

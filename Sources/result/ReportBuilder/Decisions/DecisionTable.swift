@@ -48,7 +48,8 @@ package struct DecisionTable {
   private var changes: [Change] {
     steps.indices.flatMap { index in
       let all: [Change] = (steps[index].blamed + sharingFix(steps[index])).filter {
-        $0 === steps[index].first || $0.rule.severity >= .medium
+        $0 === steps[index].first
+          || $0.rule.severity >= .medium && (!$0.isPresumed || steps[index].isPresumed)
       }.prefix(ReportResult.rowLimit).compactMap { finding in
         analysis.direction(of: finding, patch: steps[index].edits).map { (index, finding, $0) }
       }
@@ -88,8 +89,10 @@ package struct DecisionTable {
   private func today(_ topic: DesignTopic, for findings: [Finding], about named: [String])
     -> String?
   {
-    // Locking, idempotency, sagas and events share this topic, so one says nothing about another.
-    guard topic != .transactions else { return nil }
+    // Locking, idempotency, sagas and events share one topic, so one says nothing about another.
+    // Only an operation has a consistency model.
+    guard topic != .transactions, topic != .consistency || findings[0].subject.kind == .operation
+    else { return nil }
     let subjects = Set(findings.flatMap { $0.culprits + [$0.subject.name] })
     let related = subjects.union(
       findings.flatMap { finding in

@@ -57,7 +57,10 @@ extension FailureRows {
       key.kind == .region
       ? backups?.at.values.contains { $0.region != key.name } == true
       : backups?.areTaken?.value == true
-    let part = store.isDeployedPerSite ? "its part of %" : "all data in %"
+    let places = store.nodes.nodes.map(\.place)
+    let isPartial =
+      key.kind == .node && places.count > 1 || key.kind == .zone && Set(places).count > 1
+    let part = store.isDeployedPerSite || isPartial ? "part of the data in %" : "all data in %"
     return isBackedUp
       ? "the writes to % since the last backup, if the failure is permanent"
       : "\(part), if the failure is permanent and no backup exists elsewhere"

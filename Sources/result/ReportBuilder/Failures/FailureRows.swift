@@ -167,7 +167,7 @@ package struct FailureRows {
       lastSeparator: " or ")
     return switch keys[0].kind {
     case .node: "a node of \(list)"
-    case .zone where keys.count > 6: "any one of \(keys.count) zones"
+    case .zone where keys.count > 4: "any one of \(keys.count) zones"
     case .zone: keys == [Self.anyZone] ? "any one zone (worst case)" : "zone \(list)"
     case .region where isSite(keys[0].name): "one of \(list) is destroyed"
     case .region:
@@ -281,9 +281,10 @@ package struct FailureRows {
           : cause.isEmpty && isRecoveredByOperator(operation, from: key)
             ? "down until an operator recovers it" : "down\(cause)")
     case .refuses:
-      let place = outcome.refusedIn == [key.name] ? "there" : "in \(names(outcome.refusedIn))"
+      let place =
+        outcome.refusedIn == [key.name] ? "in that region" : "in \(names(outcome.refusedIn))"
       return "down \(place)\(cause)"
-        + (outcome.pauseSeconds > 0 ? ", and for about \(pause) elsewhere" : "")
+        + (outcome.pauseSeconds > 0 ? ", and down for about \(pause) in the others" : "")
     }
   }
 }

@@ -258,7 +258,7 @@ package final class FindingPresenter: Sendable {
     }
     if let requirement = presumption.inferred?.text {
       return
-        "The spec omits \(MarkdownText.code(requirement)), but the data suggests it. On that assumption, \(consequence)"
+        "\(message) This assumes that you need \(MarkdownText.code(requirement)), as is usual for such data.\(assumed)"
     }
     let source = report.hasSpec ? "The spec mentions" : "The files show"
     return "\(message) \(source) nothing that \(MarkdownText.fragment(presumption.does)).\(assumed)"
@@ -266,9 +266,13 @@ package final class FindingPresenter: Sendable {
 
   private func toVerify(_ finding: Finding, hasEdits: Bool) -> String? {
     guard report.hasSpec, let presumption = finding.presumption else { return nil }
+    if presumption.inferred != nil {
+      return
+        "If you do not need that guarantee, declare \(MarkdownText.code(presumption.settledBy)) instead."
+    }
     let action =
       hasEdits
-      ? "If so, your system needs no change, and only the spec does."
+      ? "If so, you only need to update the spec."
       : "If so, declare it in the spec, for example with \(MarkdownText.code(presumption.settledBy))."
     return "\(MarkdownText.fragment(presumption.question)) \(action)"
   }

@@ -174,7 +174,9 @@ package struct FindingSummary: Sendable {
     let shown = serious.isEmpty && conflict == nil ? defects.prefix(1) : serious
     let harms = shown.prefix(conflict == nil ? 2 : 1).map { entry in
       let text = entry.first.harm.map(prose.full) ?? prose.statement(of: entry.first)
-      return entry.first.isPresumed
+      // Otherwise, the reasons of the verdict name the missing safeguard.
+      let isUnexplained = report.verdict.status == .notReady || report.verdict.unverified.isEmpty
+      return entry.first.isPresumed && isUnexplained
         ? "\(text) The spec mentions no safeguard against this." : text
     }
     let choice = conflict.map { title, finding in

@@ -77,14 +77,10 @@ struct ChangeWriter {
       change.action = cautioned(change.action, for: finding)
       address()
       if fix == nil, finding.rule.isSearched, !finding.instead.isLiteral,
-        let violation = finding.violation
+        let violation = finding.violation, violation.hasSafeguard
       {
-        let goal = ViolationSections.markdown(violation.goal)
-        if violation.hasSafeguard {
-          change.action = .init(instruction: goal)
-        } else {
-          change.action.instruction += " \(goal)"
-        }
+        // The spec already has what the rule advises.
+        change.action = .init(instruction: ViolationSections.markdown(violation.goal))
       }
     }
     change.snippets = ProductSnippets(analysis: analysis).snippets(
@@ -175,7 +171,8 @@ extension CheckedFix.Failure {
     case .notChecked: "The edit was not checked, because the work limit was reached."
     case .notEditable: "The value comes from a YAML alias or cannot be edited in place."
     case .remains: "The problem would still be reported after the edit."
-    case .adds(let finding): "The edit would leave or cause \(finding.phrase)."
+    case .adds(let finding):
+      "After the edit, dsdesign would report another finding: \(finding.phrase)."
     case .weakens(let subject):
       "The edit would weaken a guarantee of \(MarkdownText.code(subject))."
     case .harms(let phrase): "The edit would \(ViolationSections.markdown(phrase))."

@@ -23,9 +23,11 @@ enum ImpactText {
         )
       case .latency: break
       case .originLoad(let store, let before, let after, let assumesHitRatio):
-        let basis = assumesHitRatio ? ", at the default `hit_ratio`" : ""
+        let basis =
+          assumesHitRatio
+          ? " The first figure is an estimate, because the spec omits `hit_ratio`." : ""
         loads.append(
-          "The reads that \(name) sends to \(MarkdownText.code(store)) rise from about \(rate(before)) to at most \(rate(after))\(basis)."
+          "The reads that \(name) sends to \(MarkdownText.code(store)) rise from about \(rate(before)) to at most \(rate(after)).\(basis)"
         )
       case .leaderLoad(let store, let moved):
         loads.append(

@@ -197,8 +197,9 @@ package struct PlanText {
       let relaxed = relaxing.isEmpty ? nil : "relaxed\(steps(of: relaxing))"
       guard let after = chosen[stated.path] else { return relaxed ?? "–" }
       guard after.conclusion.holds else {
-        let open = steps(of: causes(after))
-        return open.isEmpty ? Answer.Status(after.status).label : "needs your input\(open)"
+        return steps(of: causes(after)).isEmpty
+          ? Answer.Status(after.status).label
+          : "needs your input\(steps(of: causes(stated) + causes(after)))"
       }
       let needsChoice = unconditional[stated.path]?.conclusion.holds != true
       let result =

@@ -31,7 +31,7 @@ struct ResolutionText {
       !edits.isEmpty || resolutions[0].needs.isEmpty,
       Set(edits).isSubset(of: rejected.fix.edits) || rejected.fix.edits == findings[0].layoutEdits
     {
-      let lines = Self.list(edits.isEmpty ? rejected.fix.edits : edits)
+      let lines = Self.list(effective(edits.isEmpty ? rejected.fix.edits : edits))
       return [
         "This fix has no patch, because it has a side effect. \(failure.sentence) **Decide** whether to accept that. If you do, update the spec with \(lines)."
       ]
@@ -41,7 +41,14 @@ struct ResolutionText {
     guard !edits.isEmpty else { return [] }
     let reason =
       rejected?.failure?.sentence ?? "The plan has not checked this edit with the others."
-    return ["In the spec: \(Self.list(resolutions.flatMap(\.edits))). \(reason)"]
+    return ["In the spec: \(Self.list(effective(resolutions.flatMap(\.edits)))). \(reason)"]
+  }
+
+  /// Omits the removal of keys that the spec does not have.
+  private func effective(_ edits: [SpecEdit]) -> [SpecEdit] {
+    guard edits.count > 1, edits.contains(where: { $0.change == .remove }) else { return edits }
+    let editor = SpecEditor(analysis.facts.file)
+    return edits.filter { $0.change != .remove || editor.applying([$0])?.textEdits.isEmpty != true }
   }
 
   private func paragraph(_ alike: [Resolution.Need], of finding: Finding) -> String {
@@ -68,7 +75,7 @@ struct ResolutionText {
         causes.filter($0.contains).map { (SpecEdit([line.edit.path, $0], to: nil), false) }
       } ?? [line]
     }
-    return causes.isEmpty || narrowed.isEmpty ? lines : narrowed
+    return narrowed.isEmpty ? lines : narrowed
   }
 
   /// What to write for an option that is not recommended.
@@ -102,7 +109,7 @@ struct ResolutionText {
 
   private static func line(_ edit: SpecEdit) -> String {
     edit.change == .remove
-      ? "\(MarkdownText.code(edit.path)) removed" : MarkdownText.code(edit.text)
+      ? "no \(MarkdownText.code(edit.path))" : MarkdownText.code(edit.text)
   }
 
   private static func list(_ lines: [String]) -> String {

@@ -4,6 +4,7 @@ import Markup
 import ReportModel
 import SystemGraph
 import TextFormatting
+import Verification
 
 /// What to decide, what was not checked, the questions and a drill.
 extension ResultBuilder {
@@ -45,8 +46,11 @@ extension ResultBuilder {
       return
         "\(MarkdownText.code("dsdesign design \(sections.fileName)")) prints the spec with the patches\(rest)."
     }
+    // Only the user applies the option of a conflict.
+    guard steps.contains(where: { $0.patch != nil && $0.choice == nil }) else { return nil }
     let command = MarkdownText.code("dsdesign fix --all \(sections.fileName)")
-    return "\(command) patches the spec, and lists the patches that it applies only on request."
+    return
+      "\(command) applies the automatic patches to the spec, and lists those that you must select yourself."
   }
 
   // MARK: Questions
@@ -68,12 +72,24 @@ extension ResultBuilder {
       }
     }
     let text = QuestionText(analysis, prose: prose)
-    let own = steps.flatMap(\.questions)
+    let own = steps.flatMap(\.questions) + [unfinishedWork].compactMap(\.self)
     guard !isFull else { return own + text.questionLines(ReportResult.rowLimit) }
     let key = analysis.questions.indices.filter {
       analysis.isKey(analysis.questions[$0]) && !isCovered(analysis.questions[$0])
     }
     return own + text.shortQuestionLines(key.prefix(ReportedFollowUp.questionLimit))
+  }
+
+  /// Asks about the operations that can stop after an external call. Beside serious problems, they have no finding.
+  private var unfinishedWork: String? {
+    let covered = Set(report.plan().steps.flatMap(\.findings).map(\.subject.name))
+    let operations = analysis.verification.doubts.filter { $0.check.property == .atomicity }
+      .map(\.check.subject).filter { name in
+        !covered.contains(name) && analysis.facts.graph.operation(name)?.effects.isEmpty == false
+      }
+    return operations.isEmpty
+      ? nil
+      : "What finishes or undoes the work of \(names(unique(operations))) after a crash between a call and a write? (`progress`)"
   }
 
   /// What a proposal takes for granted, starting with what changes the design most.
