@@ -15,7 +15,7 @@ idempotency:
     operation.steps.idempotent: false
     operation.consumes.delivery: at-least-once
   settled_by: "idempotency_key: request-id"
-  ask: Does your code already detect duplicates, even two that arrive at once?
+  ask: Does your code already detect duplicates, even concurrent ones?
   missing: often
 
 guarded_writes:

@@ -59,7 +59,7 @@ extension MarkdownReport {
     let note =
       shown.count == all.count
       ? ""
-      : "\n\nThe table has \(shown.count) of \(all.count) decisions. The steps below cover the rest."
+      : "\n\nThe table shows \(shown.count) of \(all.count) decisions."
     return MarkdownText.table(
       cells("decision", "today", "recommended", "why"),
       shown.map { cells($0.title, $0.today, $0.recommended, $0.why) }

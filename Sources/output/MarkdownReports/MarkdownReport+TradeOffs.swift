@@ -39,7 +39,7 @@ extension MarkdownReport {
     steps.filter { $0.cost != nil && $0.choice == nil }.groups(by: \.cost).map { alike in
       let cost = Sentences.split(alike[0].cost ?? "").prefix(limit(2)).joined(separator: " ")
       let numbers = Phrasing.steps(alike.map { $0.number - 1 })
-      return "Cost of \(numbers): \(English.lowercasingFirst(cost))"
+      return "\(Phrasing.capitalized(numbers)): \(English.lowercasingFirst(cost))"
     }
   }
 

@@ -15,7 +15,7 @@ extension ReportedConflict {
     let header = ["option", "cost"] + (hasChanges ? ["change in the spec"] : [])
     let table = MarkdownText.table(header, rows.map { $0.map(MarkdownText.cell) })
     let reason =
-      priority.map { "The first option is recommended because your `priorities` favor \($0). " }
+      priority.map { "The recommendation follows your `priorities` (\($0)). " }
       ?? ""
     return [table, reason + assumption].compactMap(\.self)
   }
@@ -24,7 +24,7 @@ extension ReportedConflict {
     switch treatment {
     case .followed: "The rest of this report assumes the recommended option."
     case .followedWithNewFlow:
-      "After you choose, update the spec and run `dsdesign analyze` again, because some later steps may become unnecessary."
+      "Analyze again after you choose, because some later steps may become unnecessary."
     case .taken: "This design assumes the recommended option."
     case .open: "This design keeps your requirements. To take an option, change the spec."
     }

@@ -108,7 +108,8 @@ struct HarmfulFixTests {
         """))
     #expect(result.findings.contains { $0.violation?.property == "atomicity" })
     #expect(!patches(result).contains { $0.contains("local-transaction") })
-    #expect(try result.report().contains(", or undo the write to `payment`."))
+    let report = try result.report()
+    #expect(report.contains("**Decide**") && !report.contains("undo the write to `payment`"))
   }
 
   @Test func `a retry after a conflict does not repeat a call without a key`() throws {

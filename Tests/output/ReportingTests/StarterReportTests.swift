@@ -34,7 +34,10 @@ import Testing
     let index = try #require(analysis.operations.firstIndex { $0.subject.name == "raise-alarm" })
     #expect(analysis.numbers.operations[index].losses.contains { $0.outcome.isStarved })
     let text = try Rendered.fullReview("iot-telemetry")
-    #expect(text.contains("`ingest-reading`: down; all background work: no new messages"))
+    #expect(
+      text.contains(
+        "`ingest-reading`: down | The latest writes to `readings-log` |\n|  | All background work: no new messages"
+      ))
     #expect(text.contains(/Power loss everywhere.*`readings-log`/))
   }
 

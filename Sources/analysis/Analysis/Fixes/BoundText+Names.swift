@@ -3,26 +3,20 @@ import Knowledge
 import SystemGraph
 
 extension BoundText {
-  /// The names that the expressions of the text insert into it.
+  /// The names that expressions insert into a piece of advice, apart from its alternatives.
   package var mentionedNames: Set<String> {
-    func names(in value: Value) -> [String] {
+    let (start, end) = ValueText.nameMarks
+    func marked(_ value: Value) -> String {
       switch value {
-      case .record: return [ValueText.plain(value)]
-      case .list(let items): return items.flatMap(names)
-      case .string(let text):
-        let (start, end) = ValueText.nameMarks
-        let marked = text.unicodeScalars.split(separator: start, omittingEmptySubsequences: false)
-          .dropFirst().map { String($0.prefix { $0 != end }) }
-        return isName(text) ? [text] : marked
-      default: return []
+      case .record: "\(start)\(ValueText.plain(value))\(end)"
+      case .list(let items): items.map(marked).joined()
+      case .string(let text): isName(text) ? "\(start)\(text)\(end)" : text
+      default: ""
       }
     }
-    var all: Set<String> = []
-    _ = text { value in
-      all.formUnion(names(in: value))
-      return ""
-    }
-    return all
+    let pieces = divided(format: marked).main.joined().unicodeScalars
+      .split(separator: start, omittingEmptySubsequences: false)
+    return Set(pieces.dropFirst().map { String($0.prefix { $0 != end }) })
   }
 
   private func isName(_ text: String) -> Bool {

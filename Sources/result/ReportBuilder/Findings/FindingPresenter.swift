@@ -272,7 +272,7 @@ package final class FindingPresenter: Sendable {
     }
     let action =
       hasEdits
-      ? "If so, you only need to update the spec."
+      ? "If so, update only the spec."
       : "If so, declare it in the spec, for example with \(MarkdownText.code(presumption.settledBy))."
     return "\(MarkdownText.fragment(presumption.question)) \(action)"
   }

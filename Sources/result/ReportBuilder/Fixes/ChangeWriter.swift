@@ -70,7 +70,12 @@ struct ChangeWriter {
       change.action = cautioned(.init(instruction: text), for: finding)
     case .pattern:
       change.action = cautioned(change.action, for: finding)
-    case .catalog where fix?.edits == finding.layoutEdits || finding.choice != nil: break
+    case .catalog where finding.choice != nil: break
+    case .catalog where fix?.edits == finding.layoutEdits:
+      let stores = unique(fixes.flatMap(\.fix.finding.advice).compactMap(\.component))
+      if let others = codes(Array(stores.dropFirst(finding.advice.count))) {
+        change.action.instruction += " Do the same for \(others)."
+      }
     case .product, .catalog, nil:
       // Without a patch, nothing shows that the first alternative fits.
       if isBrief, !finding.rule.isSearched, fix != nil { change.action.alternatives = nil }

@@ -138,11 +138,7 @@ package struct PlanText {
       return steps.isEmpty
         ? nil : "\(Phrasing.capitalized(names)) \(verb) \(kind.request)."
     }
-    let closed = needs.count { $0 == nil }
-    guard open.isEmpty else {
-      let rest = closed == 1 ? "The other step has a patch" : "The other steps have patches"
-      return (open + (closed == 0 ? [] : ["\(rest) for the spec."])).joined(separator: " ")
-    }
+    guard open.isEmpty else { return open.joined(separator: " ") }
     let verdict = Verdict(plan.result)
     let undecided = codes(unique(verdict.undecided.map(\.name)))
     let result =

@@ -60,11 +60,14 @@ struct StepPart: Sendable {
 
   private var text: BoundText { fixes.first?.fix.text ?? findings[0].instead }
 
-  /// What the model checker's fixes share if they make the same change in different operations.
+  /// What computed fixes share if they make the same change in different operations or stores.
   private func pattern(_ prose: Prose) -> [String]? {
-    guard let fix = fixes.first?.fix, fix.isFromModelChecker,
-      fix.edits.allSatisfy({ $0.keys.starts(with: ["operations", fix.finding.subject.name]) })
-    else { return nil }
+    guard let fix = fixes.first?.fix else { return nil }
+    let editsOwnOperation = fix.edits.allSatisfy {
+      $0.keys[0] == "services" || $0.keys.starts(with: ["operations", fix.finding.subject.name])
+    }
+    let editsOneStore = fix.edits == fix.finding.layoutEdits && fix.finding.advice.count == 1
+    guard fix.isFromModelChecker ? editsOwnOperation : editsOneStore else { return nil }
     return [DistinctTexts.shape(of: prose.full(fix.text))]
       + unique(fix.edits.map { "\($0.key): \($0.value ?? "")" })
   }

@@ -96,7 +96,7 @@ import Testing
     #expect(try Self.review(sound).summary.recommendation.hasPrefix("**Approve.**"))
     let review = try Rendered.review("order-platform")
     #expect(review.summary.recommendation.hasPrefix("**Do not approve as specified.** "))
-    #expect(review.summary.verdict.hasSuffix("you must choose what to change."))
+    #expect(review.summary.verdict.hasSuffix("Step 1 lists your options."))
     #expect(
       review.summary.conditions.map { $0.text.prefix(4) } == [
         "Choo", "Comp", "Chec", "Comp", "Sche",
