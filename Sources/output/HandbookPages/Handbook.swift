@@ -295,7 +295,7 @@ package struct Handbook {
       if let why = profile.why { text += "\n\(why.source)\n" }
     }
     let cited = (product.support?.sources ?? []) + product.pitfalls.flatMap(\.sources)
-    return text + sources(cited + product.profiles.flatMap(\.sources))
+    return text + sources(cited + product.profiles.flatMap(\.sources) + product.harmlessSources)
   }
 
   private func page(_ category: FindingCategory) -> String {

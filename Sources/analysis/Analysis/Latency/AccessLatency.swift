@@ -160,11 +160,14 @@ final class AccessLatency: Sendable {
     if let leader = leader(shape, nodes, near: place), way.isWrite || way == .confirmedRead {
       nodes = quorumMembers(shape, nodes, with: leader)
     }
-    let time = stated(
+    var time = stated(
       way.isWrite ? shape.write : shape.read, else: shape.isObjectStore ? .objectTime : .storeTime)
     if isStatement, way != .localWrite, way != .quorumWrite {
       guard let leader = leader(shape, nodes, near: place) else { return nil }
       return table.sum(hop(place, leader.place), time)
+    }
+    if way.isWrite, let delay = shape.access.write.batchingDelay {
+      time = table.sum(time, table.part(.constant(milliseconds: delay.inMilliseconds)))
     }
     switch way {
     case .followerRead:

@@ -7,6 +7,7 @@ extension OperationInputs {
     let write = node.access(to: store.node).write
     if !write.isAwaited { return "that the client does not wait for the acknowledgment" }
     if write.quorum.rounds > 1 { return "the extra rounds of a conditional write" }
+    if write.batchingDelay != nil { return "the group commit delay" }
     return write.minimumDelay == nil ? nil : "the commit wait"
   }
 }

@@ -16,11 +16,16 @@ struct SettingProblem {
   let expected: String?
   /// The location of the name or value.
   let span: SourceSpan
+  /// The values at which an otherwise unknown setting is known to be harmless.
+  var harmlessValues: [String] = []
 
   /// A description of the problem, such as `wc (did you mean w?)` or
   /// `acks is 2, expected 0, 1 or all`.
   var text: String {
     if let expected { return "\(name) is \(value), expected \(expected)" }
+    if !harmlessValues.isEmpty {
+      return "\(name) (known to be harmless only at \(harmlessValues.joined(separator: " or ")))"
+    }
     return near.map { "\(name) (did you mean \($0)?)" } ?? name
   }
 }
@@ -135,6 +140,13 @@ public struct SettingCheck {
         "'\(problem.value)' is not a valid value for the \(problem.product) setting '\(problem.name)'",
         at: location, help: "expected \(expected)")
     }
+    if !problem.harmlessValues.isEmpty {
+      return Diagnostic(
+        .note,
+        "this value of the \(problem.product) setting '\(problem.name)' is not in the catalog",
+        at: location, label: "its effect is unknown",
+        help: "it is known to be harmless at \(problem.harmlessValues.joined(separator: " or "))")
+    }
     return Diagnostic(
       .note, "the \(problem.product) setting '\(problem.name)' is not in the catalog", at: location,
       label: "its effect is unknown",
@@ -194,7 +206,9 @@ public struct SettingCheck {
         }
         return SettingProblem(
           name: entry.name, value: entry.text, product: products[0].name,
-          near: Spelling.nearest(to: entry.name, among: names), expected: nil, span: entry.nameSpan)
+          near: Spelling.nearest(to: entry.name, among: names), expected: nil, span: entry.nameSpan,
+          harmlessValues: unique(
+            products.flatMap { [entry.name, entry.shortName].flatMap($0.harmlessValues) }))
       }
       // The analysis reads one value of each setting, such as that of the first member of a list.
       if setting.noEffect == nil, setting.type != .copies,

@@ -12,7 +12,8 @@ extension EntryReader {
         "failover_takes", "support", "pitfalls", "settings", "tuning", "profiles", "refuses",
         "reports", "base", "defaults", "drop", "engines", "variants", "aliases", "versions",
         "recommend", "limits", "pooler", "platform", "interface", "traits", "snippets",
-        "regions", "needs", "latency", "capabilities", "hazards", "harmless", "inherits",
+        "regions", "needs", "latency", "capabilities", "hazards", "harmless", "harmless_sources",
+        "inherits",
       ],
       required: ["product", "name", "kind", "family", "managed"]
         + (node["base"] == nil ? ["profiles"] : []))
@@ -49,8 +50,10 @@ extension EntryReader {
       pitfalls: list(fields["pitfalls"], "pitfalls").compactMap(pitfall),
       tuning: list(fields["tuning"], "tuning").compactMap { tuning($0, beside: settings) },
       harmless: entries(fields["harmless"], "harmless").map { name, _, values in
-        (name, texts(values, "values").compactMap { text($0, "a value") })
+        HarmlessSetting(
+          name: name, values: texts(values, "values").compactMap { text($0, "a value") })
       },
+      harmlessSources: sources(fields["harmless_sources"]),
       hazards: list(fields["hazards"], "hazards").compactMap(hazard),
       engineSettings: texts(fields["inherits"], "inherits").compactMap { text($0, "a name") },
       limits: limits(fields["limits"]), capabilities: capabilities(fields["capabilities"]),

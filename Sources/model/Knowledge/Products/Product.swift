@@ -133,10 +133,12 @@ public final class Product: Sendable {
   public var pitfalls: [ProductPitfall] { parts.pitfalls }
   /// The names of valid settings that do not affect the analysis. A final `*` matches any suffix.
   public var tuning: [String] { parts.tuning }
+  /// The documentation that the product's own `tuning` and `harmless` lists were checked against.
+  package var harmlessSources: [Source] { parts.harmlessSources }
 
   /// Whether `tuning` contains the name, in any spelling.
   public func isTuning(_ name: String) -> Bool {
-    guard setting(named: name) == nil else { return false }
+    guard setting(named: name) == nil, harmlessEntries(for: name).isEmpty else { return false }
     let (squashed, words) = (ProductSetting.squashed(name), ProductSetting.words(name))
     return tuning.contains {
       $0.hasSuffix("*")
@@ -148,21 +150,28 @@ public final class Product: Sendable {
 
   /// Whether a setting that is not in `settings` is known to leave the analysis as it is.
   package func isHarmless(_ name: String, at value: String) -> Bool {
-    func matches(_ other: String) -> Bool {
-      ProductSetting.folded(other) == ProductSetting.folded(value)
-        && other.hasPrefix("-") == value.hasPrefix("-")
-        || SettingType.truth(other).map { $0 == SettingType.truth(value) } == true
-    }
-    let squashed = ProductSetting.squashed(name)
-    let listed = parts.harmless.filter { ProductSetting.squashed($0.name) == squashed }
-    guard listed.isEmpty else { return listed.flatMap(\.values).contains(where: matches) }
+    let listed = harmlessEntries(for: name)
+    guard listed.isEmpty else { return listed.contains { $0.allows(value) } }
     // A service keeps the defaults of the settings that it hides.
     return isTuning(name)
       || setting(named: name) == nil
         && (engines + lineage.dropFirst()).contains { origin in
-          origin.setting(named: name).map { matches($0.defaultValue(in: nil)) }
+          origin.setting(named: name).map {
+            HarmlessSetting.isEqual(value, to: $0.defaultValue(in: nil))
+          }
             ?? origin.isHarmless(name, at: value)
         }
+  }
+
+  /// The values and ranges at which the product or its engine lists a setting as harmless.
+  package func harmlessValues(of name: String) -> [String] {
+    ([self] + engines).lazy.map { $0.harmlessEntries(for: name).flatMap(\.values) }
+      .first { !$0.isEmpty } ?? []
+  }
+
+  private func harmlessEntries(for name: String) -> [HarmlessSetting] {
+    let squashed = ProductSetting.squashed(name)
+    return parts.harmless.filter { ProductSetting.squashed($0.name) == squashed }
   }
 
   /// Finds a setting by any spelling of its name; `nil` if it is not in the catalog.

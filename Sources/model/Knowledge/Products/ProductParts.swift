@@ -10,8 +10,8 @@ struct ProductParts: Sendable {
   var support: [ProductSupport] = []
   var pitfalls: [ProductPitfall] = []
   var tuning: [String] = []
-  /// The settings that do not affect the analysis at the listed values.
-  var harmless: [(name: String, values: [String])] = []
+  var harmless: [HarmlessSetting] = []
+  var harmlessSources: [Source] = []
   var hazards: [ProductHazard] = []
   /// The settings of its engines that a service lets users change.
   var engineSettings: [String] = []

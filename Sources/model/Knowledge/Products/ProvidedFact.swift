@@ -174,7 +174,8 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case redeliversAfter = "redelivers_after"
   /// How far reads lag behind, as configured.
   case readLag = "read_lag"
-  /// How long each write waits until its timestamp is in the past on all clocks.
+  /// How long each write is held. With `clock_bound`, it waits during replication until its
+  /// timestamp is in the past on all clocks. Otherwise, it first waits for other writes to batch.
   case commitWait = "commit_wait"
   /// The maximum time until a write is visible to reads: a refresh interval or a cache TTL.
   case showsAfter = "shows_after"

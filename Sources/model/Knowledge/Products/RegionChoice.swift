@@ -37,6 +37,9 @@ package struct RegionChoice: Sendable {
       return pair.isEmpty ? nil : [primary, pair]
     }
     func shared(_ set: [String]) -> Int { regions.count(where: set.contains) }
-    return sets.filter { shared($0) > 0 }.max { shared($0) < shared($1) }
+    guard let best = sets.max(by: { shared($0) < shared($1) }), shared(best) > 0 else { return nil }
+    // A large set offers many combinations, of which a quorum needs only three regions.
+    let added = best.filter { !regions.contains($0) }.prefix(max(3, regions.count) - shared(best))
+    return best.filter { regions.contains($0) || added.contains($0) }
   }
 }

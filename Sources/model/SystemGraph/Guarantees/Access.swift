@@ -83,6 +83,8 @@ package struct Access: Hashable, Sendable {
     package var isAwaited: Bool
     /// The minimum time until the acknowledgment, however fast the replicas respond (commit wait).
     package var minimumDelay: Duration?
+    /// How long a write can wait for other writes before its commit starts (group commit).
+    package var batchingDelay: Duration?
     /// Whether a partition stops writes on any side with at most half of the nodes, even though the
     /// write quorum is smaller.
     package var needsLargerSide = false
@@ -184,7 +186,8 @@ extension Access.Write {
   init(_ store: StoreNode, isConditional: Bool) {
     let (scheme, provided) = (store.scheme, store.provided)
     isAwaited = !provided.has(.unconfirmed)
-    minimumDelay = store.time(.commitWait)
+    minimumDelay = provided.has(.clockBound) ? store.time(.commitWait) : nil
+    batchingDelay = provided.has(.clockBound) ? nil : store.time(.commitWait)
     waitsForAll =
       provided[.waitsFor] == "in-sync-set" && ["sync", "semi-sync"].contains(scheme.replication)
       && (store.copies ?? 0) > 1

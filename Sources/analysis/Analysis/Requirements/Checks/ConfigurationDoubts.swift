@@ -7,7 +7,9 @@ import TextFormatting
 /// What unsafe, rejected and unknown settings do to the results that rely on their stores.
 struct ConfigurationDoubts: Sendable {
   private var unknown: [ObjectIdentifier: Conclusion] = [:]
-  private var unsafe: [ObjectIdentifier: [(hazard: ProductHazard, conclusion: Conclusion)]] = [:]
+  private var unsafe:
+    [ObjectIdentifier: [(hazard: ProductHazard, operations: [String]?, conclusion: Conclusion)]] =
+      [:]
 
   init(_ facts: FactBase) {
     for store in facts.graph.stores {
@@ -21,7 +23,7 @@ struct ConfigurationDoubts: Sendable {
         let effect = hazard.remark.what.render(bindings, format: ValueText.plain)
         let conclusion = Conclusion.notMet("in \(store.label), \(effect)", at: store, fix: nil)
         unsafe[ObjectIdentifier(store), default: []].append(
-          (hazard, conclusion.with(caveat: .setting)))
+          (hazard, hazard.affectedOperations(bindings), conclusion.with(caveat: .setting)))
       }
     }
     for node in facts.graph.operations { note(SettingCheck.problems(of: node), of: node) }
@@ -53,7 +55,7 @@ struct ConfigurationDoubts: Sendable {
         : node.configuredStores + [node.neededLockStore].compactMap(\.self)
       return [unknown[ObjectIdentifier(node)]]
         + stores.flatMap { store -> [Conclusion?] in
-          let broken = unsafe[ObjectIdentifier(store), default: []].filter { hazard, _ in
+          let broken = unsafe[ObjectIdentifier(store), default: []].filter { hazard, names, _ in
             let affected =
               switch hazard.users {
               case .writers: written
@@ -62,6 +64,7 @@ struct ConfigurationDoubts: Sendable {
               case nil: stores
               }
             return hazard.breaks.contains(kind) && affected.contains(identical: store)
+              && names?.contains(node.name) != false
           }
           return broken.map(\.conclusion) + [unknown[ObjectIdentifier(store)]]
         }
