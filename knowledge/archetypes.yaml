@@ -175,7 +175,7 @@ archetypes:
       - product: patroni
         skill: postgresql
         offers: *postgresql
-        store: &strict {settings: {synchronous_mode: "on", synchronous_mode_strict: true, watchdog.mode: required}}
+        store: &strict {settings: {synchronous_mode: "on", synchronous_mode_strict: true, watchdog.mode: required, primary_start_timeout: 10}}
         layouts: {one-region: {}, remote-replicas: {settings: {standby_cluster: true}}}
         called: {one-region: a Patroni cluster in synchronous mode, remote-replicas: a Patroni cluster with a standby cluster}
         sources: [{cite: patroni-rep}, {cite: patroni-standby}]

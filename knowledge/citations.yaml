@@ -1706,7 +1706,7 @@ ddb-dax:
   authors: Amazon Web Services
   title: "DAX and DynamoDB consistency models"
   venue: DynamoDB developer guide
-  url: https://github.com/awsdocs/amazon-dynamodb-developer-guide
+  url: https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/
   checked: primary
 ddb-gt:
   short: AWS, DynamoDB global tables overview
@@ -1720,7 +1720,7 @@ ddb-guide:
   authors: Amazon Web Services
   title: Working with items; Time to Live; Provisioned throughput; Backups
   venue: Amazon DynamoDB Developer Guide
-  url: https://github.com/awsdocs/amazon-dynamodb-developer-guide
+  url: https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/
   checked: primary
 ddb-mrsc:
   short: AWS 2025, DynamoDB multi-Region strong consistency
@@ -2400,7 +2400,7 @@ mysql-semi:
   authors: Oracle
   title: Configuring Semisynchronous Replication
   venue: MySQL Reference Manual, 8.4 and 9
-  url: https://dev.mysql.com/doc/
+  url: https://dev.mysql.com/doc/mysql/en/replication-semisync-interface.html
   checked: primary
 mysql-xa:
   short: MySQL manual, XA transactions
@@ -2778,7 +2778,7 @@ s3-classes:
   authors: Amazon Web Services
   title: "Using Amazon S3 storage classes"
   venue: Amazon S3 user guide
-  url: https://github.com/awsdocs/amazon-s3-userguide
+  url: https://docs.aws.amazon.com/AmazonS3/latest/userguide/
   checked: primary
 s3-cond:
   short: AWS, S3 conditional writes
@@ -2792,7 +2792,7 @@ s3-guide:
   authors: Amazon Web Services
   title: Versioning; Replication; Event notifications; Archive retrieval options
   venue: Amazon S3 User Guide
-  url: https://github.com/awsdocs/amazon-s3-userguide
+  url: https://docs.aws.amazon.com/AmazonS3/latest/userguide/
   checked: primary
 s3-cons:
   short: AWS, S3 consistency
@@ -2913,7 +2913,7 @@ sqs-guide:
   authors: Amazon Web Services
   title: Visibility timeout; Dead-letter queues
   venue: Amazon SQS Developer Guide
-  url: https://github.com/awsdocs/amazon-sqs-developer-guide
+  url: https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/
   checked: primary
 temporal:
   short: Temporal, Retry policies
@@ -3555,7 +3555,7 @@ elasticache:
   authors: Amazon Web Services
   title: Redis-specific parameters; CreateReplicationGroup
   venue: ElastiCache user guide and API
-  url: https://github.com/awsdocs/amazon-elasticache-docs
+  url: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/
   checked: primary
 pulsar-ret:
   short: Pulsar, retention and expiry
@@ -4146,7 +4146,7 @@ aurora-limits:
   authors: Amazon Web Services
   title: "Amazon Aurora User Guide: maximum connections, and quotas (June 2023)"
   venue: documentation
-  url: https://github.com/awsdocs/amazon-aurora-user-guide
+  url: https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/
   checked: primary
 azure-mysql-ha:
   short: Azure Database for MySQL, reliability
@@ -4300,7 +4300,7 @@ elasticache-connections:
   authors: Amazon Web Services
   title: "Amazon ElastiCache User Guide: troubleshooting (2023)"
   venue: documentation
-  url: https://github.com/awsdocs/amazon-elasticache-docs
+  url: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/
   checked: primary
 kafka-upgrade:
   short: Kafka, upgrade notes
@@ -4314,7 +4314,7 @@ kinesis-limits:
   authors: Amazon Web Services
   title: Kinesis Data Streams quotas and limits (June 2023)
   venue: documentation
-  url: https://github.com/awsdocs/amazon-kinesis-data-streams-developer-guide
+  url: https://docs.aws.amazon.com/streams/latest/dev/
   checked: primary
 librdkafka-config:
   short: librdkafka, configuration
@@ -4441,7 +4441,7 @@ rds-limits:
   authors: Amazon Web Services
   title: "Amazon RDS User Guide: quotas and storage (June 2023)"
   venue: documentation
-  url: https://github.com/awsdocs/amazon-rds-user-guide
+  url: https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/
   checked: primary
 rds-max-connections:
   short: Amazon RDS, maximum connections
@@ -4455,14 +4455,14 @@ rds-proxy:
   authors: Amazon Web Services
   title: "Amazon RDS User Guide: RDS Proxy (June 2023)"
   venue: documentation
-  url: https://github.com/awsdocs/amazon-rds-user-guide
+  url: https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/
   checked: primary
 rds-sqlserver:
   short: Amazon RDS for SQL Server, Multi-AZ
   authors: Amazon Web Services
   title: "Amazon RDS User Guide: Multi-AZ deployments for SQL Server (June 2023)"
   venue: documentation
-  url: https://github.com/awsdocs/amazon-rds-user-guide
+  url: https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/
   checked: primary
 sidekiq:
   short: Sidekiq
@@ -4491,7 +4491,7 @@ step-functions:
   authors: Amazon Web Services
   title: AWS Step Functions Developer Guide (June 2023)
   venue: documentation
-  url: https://github.com/awsdocs/aws-step-functions-developer-guide
+  url: https://docs.aws.amazon.com/step-functions/latest/dg/
   checked: primary
 stripe-idempotency:
   short: Stripe API reference, idempotent requests
@@ -4559,7 +4559,7 @@ cloudfront-guide:
   authors: Amazon Web Services
   title: Cache keys; Expiration; Invalidation; Error caching (June 2023)
   venue: Amazon CloudFront Developer Guide
-  url: https://github.com/awsdocs/amazon-cloudfront-developer-guide
+  url: https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/
   checked: primary
 emelin20:
   short: Emelin 2020
@@ -4674,7 +4674,7 @@ s3-uploads:
   authors: Amazon Web Services
   title: Presigned URLs; Multipart uploads; Deleting object versions (June 2023)
   venue: Amazon S3 User Guide
-  url: https://github.com/awsdocs/amazon-s3-userguide
+  url: https://docs.aws.amazon.com/AmazonS3/latest/userguide/
   checked: primary
 solid-queue:
   short: Solid Queue
@@ -5325,7 +5325,7 @@ kinesis-guide:
   short: AWS, Kinesis developer guide
   authors: Amazon Web Services
   title: Developing producers using the Kinesis Data Streams API; Handling Duplicate Records
-  url: https://github.com/awsdocs/amazon-kinesis-data-streams-developer-guide
+  url: https://docs.aws.amazon.com/streams/latest/dev/
   checked: primary
   same_as: kinesis-limits
 maria-replication:
@@ -5746,7 +5746,7 @@ sns-batch:
 spanner-api:
   short: Spanner documentation
   authors: Google Cloud
-  title: 'Spanner API: transaction.proto and mutation.proto'
+  title: 'Spanner API: spanner.proto, transaction.proto and mutation.proto'
   url: https://github.com/googleapis/googleapis
   checked: primary
   same_as: gcs-api
@@ -6040,9 +6040,9 @@ rds-logical:
 aurora-flush:
   short: Amazon Aurora User Guide, Best practices with Aurora MySQL
   authors: Amazon Web Services
-  title: Best practices with Aurora MySQL
+  title: Recommendations for MySQL features in Aurora MySQL
   venue: Amazon Aurora User Guide
-  url: https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/AuroraMySQL.BestPractices.html
+  url: https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/AuroraMySQL.BestPractices.FeatureRecommendations.html
   checked: primary
 aurora-parameters:
   short: Amazon Aurora User Guide, Aurora MySQL configuration parameters
@@ -6105,7 +6105,7 @@ elasticache-failover:
   authors: Amazon Web Services
   title: Minimizing downtime with Multi-AZ; Global datastores, prerequisites and limitations
   venue: ElastiCache user guide
-  url: https://github.com/awsdocs/amazon-elasticache-docs
+  url: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/
   checked: primary
 memorystore-ha:
   short: Google, Memorystore high availability
@@ -6163,7 +6163,7 @@ msk-subnets:
   short: AWS CloudFormation, MSK brokers
   authors: Amazon Web Services
   title: "AWS::MSK::Cluster BrokerNodeGroupInfo"
-  url: https://github.com/awsdocs/aws-cloudformation-user-guide
+  url: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/
   checked: primary
 patroni-parameters:
   short: Patroni documentation, controlled parameters
@@ -6255,7 +6255,7 @@ mongo-atlas-tf:
 crdb-source:
   short: CockroachDB source code
   authors: Cockroach Labs
-  title: DisableSyncRaftLog and the validation of zone configurations
+  title: DisableSyncRaftLog, RangefeedEnabled and the validation of zone configurations
   venue: source code
   url: https://github.com/cockroachdb/cockroach
   checked: primary
@@ -6266,6 +6266,97 @@ crdb-cloud-tf:
   venue: provider documentation
   url: https://github.com/cockroachdb/terraform-provider-cockroach
   checked: primary
+pg-runtime:
+  short: PostgreSQL manual, server configuration
+  authors: PostgreSQL Global Development Group
+  title: Server Configuration
+  venue: PostgreSQL 15 documentation
+  url: https://www.postgresql.org/docs/15/runtime-config.html
+  checked: primary
+mysql-help:
+  short: MySQL server options
+  authors: Oracle
+  title: mysqld --verbose --help
+  venue: MySQL 8.4
+  url: https://github.com/mysql/mysql-server
+  checked: primary
+mysql-replica:
+  short: MySQL manual, replica options
+  authors: Oracle
+  title: Replica Server Options and Variables
+  venue: MySQL 8.0 Reference Manual
+  url: https://dev.mysql.com/doc/refman/8.0/en/replication-options-replica.html
+  checked: primary
+kafka-configuration:
+  short: Kafka configuration reference
+  authors: Apache Kafka project
+  title: Broker, topic, producer, consumer and Streams configs
+  venue: Kafka 3.9 documentation
+  url: https://kafka.apache.org/39/documentation.html
+  checked: primary
+kafka-partitioners:
+  short: KAFKA-18262
+  authors: Apache Kafka project
+  title: Remove DefaultPartitioner and UniformStickyPartitioner
+  venue: pull request
+  url: https://github.com/apache/kafka/pull/18204
+  checked: primary
+msk-express:
+  short: Amazon MSK guide, Express brokers
+  authors: Amazon Web Services
+  title: Express brokers read-only configurations
+  venue: Amazon MSK Developer Guide
+  url: https://docs.aws.amazon.com/msk/latest/developerguide/msk-configuration-express-read-only.html
+  checked: primary
+cass-yaml:
+  short: Cassandra configuration reference
+  authors: Apache Cassandra project
+  title: cassandra.yaml file configuration
+  venue: Cassandra 5.0 documentation
+  url: https://cassandra.apache.org/doc/5.0/cassandra/managing/configuration/cass_yaml_file.html
+  checked: primary
+cass-cdc:
+  short: Cassandra documentation, CDC
+  authors: Apache Cassandra project
+  title: Change Data Capture
+  venue: Cassandra 5.0 documentation
+  url: https://cassandra.apache.org/doc/5.0/cassandra/managing/operating/cdc.html
+  checked: primary
+scylla-cdc:
+  short: ScyllaDB documentation, CDC
+  authors: ScyllaDB
+  title: CDC Overview
+  venue: ScyllaDB documentation
+  url: https://github.com/scylladb/scylladb
+  checked: primary
+mongo-uri:
+  short: MongoDB URI options
+  authors: MongoDB
+  title: URI Options Specification
+  venue: driver specifications
+  url: https://github.com/mongodb/specifications/blob/master/source/uri-options/uri-options.md
+  checked: primary
+ddb-mrsc-regions:
+  short: AWS announcement, MRSC regions
+  authors: Amazon Web Services
+  title: DynamoDB multi-Region strong consistency in additional Regions and across continents
+  venue: What's New with AWS
+  url: https://aws.amazon.com/about-aws/whats-new/2026/09/dynamodb-mrsc-additional-regions/
+  checked: secondary
+spanner-editions:
+  short: Spanner editions
+  authors: Google Cloud
+  title: Spanner editions overview
+  venue: Spanner documentation
+  url: https://cloud.google.com/spanner/docs/editions-overview
+  checked: primary
+es-zen:
+  short: Elasticsearch 6 discovery settings
+  authors: Elastic
+  title: Discovery settings
+  venue: Elasticsearch Reference
+  url: https://www.elastic.co/guide/en/elasticsearch/reference/6.8/discovery-settings.html
+  checked: secondary
 comet-config:
   short: CometBFT configuration reference
   authors: CometBFT project

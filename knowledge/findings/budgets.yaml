@@ -538,7 +538,7 @@
   decision: how long a consumer outage the retention must cover
   record:
     - if: "'retention.ms' in store.settings"
-      say: ".settings.retention.ms: {int(double(store.settings['retention.ms']) * budget.utilization * 2.0)}"
+      say: ".settings.retention.ms: {int(seconds(store.keeps_for) * 1000.0 * budget.utilization * 2.0)}"
     - say: .settings
   points: [store.settings]
   sources: [{cite: kafka-topic}, {cite: awsbacklog}]

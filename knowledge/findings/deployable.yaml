@@ -198,7 +198,7 @@
       - {topology: *gcp, stores: {db: {product: firestore, replicas: [london, belgium, holland]}}}
       - {topology: *gcp, stores: {files: {product: gcs, settings: {location_type: dual-region}, replicas: [london, iowa]}}}
       - topology: &aws
-          regions: {a: {provider: "aws:us-east-1"}, b: {provider: "aws:us-west-2"}, c: {provider: "aws:eu-west-1"}}
+          regions: {a: {provider: "aws:us-east-1"}, b: {provider: "aws:us-west-2"}, c: {provider: "aws:sa-east-1"}}
         stores: {db: {product: dynamodb, settings: {global_tables: MRSC}, replicas: [a, b, c]}}
       - topology: &azure
           regions:

@@ -842,7 +842,8 @@
     stores.{auto_acking.filter(s, 'consumer_ack_mode' in s.settings)}.settings.consumer_ack_mode: manual;
     stores.{auto_acking.filter(s, 'ack_policy' in s.settings)}.settings.ack_policy: explicit; stores.{auto_acking.filter(s,
     'receiveMode' in s.settings)}.settings.receiveMode: PeekLock; stores.{auto_acking.filter(s, 'task_acks_late' in
-    s.settings)}.settings.task_acks_late: true
+    s.settings)}.settings.task_acks_late: true;
+    stores.{auto_acking.filter(s, 'enable.auto.offset.store' in s.settings)}.settings.enable.auto.offset.store: false
   decision: whether {operation.name} may lose a message or must tolerate duplicates
   record: .consumes.{operation.consumes.map(c, c.event)}.ack; stores.{auto_acking}.settings
   points: [operation.consumes, operation.ack]

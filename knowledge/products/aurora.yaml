@@ -205,6 +205,9 @@ tuning: ["cluster_identifier*", db_cluster_identifier, database_name, "master_pa
 harmless:
   rds.adaptive_autovacuum: "1"
   wal_level: [replica, logical]
+  replica_parallel_workers: 0..
+  slave_parallel_workers: 0..1
+  binlog_group_commit_sync_delay: 0..1000
 limits:
   connections:
     - when: store.settings['engine'].contains('postgres') && store.settings['max_connections'].matches('^[0-9]+$')
@@ -354,7 +357,10 @@ profiles:
     set: {flush: interval, loses_acknowledged: process-crash}
     why: A commit is acknowledged before its WAL is flushed, so a crash of the primary can lose it.
     sources: [{cite: pg-conf}]
-  - when: store.settings['innodb_flush_log_at_trx_commit'] in ['0', '2']
+  # Aurora MySQL 3, which is compatible with MySQL 8, also waits with the value 2.
+  - when: >-
+      store.settings['innodb_flush_log_at_trx_commit'] == '0' || store.settings['innodb_flush_log_at_trx_commit'] == '2' &&
+      !(known(store.version) && store.version.matches('^[38]([.]|$)'))
     set: {flush: interval, loses_acknowledged: process-crash}
     why: >-
       A commit can be acknowledged before the storage volume has it, so a restart or failover can lose it. Only the value

@@ -113,6 +113,7 @@ settings:
     meaning: Whether a write is acknowledged before the commit log is fsynced (periodic) or after (batch, group).
     default: periodic
     values: [periodic, batch, group]
+    examples: [periodic, batch]
     sources: [{cite: cass-dyn}]
   commitlog_sync_period_in_ms:
     also: [commitlog_sync_period]
@@ -123,7 +124,9 @@ settings:
     also: [commitlog_sync_group_window_in_ms]
     meaning: How long a write may wait for the next flush in group mode.
     default: 1000ms
-    no_effect: Estimates use the store's `latency.flush` as the disk wait.
+    type: time
+    examples: [10ms]
+    cost: fewer writes share an fsync
     sources: [{cite: cass-conf}]
   auto_bootstrap:
     meaning: >-
@@ -161,7 +164,7 @@ settings:
     meaning: How certain the failure detector must be before it marks a node as down.
     default: "8"
     no_effect: >-
-      Requests go to all replicas and wait for the first responses, so no request waits for the failure detector.
+      Writes go to all replicas, and a read's speculative retry goes to another one, so neither waits for the detector.
     sources: [{cite: cass-conf}]
   gc_grace_seconds:
     meaning: How long tombstones are kept. A replica that is not repaired within this time resurrects deleted rows.
@@ -203,22 +206,37 @@ settings:
     examples: [stop]
     cost: a node with one failed disk stops serving requests
     sources: [{cite: cass-conf}]
+  cdc_enabled:
+    meaning: Whether a node captures changes. If it is not specified, it is assumed to be on where needed.
+    default: ""
+    values: ["", "true", "false"]
+    examples: ["true"]
+    cost: writes are rejected if the consumer falls too far behind
+    sources: [{cite: cass-cdc}]
+  cdc:
+    meaning: Whether a table's changes are captured. If it is not specified, it is assumed to be on where needed.
+    default: ""
+    values: ["", "true", "false"]
+    examples: ["true"]
+    cost: writes are rejected if the consumer falls too far behind
+    sources: [{cite: cass-cdc}]
 tuning: [
   # Addresses and paths
   cluster_name, "seed_provider.*", seeds, "listen_*", "broadcast_*", "rpc_*", storage_port, ssl_storage_port,
-  "native_transport_*", internode_compression, inter_dc_tcp_nodelay, data_file_directories, commitlog_directory,
-  hints_directory, saved_caches_directory, cdc_raw_directory, start_rpc, "thrift_*",
+  "native_transport_port*", native_transport_max_threads, "native_transport_max_frame_size*",
+  native_transport_allow_older_protocols, "native_transport_idle_timeout*", internode_compression, inter_dc_tcp_nodelay,
+  saved_caches_directory, start_rpc, "thrift_*",
   # Security
   "authenticator*", "authorizer*", "role_manager*", "roles_*", "permissions_*", "server_encryption_options.*",
   "client_encryption_options.*", "audit*", "credentials_*", "network_authorizer*", "cidr_authorizer*",
   "crypto_provider.*", "transparent_data_encryption_options.*",
   # Performance
   num_tokens, "concurrent_*", "compaction_throughput*", "compaction_large_*", "memtable*", "commitlog_segment_size*",
-  "commitlog_total_space*", "commitlog_sync_batch_window*", "column_index_*", "stream_*", "hinted_handoff_throttle*",
-  "allocate_tokens_*", "key_cache_*", "row_cache_*", "counter_cache_*", "prepared_statements_cache_*", "file_cache_*",
-  "index_summary_*", "trickle_fsync*", disk_access_mode, disk_optimization_strategy, commitlog_disk_access_mode,
-  "commitlog_compression.*", "sstable*", uuid_sstable_identifiers_enabled, storage_compatibility_mode,
-  "hints_flush_period*", "max_hints_*", auto_hints_cleanup_enabled, "batchlog_replay_throttle*", "dynamic_snitch*",
+  "commitlog_total_space*", "column_index_*", "stream_*", "hinted_handoff_throttle*", "allocate_tokens_*", "key_cache_*", "row_cache_*",
+  "counter_cache_*", "prepared_statements_cache_*", "file_cache_*", "index_summary_*", "trickle_fsync*",
+  disk_access_mode, disk_optimization_strategy, commitlog_disk_access_mode, "commitlog_compression.*", "sstable*",
+  uuid_sstable_identifiers_enabled, storage_compatibility_mode, max_hints_delivery_threads, "max_hints_file_size*",
+  auto_hints_cleanup_enabled, "batchlog_replay_throttle*", "dynamic_snitch_*",
   # Timeouts, thresholds and diagnostics
   "request_timeout*", "range_request_timeout*", "counter_write_request_timeout*", "cas_contention_timeout*",
   "truncate_request_timeout*", tombstone_warn_threshold, "batch_size_*", internode_timeout, cross_node_timeout,
@@ -227,12 +245,11 @@ tuning: [
   "trace_type_*", diagnostic_events_enabled, "repaired_data_tracking_*", report_unconfirmed_repaired_data_mismatches,
   # Table options and features
   bloom_filter_fp_chance, "caching.*", comment, "compression.*", min_index_interval, max_index_interval,
-  speculative_retry, read_repair_chance, dclocal_read_repair_chance, incremental_backups, "snapshot_*",
-  compaction.class, "compaction.min_*", "compaction.max_*", "compaction.compaction_window_*",
-  compaction.sstable_size_in_mb, compaction.scaling_parameters, additional_write_policy, cdc, cdc_enabled,
-  user_defined_functions_enabled, enable_user_defined_functions, scripted_user_defined_functions_enabled,
-  enable_scripted_user_defined_functions, sasi_indexes_enabled, enable_sasi_indexes, drop_compact_storage_enabled,
-  enable_drop_compact_storage,
+  read_repair_chance, dclocal_read_repair_chance, incremental_backups, "snapshot_*", compaction.class,
+  "compaction.min_*", "compaction.max_*", "compaction.compaction_window_*", compaction.sstable_size_in_mb,
+  compaction.scaling_parameters, additional_write_policy, user_defined_functions_enabled, enable_user_defined_functions,
+  scripted_user_defined_functions_enabled, enable_scripted_user_defined_functions, sasi_indexes_enabled,
+  enable_sasi_indexes, drop_compact_storage_enabled, enable_drop_compact_storage,
   # Drivers
   contact_points, local_datacenter, keyspace, keyspace_name, port, page_size]
 harmless:
@@ -246,6 +263,21 @@ harmless:
   enable_materialized_views: "false"
   transient_replication_enabled: "false"
   enable_transient_replication: "false"
+  data_file_directories: persistent-path
+  commitlog_directory: persistent-path
+  hints_directory: persistent-path
+  commitlog_sync_batch_window_in_ms: 0..2
+  # Without a speculative retry, a read waits for a dead replica until the failure detector marks it as down.
+  speculative_retry: [ALWAYS, 99p, 95p, 90p, 99PERCENTILE, 99.0PERCENTILE, 95PERCENTILE, 90PERCENTILE, 1ms..200ms]
+  dynamic_snitch: "true"
+  cdc_raw_directory: persistent-path
+  hints_flush_period: 1ms..10s
+  hints_flush_period_in_ms: 1..10000
+  max_hints_size_per_host: 0MiB
+  native_transport_rate_limiting_enabled: "false"
+  native_transport_max_concurrent_connections: "-1"
+  native_transport_max_concurrent_connections_per_ip: "-1"
+harmless_sources: [{cite: cass-yaml}, {cite: cass-ddl}]
 limits:
   flush_interval:
     - when: store.settings['commitlog_sync_period_in_ms'].matches('^[1-9][0-9]*$')
@@ -543,6 +575,10 @@ profiles:
     set: {keeps_for: "{store.settings['default_time_to_live']}s"}
     why: A value expires this long after it is written, unless the write sets its own TTL.
     sources: [{cite: cass-ddl}]
+  - when: store.settings['commitlog_sync'] == 'group' && store.settings['durable_writes'] == 'true'
+    set: {commit_wait: "{with_unit(store.settings['commitlog_sync_group_window'], 'ms')}"}
+    why: A write waits for the next fsync, for up to commitlog_sync_group_window.
+    sources: [{cite: cass-yaml}]
 refuses:
   - when:
       - store.region_count == 1
@@ -615,6 +651,12 @@ hazards:
       and returns obsolete rows or errors
     instead: "Set `disk_failure_policy: stop` on {store.name}."
     sources: [{cite: cass-conf}]
+  - when: store.settings['cdc_enabled'] == 'false' || store.settings['cdc'] == 'false'
+    operations: store.writers.filter(o, o.publishes.exists(p, known(p.via) && p.via == 'cdc'))
+    what: change data capture is off, so no event is published
+    instead: Set `cdc_enabled` to true on every {store.name} node, and `cdc = true` on its tables.
+    breaks: [atomicity]
+    sources: [{cite: cass-cdc}]
 reports:
   - when:
       - store.settings['serial_consistency'] != ''

@@ -177,6 +177,9 @@ harmless:
   activation_policy: ALWAYS
   instance_type: CLOUD_SQL_INSTANCE
   wal_level: [replica, logical]
+  replica_parallel_workers: 0..
+  slave_parallel_workers: 0..1
+  binlog_group_commit_sync_delay: 0..1000
 limits:
   connections:
     - when: store.settings['engine'] == 'postgres' && store.settings['max_connections'].matches('^[0-9]+$')

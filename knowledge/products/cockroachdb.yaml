@@ -132,6 +132,13 @@ settings:
     examples: ["true"]
     cost: backup storage is billed
     sources: [{cite: crdb-cloud-tf}]
+  kv.rangefeed.enabled:
+    meaning: Whether changefeeds can run. If it is not specified, it is assumed to be on where needed.
+    default: ""
+    values: ["", "true", "false"]
+    examples: ["true"]
+    cost: writes have a small overhead
+    sources: [{cite: crdb-source}]
 tuning: [
   # cockroach start
   join, listen-addr, "advertise-*", "http-*", sql-addr, port, certs-dir, cluster-name, cache, max-sql-memory,
@@ -140,8 +147,8 @@ tuning: [
   # Cluster and zone settings
   cluster.organization, cluster.preserve_downgrade_option, enterprise.license, "diagnostics.*", "sql.stats.*",
   "sql.metrics.*", "sql.log.*", "sql.trace.*", "timeseries.*", "server.shutdown.*", "server.auth_log.*",
-  "server.host_based_authentication.*", kv.rangefeed.enabled, kv.snapshot_rebalance.max_rate,
-  kv.snapshot_recovery.max_rate, "kv.range_split.*", range_min_bytes, range_max_bytes,
+  "server.host_based_authentication.*", kv.snapshot_rebalance.max_rate, kv.snapshot_recovery.max_rate,
+  "kv.range_split.*", range_min_bytes, range_max_bytes,
   # Sessions
   application_name, "ssl*", connect_timeout, statement_timeout, transaction_timeout, lock_timeout, "idle_in_*",
   timezone,
@@ -295,3 +302,9 @@ hazards:
     what: managed backups are disabled and no other backup is declared, so deleted or corrupted data cannot be restored
     instead: Set `backup_config.enabled = true` on {store.name}, or declare its other `backups`.
     sources: [{cite: crdb-cloud-tf}]
+  - when: store.settings['kv.rangefeed.enabled'] == 'false'
+    operations: store.writers.filter(o, o.publishes.exists(p, known(p.via) && p.via == 'cdc'))
+    what: kv.rangefeed.enabled is false, so no changefeed can start and no event is published
+    instead: Run `SET CLUSTER SETTING kv.rangefeed.enabled = true` on {store.name}.
+    breaks: [atomicity]
+    sources: [{cite: crdb-source}]

@@ -115,7 +115,7 @@ settings:
     type: time
     sources: [{cite: ddb-dax}]
   TimeToLiveSpecification.Enabled:
-    also: [ttl.enabled, TimeToLiveSpecification.AttributeName, ttl]
+    also: [ttl.enabled, ttl]
     meaning: Whether items are deleted at some point after their expiry time. Until then, reads still return them.
     default: "false"
     sources: [{cite: ddb-rc}]
@@ -171,10 +171,15 @@ settings:
     meaning: The maximum read units per second of an on-demand table; -1 means no maximum.
     default: "-1"
     sources: [{cite: ddb-create-table}]
-tuning: [TableName, name, TableClass, KeyType, hash_key, range_key, "attribute*", ttl.attribute_name,
-  IndexName, ProjectionType, NonKeyAttributes, "SSESpecification.*", "server_side_encryption.*", "ResourcePolicy*",
-  RecoveryPeriodInDays, "WarmThroughput.*", "KinesisStreamSpecification.*", "ContributorInsightsSpecification.*",
-  ReturnConsumedCapacity, ReturnValues, region, RegionName, "warm_throughput.*", "tags*"]
+tuning: [
+  TableName, name, TableClass, KeyType, hash_key, range_key, "attribute.*", "AttributeDefinitions.*", AttributeName,
+  AttributeType, TimeToLiveSpecification.AttributeName, ttl.attribute_name, IndexName, ProjectionType, NonKeyAttributes,
+  "SSESpecification.*", "server_side_encryption.*", "ResourcePolicy*", "WarmThroughput.*",
+  "KinesisStreamSpecification.*", "ContributorInsightsSpecification.*", ReturnConsumedCapacity, ReturnValues, region,
+  RegionName, "tags*"]
+harmless:
+  RecoveryPeriodInDays: 7..35
+harmless_sources: [{cite: ddb-create-table}]
 limits:
   key_writes:
     - value: 1000
@@ -244,13 +249,15 @@ limits:
 regions:
   - when: store.settings['global_tables'] == 'MRSC'
     sets:
-      - [us-east-1, us-east-2, us-west-2]
-      - [eu-west-1, eu-west-2, eu-west-3, eu-central-1]
-      - [ap-northeast-1, ap-northeast-2, ap-northeast-3]
-    what: multi-region strong consistency is available only within one region set
-    instead: >-
-      Use three regions of one set, or use MREC and send all writes for an item to one region.
-    sources: [{cite: ddb-mrsc}]
+      # Any three regions of the last set can be combined. The others make a nearby witness the first choice.
+      - [us-east-1, us-east-2, us-west-2, ca-central-1]
+      - [eu-west-1, eu-west-2, eu-west-3, eu-central-1, eu-north-1, eu-south-2]
+      - [ap-northeast-1, ap-northeast-2, ap-northeast-3, ap-south-1, ap-southeast-1]
+      - [us-east-1, us-east-2, us-west-2, ca-central-1, eu-west-1, eu-west-2, eu-west-3, eu-central-1, eu-north-1,
+        eu-south-2, ap-northeast-1, ap-northeast-2, ap-northeast-3, ap-south-1, ap-southeast-1]
+    what: multi-region strong consistency is available in only 15 regions
+    instead: Use three of those regions, or use MREC and send all writes for an item to one region.
+    sources: [{cite: ddb-mrsc-regions}]
 profiles:
   - set:
       one_request_transactions: "true"
@@ -350,7 +357,7 @@ refuses:
   - when: store.settings['global_tables'] == 'MRSC' && store.region_count > 1 && store.region_count != 3
     what: multi-region strong consistency requires exactly three regions, but the spec lists {store.region_count}
     instead: >-
-      Deploy {store.name} in three regions from one supported set (one may be a witness), or use MREC and give each item
+      Deploy {store.name} in three supported regions (one may be a witness), or use MREC and give each item
       a single home region.
     sources: [{cite: ddb-mrsc}]
   - when: store.settings['ConsistentRead'] == 'true' && store.settings['index'] == 'GSI'
@@ -379,14 +386,25 @@ hazards:
     what: point-in-time recovery is disabled, so items that are deleted or overwritten by mistake cannot be restored
     instead: Set `PointInTimeRecoveryEnabled=true` on {store.name}, or declare the `backups` that it has.
     sources: [{cite: ddb-create-table}]
-  - when:
-      - store.settings['StreamEnabled'] == 'false'
-      - store.writers.exists(o, o.publishes.exists(p, p.via == 'cdc'))
+  - when: store.settings['StreamEnabled'] == 'false'
+    operations: store.writers.filter(o, o.publishes.exists(p, known(p.via) && p.via == 'cdc'))
     what: StreamEnabled is false, so change data capture has no stream to read
     instead: Set `StreamEnabled=true` on {store.name}.
     breaks: [atomicity]
     for: writers
     sources: [{cite: ddb-streams}]
+  - when: store.transactions
+    operations: >-
+      store.writers.filter(o, (known(o.coordinated_by) ? o.uses_a_transaction : known(o.requirements.atomicity) &&
+      o.requirements.atomicity == 'all-or-nothing') && (known(o.batch.size) ? o.batch.size : 1) *
+      (size(o.writes.filter(d, d.stores.exists(s, s.name == store.name))) +
+      size(o.publishes.filter(p, known(p.via) && p.via == 'outbox'))) > 100)
+    what: a transaction writes more than the 100 items that TransactWriteItems accepts, so it is rejected or must be split
+    instead: >-
+      Reduce `batch` so that one transaction writes at most 100 items to {store.name}, including outbox items. If more
+      must take effect together, write them as pending, and then commit them with one marker item.
+    breaks: [atomicity]
+    sources: [{cite: ddb-tx}]
 snippets:
   - settings: ["ConsistentRead: true"]
     language: sh

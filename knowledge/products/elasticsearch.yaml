@@ -78,7 +78,8 @@ settings:
     meaning: Before 7.0, how many nodes must agree to elect a master.
     removed_in: "7.0"
     default: "1"
-    no_effect: Before 7.0, acknowledged documents can be lost in a network partition regardless of this setting.
+    examples: ["2", "3"]
+    cost: the cluster has no master while fewer master-eligible nodes are connected
     sources: [{cite: jep-es}]
   discovery.zen.fd.ping_timeout:
     meaning: Before 7.0, the ping timeout.
@@ -199,6 +200,14 @@ profiles:
     set: {minority_writes: accept, writes: eventual}
     why: A partitioned primary could keep acknowledging writes after another had taken over.
     sources: [{cite: jep-es}]
+  - when: &split-brain
+      - "!version_at_least(store.version, '7.0') && store.nodes > 1"
+      - >-
+        2 * int(store.settings['discovery.zen.minimum_master_nodes']) <=
+        (known(store.deployment.voters) ? store.deployment.voters : store.voters)
+    set: {minority_writes: accept, writes: eventual}
+    why: minimum_master_nodes is not a majority, so both sides of a network partition can elect a master and accept writes.
+    sources: [{cite: es-zen}]
   - when: store.settings['index.number_of_replicas'] == '0' || store.nodes == 1
     set: {loses_acknowledged: node-loss, fails_over: none}
     why: Each shard has a single copy, which is lost if its node is lost, regardless of how the translog is flushed.
@@ -210,6 +219,24 @@ refuses:
       {store.copies}, so they fail
     instead: Add replicas to {store.name}, and nodes to host them, or lower wait_for_active_shards.
     sources: [{cite: os-docs}]
+hazards:
+  - when: *split-brain
+    what: minimum_master_nodes is not a majority, so a network partition can leave two masters (split brain)
+    instead: >-
+      Set `discovery.zen.minimum_master_nodes` on {store.name} to a majority of the master-eligible nodes. If only some
+      nodes are eligible, declare their number in `deployment.voters`.
+    breaks: [data_loss]
+    sources: [{cite: es-zen}]
+  - when:
+      - "!version_at_least(store.version, '7.0') && store.nodes > 1"
+      - >-
+        int(store.settings['discovery.zen.minimum_master_nodes']) >=
+        (known(store.deployment.voters) ? store.deployment.voters : store.voters)
+    what: minimum_master_nodes requires every master-eligible node, so the loss of one stops writes
+    instead: Give {store.name} three master-eligible nodes, and set `discovery.zen.minimum_master_nodes=2`.
+    breaks: [survive, tolerate_faults]
+    for: writers
+    sources: [{cite: es-zen}]
 snippets:
   - settings: [index.number_of_replicas, index.translog.durability]
     language: sh

@@ -89,7 +89,7 @@ pitfalls:
       Clients have no quota by default, so one tenant can exhaust the brokers' capacity. Set producer_byte_rate and
       consumer_byte_rate for each user or client ID.
     sources: [{cite: kafka-ops}]
-  - when: store.settings['group_type'] == 'consumer'
+  - when: store.settings['group_type'] == 'consumer' && store.settings['client'] != 'sarama'
     say: >-
       A consumer that takes longer than max.poll.interval.ms (5 minutes by default) to process the records from one poll
       loses its partitions. Another consumer then reprocesses those records while the first is still working. With
@@ -160,9 +160,11 @@ settings:
     cost: writes are rejected when too few replicas are in sync
     sources: [{cite: kafka-topic}]
   retention.ms:
-    also: [log.retention.ms, config.retention.ms]
+    also: [config.retention.ms, log.retention.ms]
     meaning: How long records are retained before old segments may be deleted, in milliseconds; -1 means forever.
     default: "604800000"
+    default_where:
+      - {when: "store.settings['log.retention.minutes'] != '' || !(store.settings['log.retention.hours'] in ['', '168'])", value: ""}
     examples: ["604800000", "-1"]
     cost: the log grows with the retention period
     sources: [{cite: kafka-topic}]
@@ -171,6 +173,7 @@ settings:
     meaning: Whether an out-of-sync replica may become leader when no in-sync replica is left.
     default: {"0.11": "false", before: "true"}
     default_where:
+      - {when: "store.settings['instance_type'].startsWith('express.')", value: "false"}
       - {when: "store.settings['service'] == 'msk' && !store.settings['storage_mode'].matches('(?i)tiered')", value: "true"}
     cost: if all in-sync replicas are lost, the partition is unavailable until one recovers
     values: ["true", "false"]
@@ -229,13 +232,19 @@ settings:
     cost: consumers see a record only after its transaction ends
     sources: [{cite: kafka-cons}]
   enable.auto.commit:
-    meaning: Whether offsets are committed periodically rather than after processing.
+    meaning: >-
+      Whether offsets are committed periodically. The Java client commits at the next poll, after processing, whereas
+      librdkafka commits from a background thread.
     default: "true"
     values: ["true", "false"]
-    no_effect: >-
-      Offsets are committed at the next poll, so records are lost only if processing continues past that poll; specify
-      the consumer's `delivery` instead.
-    sources: [{cite: kafka-cons}]
+    examples: ["true"]
+    sources: [{cite: kafka-cons}, {cite: librdkafka-config}]
+  enable.auto.offset.store:
+    meaning: Whether librdkafka marks a record's offset for the next commit as soon as it hands the record over.
+    default: "true"
+    values: ["true", "false"]
+    cost: the consumer must store each offset itself, after it has processed the record
+    sources: [{cite: librdkafka-config}]
   flush.messages:
     also: [log.flush.interval.messages]
     meaning: Number of records after which the log is fsynced; if unset, flushing is left to the operating system.
@@ -257,7 +266,7 @@ settings:
     type: count
     sources: [{cite: kafka-cons}]
   cleanup.policy:
-    also: [log.cleanup.policy, config.cleanup.policy]
+    also: [config.cleanup.policy, log.cleanup.policy]
     meaning: >-
       Whether old records are deleted by age and size, or only the latest record for each key is kept (compact).
     default: delete
@@ -265,7 +274,7 @@ settings:
     spellings: {"delete,compact": "compact,delete"}
     sources: [{cite: kafka-topic}]
   retention.bytes:
-    also: [log.retention.bytes, config.retention.bytes]
+    also: [config.retention.bytes, log.retention.bytes]
     meaning: The partition size above which old segments are deleted; -1 for no limit.
     default: "-1"
     examples: ["-1"]
@@ -457,7 +466,7 @@ settings:
     fixed: true
     sources: [{cite: librdkafka-config}, {cite: sarama-config}]
   max.message.bytes:
-    also: [message.max.bytes, config.max.message.bytes]
+    also: [config.max.message.bytes, message.max.bytes]
     meaning: The size of the largest message, in bytes.
     default: ""
     sources: [{cite: kafka-topic}]
@@ -495,16 +504,33 @@ settings:
     default: LOCAL
     values: [LOCAL, TIERED]
     sources: [{cite: aws-broker-api}, {cite: msk}]
+  instance_type:
+    also: [broker_node_group_info.instance_type]
+    meaning: The size of MSK brokers. Express brokers never elect an out-of-sync replica.
+    default: ""
+    fixed: true
+    sources: [{cite: msk-express}]
+  linger.ms:
+    also: [queue.buffering.max.ms]
+    meaning: Milliseconds that a producer waits to fill a batch; by default 0 to 5, depending on the client and its version.
+    default: ""
+    examples: ["5"]
+    cost: batches are smaller
+    sources: [{cite: kafka-configuration}]
+  partitioner.class:
+    meaning: The class with which a Java producer chooses a partition; if unset, it hashes the key.
+    default: ""
+    sources: [{cite: kafka-configuration}]
 tuning: [
   # Brokers
-  instance_type,
-  broker.id, node.id, process.roles, listeners, "listener.*", advertised.listeners, "inter.broker.*",
-  controller.listener.names, controller.quorum.bootstrap.servers, zookeeper.connect, zookeeper.connection.timeout.ms,
-  zookeeper.set.acl, num.io.threads, num.network.threads, num.replica.fetchers, num.recovery.threads.per.data.dir,
-  background.threads, queued.max.requests, "socket.*", "connections.*", "max.connections*", replica.fetch.max.bytes,
-  replica.fetch.response.max.bytes, replica.socket.receive.buffer.bytes, auto.create.topics.enable, delete.topic.enable,
-  auto.leader.rebalance.enable, "leader.imbalance.*", group.initial.rebalance.delay.ms, group.min.session.timeout.ms,
-  group.max.session.timeout.ms, offsets.topic.num.partitions, transaction.max.timeout.ms,
+  broker.id, node.id, process.roles, listeners, "listener.*", advertised.listeners, inter.broker.listener.name,
+  inter.broker.protocol.version, controller.listener.names, controller.quorum.bootstrap.servers, zookeeper.connect,
+  zookeeper.connection.timeout.ms, zookeeper.set.acl, num.io.threads, num.network.threads, num.replica.fetchers,
+  num.recovery.threads.per.data.dir, background.threads, queued.max.requests, socket.send.buffer.bytes,
+  socket.receive.buffer.bytes, socket.request.max.bytes, socket.listen.backlog.size, socket.keepalive.enable,
+  socket.nagle.disable, "connections.*", replica.fetch.max.bytes, replica.fetch.response.max.bytes,
+  replica.socket.receive.buffer.bytes, auto.create.topics.enable, delete.topic.enable, auto.leader.rebalance.enable,
+  "leader.imbalance.*", group.min.session.timeout.ms, group.max.session.timeout.ms, offsets.topic.num.partitions,
   # Topics
   name, topic_name, "compression.*", config.compression.type, "segment.*", "config.segment.*", "log.segment.*",
   "log.roll.*", log.retention.check.interval.ms, log.cleaner.threads, log.cleaner.min.cleanable.ratio,
@@ -512,12 +538,11 @@ tuning: [
   log.message.timestamp.type, remote.storage.enable, "local.retention.*",
   # Clients
   bootstrap.servers, client.id, client.rack, client.dns.lookup, group.id, group.instance.id, key.serializer,
-  value.serializer, key.deserializer, value.deserializer, "schema.registry.*", linger.ms, batch.size, buffer.memory,
-  "queue.buffering.*", max.request.size, request.timeout.ms, default.api.timeout.ms, "retry.backoff.*",
-  "reconnect.backoff.*", metadata.max.age.ms, send.buffer.bytes, receive.buffer.bytes, "fetch.*",
-  max.partition.fetch.bytes, heartbeat.interval.ms, auto.commit.interval.ms, partition.assignment.strategy,
-  allow.auto.create.topics, application.id, num.stream.threads, num.standby.replicas, commit.interval.ms, state.dir,
-  default.key.serde, default.value.serde,
+  value.serializer, key.deserializer, value.deserializer, "schema.registry.*", batch.size, buffer.memory,
+  queue.buffering.max.messages, queue.buffering.max.kbytes, max.request.size, default.api.timeout.ms, send.buffer.bytes,
+  receive.buffer.bytes, fetch.min.bytes, fetch.max.bytes, fetch.message.max.bytes, max.partition.fetch.bytes,
+  partition.assignment.strategy, allow.auto.create.topics, application.id, num.stream.threads, num.standby.replicas,
+  state.dir, default.key.serde, default.value.serde,
   # Security and monitoring
   "security.*", "ssl.*", "sasl.*", "basic.auth.*", authorizer.class.name, super.users, allow.everyone.if.no.acl.found,
   metric.reporters, "metrics.*",
@@ -528,25 +553,38 @@ harmless:
   controlled.shutdown.enable: "true"
   log.cleaner.enable: "true"
   check.crcs: "true"
-  enable.auto.offset.store: "false"
   offsets.commit.required.acks: "-1"
-  delete.retention.ms: ["86400000", "604800000"]
-  log.cleaner.delete.retention.ms: ["86400000", "604800000"]
+  delete.retention.ms: 86400000..
+  log.cleaner.delete.retention.ms: 86400000..
   transactional.id.expiration.ms: "604800000"
-  partitioner.class: org.apache.kafka.clients.producer.internals.DefaultPartitioner
+  max.connections: 1000..
+  max.connections.per.ip: 100..
+  transaction.max.timeout.ms: 60000..3600000
+  # Longer waits delay a delivery or a client's recovery from a failover.
+  group.initial.rebalance.delay.ms: 0..10000
+  request.timeout.ms: 1000..60000
+  socket.timeout.ms: 1000..60000
+  socket.connection.setup.timeout.ms: 1000..30000
+  socket.connection.setup.timeout.max.ms: 1000..30000
+  retry.backoff.ms: 0..1000
+  retry.backoff.max.ms: 0..10000
+  reconnect.backoff.ms: 0..1000
+  reconnect.backoff.max.ms: 0..10000
+  metadata.max.age.ms: 1000..900000
+  fetch.max.wait.ms: 0..500
+  fetch.wait.max.ms: 0..500
+  heartbeat.interval.ms: 100..15000
+  auto.commit.interval.ms: 1..30000
+  commit.interval.ms: 0..30000
+harmless_sources: [{cite: kafka-configuration}, {cite: aws-broker-api}]
 limits:
   messages_per_key:
     - when: store.settings['cleanup.policy'] != 'delete'
       value: 1
       note: "`cleanup.policy`"
       sources: [{cite: kafka-topic}]
-  metadata_replicas:
-    - when: store.settings['offsets.topic.replication.factor'] in ['1', '2']
-      value: "{store.settings['offsets.topic.replication.factor']}"
-      note: "`offsets.topic.replication.factor`"
-      sources: [{cite: kafka-conf}]
   processing_deadline:
-    - when: store.settings['group_type'] == 'consumer'
+    - when: store.settings['group_type'] == 'consumer' && store.settings['client'] != 'sarama'
       value: "{store.settings['max.poll.interval.ms']}ms"
       note: "`max.poll.interval.ms`"
       sources: [{cite: kafka-cons}]
@@ -667,22 +705,19 @@ profiles:
   - when:
       - store.settings['cleanup.policy'] != 'compact'
       - store.settings['retention.ms'].matches('^[0-9]+$')
-      - any:
-          - store.settings['log.retention.hours'] == '168' && store.settings['log.retention.minutes'] == ''
-          - store.settings['retention.ms'] != '604800000'
     set: {keeps_for: "{store.settings['retention.ms']}ms"}
     why: Segments are deleted by age, whether or not they were consumed.
     sources: [{cite: kafka-topic}]
   - when:
       - store.settings['cleanup.policy'] != 'compact'
-      - store.settings['retention.ms'] == '604800000' && store.settings['log.retention.minutes'].matches('^[0-9]+$')
+      - store.settings['retention.ms'] == '' && store.settings['log.retention.minutes'].matches('^[0-9]+$')
     set: {keeps_for: "{store.settings['log.retention.minutes']}min"}
     why: Segments are deleted by age, whether or not they were consumed.
     sources: [{cite: msk-custom}]
   - when:
       - store.settings['cleanup.policy'] != 'compact'
-      - store.settings['retention.ms'] == '604800000' && store.settings['log.retention.minutes'] == ''
-      - store.settings['log.retention.hours'].matches('^[0-9]+$') && store.settings['log.retention.hours'] != '168'
+      - store.settings['retention.ms'] == '' && store.settings['log.retention.minutes'] == ''
+      - store.settings['log.retention.hours'].matches('^[0-9]+$')
     set: {keeps_for: "{store.settings['log.retention.hours']}h"}
     why: Segments are deleted by age, whether or not they were consumed.
     sources: [{cite: kafka-conf}]
@@ -690,6 +725,20 @@ profiles:
     set: {drops_when_full: "true"}
     why: When a partition exceeds its size limit, its oldest segments are deleted, whether or not they were consumed.
     sources: [{cite: kafka-topic}]
+  - when: store.settings['client'] == 'sarama'
+    set: {redelivers_after: 876000h}
+    why: Sarama sends heartbeats while a record is processed, and limits processing time only during a rebalance.
+    sources: [{cite: sarama-config}]
+  - when:
+      - store.settings['client'] == 'librdkafka' && store.settings['transactional.id'] == ''
+      - store.settings['enable.auto.commit'] == 'true' && store.settings['enable.auto.offset.store'] == 'true'
+    set: {acknowledges_on_delivery: "true"}
+    why: By default, librdkafka can commit a record's offset while the record is still being processed.
+    sources: [{cite: librdkafka-config}]
+  - when: store.settings['linger.ms'].matches('^([6-9]|[1-9][0-9]+)([.][0-9]+)?$')
+    set: {commit_wait: "{store.settings['linger.ms'].split('.')[0]}ms"}
+    why: A producer holds a record for up to linger.ms before it sends the batch.
+    sources: [{cite: kafka-configuration}]
   - when: store.settings['group_type'] == 'share'
     set: {redelivers_each: "true", redelivers_after: "{store.settings['share.record.lock.duration.ms']}ms", drops_failing: "true"}
     why: >-
@@ -730,6 +779,7 @@ profiles:
     sources: [{cite: msk-replicator}, {cite: kafka-geo}]
 hazards:
   - when: store.settings['offsets.topic.replication.factor'] == '1' && store.nodes > 1
+    operations: store.operations.filter(o, size(o.consumes) > 0)
     what: consumer offsets have one replica, so a consumer group stops while that broker is down
     instead: Set `offsets.topic.replication.factor=3` on {store.name}, and reassign the partitions of `__consumer_offsets`.
     breaks: [survive, tolerate_faults]
@@ -798,6 +848,23 @@ hazards:
     instead: Set `partitioner.ignore.keys=false` on producers to {store.name}.
     breaks: [ordering]
     sources: [{cite: kafka-prod}]
+  - when: store.settings['offsets.topic.replication.factor'] == '2'
+    operations: >-
+      store.operations.filter(o, size(o.consumes) > 0 && known(o.requirements.tolerate_faults) && o.requirements.tolerate_faults > 1)
+    what: consumer offsets have two replicas, so a consumer group stops while both brokers are down
+    instead: Raise `offsets.topic.replication.factor` on {store.name}, and reassign the partitions of `__consumer_offsets`.
+    breaks: [tolerate_faults]
+    for: consumers
+    sources: [{cite: kafka-conf}]
+  - when:
+      - "!store.settings['partitioner.class'].matches('^$|[.]DefaultPartitioner$')"
+      - store.operations.exists(o, known(o.requirements.ordering) && o.requirements.ordering != 'none')
+    what: partitioner.class replaces the key's hash, so a key's records can go to different partitions
+    instead: >-
+      Remove `partitioner.class` from producers to {store.name}. If the class keeps each key in one partition, remove it
+      only from the spec.
+    breaks: [ordering]
+    sources: [{cite: kafka-configuration}]
 refuses:
   - when:
       - store.settings['processing.guarantee'] in ['exactly_once', 'exactly_once_beta']
@@ -868,13 +935,19 @@ reports:
       producers at 4.0 or later. Keep consumers idempotent regardless. The simplest alternative is to write without
       transactions and deduplicate by a business key.
     sources: [{cite: jep-buf}, {cite: kafka-elr}]
+  - when:
+      - store.settings['partitioner.class'].matches('^org.apache.kafka.*[.](Default|UniformSticky)Partitioner$')
+      - version_at_least(store.version, '4.0')
+    what: a Java producer of 4.0 or later does not start with this partitioner.class, because the class was removed
+    instead: Remove `partitioner.class` from producers to {store.name}.
+    sources: [{cite: kafka-partitioners}]
 snippets:
   - settings: [acks, enable.idempotence, max.in.flight.requests.per.connection]
     when: store.settings['client'] != 'sarama'
     language: properties
     first: "# Every producer"
     code: NAME=VALUE
-  - settings: [isolation.level]
+  - settings: [isolation.level, enable.auto.offset.store]
     when: store.settings['client'] != 'sarama'
     language: properties
     first: "# Every consumer"

@@ -212,25 +212,23 @@ settings:
 tuning: [
   # Drivers
   maxPoolSize, minPoolSize, maxConnecting, maxIdleTimeMS, waitQueueTimeoutMS, connectTimeoutMS, socketTimeoutMS,
-  timeoutMS, maxTimeMS, serverSelectionTimeoutMS, heartbeatFrequencyMS, localThresholdMS, retryReads, compressors,
-  zlibCompressionLevel, appName, replicaSet, authSource, "authMechanism*", "tls*", ssl, uuidRepresentation,
+  timeoutMS, maxTimeMS, localThresholdMS, compressors, zlibCompressionLevel, appName, replicaSet, authSource,
+  "authMechanism*", "tls*", ssl, uuidRepresentation,
   # mongod
   "systemLog.*", "processManagement.*", "security.*", "auditLog.*", "operationProfiling.*", net.port, "net.bindIp*",
-  net.ipv6, "net.tls.*", "net.ssl.*", "net.compression.*", "net.unixDomainSocket.*", port, "bindIp*", dbPath, keyFile,
-  replSet, cacheSizeGB, storage.dbPath, storage.directoryPerDB, storage.journal.commitIntervalMs,
-  storage.oplogMinRetentionHours, "storage.wiredTiger.engineConfig.cacheSize*",
+  net.ipv6, "net.tls.*", "net.ssl.*", "net.compression.*", "net.unixDomainSocket.*", port, "bindIp*", keyFile, replSet,
+  cacheSizeGB, storage.directoryPerDB, storage.oplogMinRetentionHours, "storage.wiredTiger.engineConfig.cacheSize*",
   storage.wiredTiger.engineConfig.journalCompressor, storage.wiredTiger.engineConfig.directoryForIndexes,
   storage.wiredTiger.collectionConfig.blockCompressor, storage.wiredTiger.indexConfig.prefixCompression,
-  replication.replSetName, replication.oplogSizeMB, oplogSizeMB, sharding.clusterRole, sharding.configDB,
-  setParameter.enableLocalhostAuthBypass, setParameter.authenticationMechanisms, transactionLifetimeLimitSeconds,
-  setParameter.transactionLifetimeLimitSeconds,
+  replication.replSetName, sharding.clusterRole, sharding.configDB, setParameter.enableLocalhostAuthBypass,
+  setParameter.authenticationMechanisms,
   # Replica set configuration
-  _id, version, term, host, settings.replicaSetId, settings.catchUpTakeoverDelayMillis,
+  _id, version, term, host, settings.replicaSetId,
   # Atlas
   project_id, name, cluster_type, mongo_db_major_version, version_release_system, provider_name, region_name,
   provider_region_name, instance_size, provider_instance_size_name, disk_size_gb, disk_iops, "auto_scaling*",
   encryption_at_rest_provider, "bi_connector_config.*", "tags.*", "labels.*", advanced_configuration.javascript_enabled,
-  advanced_configuration.minimum_enabled_tls_protocol, "advanced_configuration.oplog_*"]
+  advanced_configuration.minimum_enabled_tls_protocol, advanced_configuration.oplog_min_retention_hours]
 harmless:
   storage.journal.enabled: "true"
   storage.syncPeriodSecs: "60"
@@ -238,7 +236,7 @@ harmless:
   enableMajorityReadConcern: "true"
   directConnection: "false"
   protocolVersion: "1"
-  priority: ["0.5", "1", "2", "3", "4", "5", "6", "7", "10", "100"]
+  priority: 0.1..1000
   votes: "1"
   hidden: "false"
   arbiterOnly: "false"
@@ -247,6 +245,20 @@ harmless:
   termination_protection_enabled: "true"
   retain_backups_enabled: "true"
   paused: "false"
+  dbPath: persistent-path
+  storage.dbPath: persistent-path
+  storage.journal.commitIntervalMs: 1..100
+  # A change stream or a secondary cannot resume once the oplog has wrapped around.
+  oplogSizeMB: 990..
+  replication.oplogSizeMB: 990..
+  advanced_configuration.oplog_size_mb: 990..
+  serverSelectionTimeoutMS: 2000..
+  heartbeatFrequencyMS: 500..10000
+  retryReads: "true"
+  transactionLifetimeLimitSeconds: 30..
+  setParameter.transactionLifetimeLimitSeconds: 30..
+  settings.catchUpTakeoverDelayMillis: 0..30000
+harmless_sources: [{cite: mongo-options}, {cite: mongo-conf}, {cite: mongo-uri}]
 limits:
   item_size:
     - value: 16MiB
@@ -351,6 +363,12 @@ profiles:
     why: >-
       An arbiter votes but holds no data, so with w={store.settings['w']} all data-bearing members must have a write
       before it is acknowledged.
+    sources: [{cite: mongo-def}]
+  - when: store.witnesses > 0 && store.settings['w'] == 'majority' && store.voters - store.witnesses > store.voters / 2 + 1
+    set: {replication: sync, write_quorum: "{store.voters / 2 + 1}"}
+    why: >-
+      An arbiter raises the majority but cannot acknowledge a write, so each write needs {store.voters / 2 + 1}
+      data-bearing members.
     sources: [{cite: mongo-def}]
   - when: store.nodes > 1 && store.settings['readConcern'] in ['local', 'available']
     set: {isolation: read-uncommitted}

@@ -40,7 +40,10 @@ capabilities:
     sources: [{cite: mysql-locking}]
   unique_constraints: {has: true, called: a `UNIQUE` index, sources: [{cite: mysql-unique}]}
   check_constraints:
-    - {when: "version_at_least(store.version, '8.0')", has: true, called: '`CHECK`, from 8.0.16', sources: [{cite: mysql-check}]}
+    - when: store.version in ['8', '8.0'] || version_at_least(store.version, '8.0.16')
+      has: true
+      called: '`CHECK`, from 8.0.16'
+      sources: [{cite: mysql-check}]
     - {has: false, sources: [{cite: mysql-check}]}
   conditional_writes:
     called: "`UPDATE ... WHERE` on the expected version, with a check of the row count"
@@ -180,11 +183,29 @@ settings:
   replica_preserve_commit_order:
     before: {"8.0.26": slave_preserve_commit_order}
     meaning: >-
-      Whether a replica that applies transactions in parallel commits them in the source's order; off before 8.0.27,
-      when replicas did not apply in parallel by default.
+      Whether a replica that applies transactions in parallel commits them in the source's order. Before 8.0.27,
+      it is off by default, which matters only with several workers.
     default: "ON"
+    default_where:
+      - when:
+          - store.settings['replica_parallel_workers'].matches('^([2-9]|[1-9][0-9]+)$')
+          - store.version != '8.0' && store.version != '8' && !version_at_least(store.version, '8.0.27')
+        value: "OFF"
     values: ["ON", "OFF"]
-    sources: [{cite: jep-mysql}]
+    sources: [{cite: jep-mysql}, {cite: mysql-replica}]
+  replica_parallel_workers:
+    before: {"8.0.26": slave_parallel_workers}
+    meaning: Number of threads that apply transactions on a replica; by default 4 since 8.0.27, and one before.
+    default: ""
+    type: count
+    sources: [{cite: mysql-replica}]
+  binlog_group_commit_sync_delay:
+    meaning: Microseconds that a commit group waits for more transactions before the binary log is fsynced.
+    default: "0"
+    type: count
+    examples: ["0"]
+    cost: fewer commits share an fsync
+    sources: [{cite: mysql-help}]
   group_replication_single_primary_mode:
     meaning: Whether a single group member accepts all writes.
     default: "ON"
@@ -304,11 +325,10 @@ settings:
     sources: [{cite: mysql-vars}]
 tuning: [
   # Files, connections and authentication
-  user, port, socket, pid_file, basedir, datadir, tmpdir, secure_file_priv, symbolic_links, local_infile,
-  bind_address, "mysqlx*", skip_name_resolve, skip_host_cache, host_cache_size, skip_external_locking, back_log,
-  max_connect_errors, max_allowed_packet, open_files_limit, "ssl_*", tls_version, require_secure_transport,
-  default_authentication_plugin, authentication_policy, mysql_native_password, plugin_load, plugin_load_add,
-  disabled_storage_engines,
+  user, port, socket, pid_file, basedir, tmpdir, secure_file_priv, symbolic_links, local_infile, bind_address,
+  "mysqlx*", skip_name_resolve, skip_host_cache, host_cache_size, skip_external_locking, back_log, max_connect_errors,
+  max_allowed_packet, open_files_limit, "ssl_*", tls_version, require_secure_transport, default_authentication_plugin,
+  authentication_policy, mysql_native_password, plugin_load, plugin_load_add, disabled_storage_engines,
   # InnoDB
   "innodb_buffer_pool_*", innodb_dedicated_server, innodb_log_file_size, innodb_log_files_in_group,
   innodb_log_buffer_size, innodb_redo_log_capacity, innodb_io_capacity, innodb_io_capacity_max,
@@ -323,13 +343,14 @@ tuning: [
   join_buffer_size, read_buffer_size, read_rnd_buffer_size, key_buffer_size, "myisam_*", "query_cache_*",
   max_prepared_stmt_count, "optimizer_*",
   # Replication
-  server_id, report_host, report_port, enforce_gtid_consistency, expire_logs_days, max_binlog_size, log_bin_index,
-  log_bin_trust_function_creators, binlog_cache_size, binlog_checksum, "binlog_group_commit_*",
-  "binlog_transaction_*", binlog_row_metadata, binlog_rows_query_log_events, transaction_write_set_extraction,
-  relay_log, relay_log_index, relay_log_purge, "replica_parallel_*", "slave_parallel_*", replica_net_timeout,
-  slave_net_timeout, "auto_increment_*", group_replication_local_address, group_replication_group_seeds,
-  group_replication_ip_allowlist, group_replication_ssl_mode, "group_replication_recovery_*",
-  group_replication_member_weight, group_replication_autorejoin_tries, group_replication_communication_stack,
+  server_id, report_host, report_port, enforce_gtid_consistency, max_binlog_size, log_bin_index,
+  log_bin_trust_function_creators, binlog_cache_size, binlog_checksum, binlog_group_commit_sync_no_delay_count,
+  "binlog_transaction_compression*", "binlog_transaction_dependency_*", binlog_row_metadata,
+  binlog_rows_query_log_events, transaction_write_set_extraction, relay_log_index, relay_log_purge, "auto_increment_*",
+  group_replication_local_address, group_replication_group_seeds, group_replication_ip_allowlist,
+  group_replication_ssl_mode, "group_replication_recovery_ssl_*", "group_replication_recovery_tls_*",
+  group_replication_recovery_use_ssl, group_replication_recovery_get_public_key,
+  group_replication_recovery_public_key_path, group_replication_member_weight, group_replication_communication_stack,
   # Logging
   log_error, log_error_verbosity, log_output, log_timestamps, general_log, general_log_file, slow_query_log,
   slow_query_log_file, long_query_time, "log_slow_*", log_queries_not_using_indexes, innodb_print_all_deadlocks,
@@ -363,6 +384,17 @@ harmless:
   relay_log_info_repository: TABLE
   group_replication_bootstrap_group: "OFF"
   group_replication_exit_state_action: [READ_ONLY, OFFLINE_MODE, ABORT_SERVER]
+  datadir: persistent-path
+  relay_log: persistent-path
+  expire_logs_days: ["0", 3..]
+  replica_parallel_type: [LOGICAL_CLOCK, DATABASE]
+  slave_parallel_type: [LOGICAL_CLOCK, DATABASE]
+  replica_net_timeout: 2..60
+  slave_net_timeout: 2..60
+  group_replication_autorejoin_tries: 3..
+  group_replication_recovery_retry_count: 10..
+  group_replication_recovery_reconnect_interval: 1..60
+harmless_sources: [{cite: mysql-help}, {cite: mysql-replica}]
 limits:
   connections:
     - when: store.settings['max_connections'].matches('^[0-9]+$')
@@ -511,7 +543,7 @@ profiles:
       on one member.
     sources: [{cite: mysql-gr-limits}]
   - when:
-      - store.settings['replica_preserve_commit_order'] == 'OFF'
+      - store.settings['replica_preserve_commit_order'] == 'OFF' && !(store.settings['replica_parallel_workers'] in ['0', '1'])
       - store.settings['transaction_isolation'] != 'READ-UNCOMMITTED'
     set: {replica_isolation: read-committed}
     why: A replica can make a commit visible before an earlier one.
@@ -519,6 +551,12 @@ profiles:
   - set: {positions: "true"}
     why: A commit has a GTID (or a binary log position), and a replica can be made to wait until it has that commit.
     sources: [{cite: mysql-gtid}]
+  - when:
+      - int(store.settings['binlog_group_commit_sync_delay']) > 0
+      - store.settings['skip_log_bin'] == 'OFF' && store.settings['log_bin'] != 'OFF'
+    set: {commit_wait: "{store.settings['binlog_group_commit_sync_delay']}000ns"}
+    why: A commit waits for up to binlog_group_commit_sync_delay before the binary log is fsynced.
+    sources: [{cite: mysql-help}]
 refuses:
   - when:
       - store.settings['group_replication'] == 'ON' && store.settings['group_replication_single_primary_mode'] == 'OFF'

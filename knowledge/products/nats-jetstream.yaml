@@ -127,6 +127,8 @@ settings:
   max_ack_pending:
     meaning: Maximum number of unacknowledged deliveries.
     default: "1000"
+    examples: ["1"]
+    cost: a consumer processes one message at a time
     sources: [{cite: nats-js}]
   backoff:
     meaning: The delays before the second, third and later deliveries; the first value overrides ack_wait.
@@ -298,3 +300,14 @@ reports:
     what: 2.10.20 to 2.10.22 can lose an entire stream when a process is killed
     instead: Upgrade {store.name} to 2.10.23 or later.
     sources: [{cite: jep-nats}]
+hazards:
+  - when: store.settings['max_ack_pending'] != '1' && store.settings['max_deliver'] != '1' && store.redelivers_each
+    operations: >-
+      store.operations.filter(o, !o.restores_order &&
+      o.consumes.exists(c, known(c.from) && c.from.name == store.name && store.operations.exists(x,
+      known(x.requirements.ordering) && x.requirements.ordering != 'none' &&
+      (x.name == o.name || x.publishes.exists(p, p.event == c.event)))))
+    what: max_ack_pending is not 1, so an unacknowledged message is redelivered after later messages, even to one worker
+    instead: "Set `max_ack_pending=1` on the consumers of {store.name}, or reject older versions (`guard: version`)."
+    breaks: [ordering]
+    sources: [{cite: nats-js}]

@@ -187,9 +187,9 @@ settings:
   wal_keep_size:
     also: [wal_keep_segments]
     meaning: Megabytes of old WAL kept for lagging standbys.
-    default: "0"
+    default: 128MB
     no_effect: A standby that falls too far behind is rebuilt; no acknowledged commit depends on this setting.
-    sources: [{cite: pg-sample}]
+    sources: [{cite: patroni-parameters}]
   max_slot_wal_keep_size:
     meaning: How much WAL a replication slot can retain, in megabytes; with -1, the only limit is disk space.
     default: "-1"
@@ -237,6 +237,8 @@ settings:
     meaning: Seconds that a crashed primary has to recover before another node is promoted.
     default: "300"
     type: count
+    examples: ["10", "0"]
+    cost: a primary that is slow to restart is replaced, which loses any commits that no standby has
     sources: [{cite: patroni-dyn}]
   use_pg_rewind:
     also: [postgresql.use_pg_rewind]
@@ -247,10 +249,10 @@ settings:
     sources: [{cite: patroni-dyn}]
   use_slots:
     also: [postgresql.use_slots]
-    meaning: Whether standbys use replication slots.
+    meaning: Whether standbys use replication slots. Permanent slots require it.
     default: "true"
     values: ["true", "false"]
-    no_effect: A standby that falls too far behind is rebuilt; no acknowledged commit depends on this setting.
+    cost: a standby that is down makes the primary retain WAL
     sources: [{cite: patroni-dyn}]
   check_timeline:
     meaning: Whether a standby on an older timeline than the last primary is excluded from promotion.
@@ -301,19 +303,27 @@ settings:
 tuning: [
   # The cluster and its coordination store
   scope, namespace, name, "restapi.*", "ctl.*", "etcd.*", "etcd3.*", "consul.*", "zookeeper.*", "kubernetes.*",
-  log.level, log.format, log.dir, "log.file_*", max_timelines_history, member_slots_ttl, primary_stop_timeout,
-  master_stop_timeout, watchdog.device,
+  log.level, log.format, log.dir, "log.file_*", max_timelines_history, member_slots_ttl, watchdog.device,
   # Initialization and slots
   initdb, "initdb.*", bootstrap.initdb, "bootstrap.initdb.*", "bootstrap.users.*", post_init, post_bootstrap,
   create_replica_methods, "postgresql.basebackup*", "postgresql.pgbackrest.*", "slots.*", "bootstrap.dcs.slots.*",
   # Each node
-  listen, connect_address, proxy_address, data_dir, bin_dir, config_dir, pgpass, pg_hba, pg_ident, pg_ctl_timeout,
-  "use_unix_socket*", "postgresql.authentication.*", "postgresql.callbacks.*", "remove_data_directory_on_*",
-  wal_sender_timeout, tags.clonefrom, tags.noloadbalance]
+  listen, connect_address, proxy_address, bin_dir, config_dir, pgpass, pg_hba, pg_ident, "use_unix_socket*",
+  "postgresql.authentication.*", "postgresql.callbacks.*", "remove_data_directory_on_*", tags.clonefrom,
+  tags.noloadbalance]
 harmless:
   watchdog.safety_margin: ["5", "-1"]
   tags.nostream: "false"
   tags.sync_priority: "1"
+  data_dir: persistent-path
+  consul.consistency: [default, consistent]
+  consul.checks: ""
+  primary_race_backoff: "0"
+  primary_stop_timeout: 0..60
+  master_stop_timeout: 0..60
+  pg_ctl_timeout: 30..120
+  wal_sender_timeout: [5000..60000, 5s..1min]
+harmless_sources: [{cite: patroni-dyn}, {cite: patroni-yaml}]
 limits:
   archive_interval:
     - when: store.settings['archive_timeout'].matches('^[1-9][0-9]*$')
@@ -479,7 +489,9 @@ profiles:
     set: {loses_acknowledged: power-loss}
     why: A page torn by a power failure cannot be repaired, unless the storage writes pages atomically.
     sources: [{cite: pg-sample}]
-  - when: store.nodes > 1 && store.settings['slots'] == '' && store.settings['failover_slots'] != 'true'
+  - when:
+      - store.nodes > 1 && store.settings['failover_slots'] != 'true'
+      - store.settings['slots'] == '' || store.settings['use_slots'] == 'false'
     set: {feed_lost_at_failover: "true"}
     why: >-
       A logical slot that is not a permanent slot exists only on the primary. A promoted standby does not have it, so
@@ -558,14 +570,16 @@ hazards:
     instead: "Remove the tag from {store.name}. If only some nodes have it, give those nodes `role: learner` in the spec."
     breaks: [survive, tolerate_faults]
     sources: [{cite: patroni-yaml}, {cite: patroni-rep}]
+  # The failover time already covers a delay of up to ttl.
   - when:
-      - store.nodes > 1 && int(store.settings['primary_start_timeout']) > 300
-      - >-
-        store.operations.exists(o, known(o.requirements.recovery_time) &&
-        seconds(o.requirements.recovery_time) < double(store.settings['primary_start_timeout']))
+      - store.nodes > 1 && store.settings['primary_start_timeout'] != '0'
+      - int(store.settings['primary_start_timeout']) + 2 * int(store.settings['loop_wait']) > int(store.settings['ttl'])
+    operations: >-
+      store.operations.filter(o, known(o.requirements.recovery_time) && seconds(o.requirements.recovery_time) <
+      double(store.settings['primary_start_timeout']) + 2.0 * double(store.settings['loop_wait']))
     what: >-
-      primary_start_timeout delays failover by up to {store.settings['primary_start_timeout']} s after PostgreSQL
-      crashes, which exceeds the RTO
+      failover after a PostgreSQL crash can take primary_start_timeout ({store.settings['primary_start_timeout']} s) plus
+      twice loop_wait, which exceeds the RTO
     instead: Set `primary_start_timeout` on {store.name} to less than the RTO minus twice `loop_wait`.
     breaks: [recovery_time]
     sources: [{cite: patroni-dyn}]
@@ -578,7 +592,7 @@ needs:
       coordination`, and list it under `depends_on` of {store.name}.
     sources: [{cite: patroni-multi-dc}]
 snippets:
-  - settings: [synchronous_mode, synchronous_mode_strict, synchronous_node_count]
+  - settings: [synchronous_mode, synchronous_mode_strict, synchronous_node_count, primary_start_timeout]
     language: sh
     code: patronictl edit-config --set NAME=VALUE
   - settings: [synchronous_commit, fsync, default_transaction_isolation, full_page_writes, autovacuum]

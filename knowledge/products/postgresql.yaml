@@ -216,18 +216,17 @@ settings:
     sources: [{cite: pg-replication}]
 tuning: [
   # Files, connections and authentication
-  data_directory, hba_file, ident_file, external_pid_file, cluster_name, listen_addresses, port, "unix_socket_*",
-  superuser_reserved_connections, reserved_connections, "tcp_keepalives_*", tcp_user_timeout,
-  client_connection_check_interval, authentication_timeout, password_encryption, ssl, "ssl_*",
+  hba_file, ident_file, external_pid_file, cluster_name, listen_addresses, port, "unix_socket_*", "tcp_keepalives_*",
+  tcp_user_timeout, client_connection_check_interval, authentication_timeout, password_encryption, ssl, "ssl_*",
   # Memory, workers and I/O
   shared_buffers, work_mem, maintenance_work_mem, logical_decoding_work_mem, hash_mem_multiplier, temp_buffers,
-  temp_file_limit, "huge_page*", shared_memory_type, dynamic_shared_memory_type, max_stack_depth,
-  max_files_per_process, max_locks_per_transaction, "max_pred_locks_*", max_worker_processes, "max_parallel_*",
-  effective_io_concurrency, maintenance_io_concurrency, io_method, io_workers, "bgwriter_*", default_toast_compression,
+  temp_file_limit, "huge_page*", shared_memory_type, dynamic_shared_memory_type, max_stack_depth, max_files_per_process,
+  max_locks_per_transaction, "max_pred_locks_*", "max_parallel_*", effective_io_concurrency, maintenance_io_concurrency,
+  io_method, io_workers, "bgwriter_*", default_toast_compression,
   # WAL and standbys
-  max_wal_size, min_wal_size, "checkpoint_*", wal_buffers, wal_compression, wal_log_hints, wal_init_zero, wal_recycle,
-  "wal_writer_*", commit_delay, commit_siblings, primary_conninfo, primary_slot_name, restore_command,
-  "wal_receiver_*", max_standby_archive_delay, max_logical_replication_workers, max_sync_workers_per_subscription,
+  max_wal_size, min_wal_size, checkpoint_completion_target, checkpoint_flush_after, checkpoint_warning, wal_buffers,
+  wal_compression, wal_log_hints, wal_init_zero, wal_recycle, wal_writer_flush_after, commit_siblings, primary_conninfo,
+  primary_slot_name, restore_command, wal_receiver_create_temp_slot,
   # Vacuum and planner
   autovacuum_max_workers, autovacuum_worker_slots, autovacuum_naptime, autovacuum_work_mem, "autovacuum_vacuum_*",
   "autovacuum_analyze_*", autovacuum_freeze_max_age, autovacuum_multixact_freeze_max_age, "vacuum_cost_*",
@@ -263,6 +262,19 @@ harmless:
   target_session_attrs: [read-write, primary]
   # Debian's configuration includes this directory, which is empty as installed.
   include_dir: conf.d
+  data_directory: persistent-path
+  superuser_reserved_connections: 0..10
+  reserved_connections: 0..10
+  commit_delay: 0..1000  # Microseconds.
+  wal_writer_delay: [1..200, 1ms..200ms]
+  checkpoint_timeout: [30..1800, 30s..30min]
+  wal_receiver_timeout: [5000..60000, 5s..1min]
+  wal_receiver_status_interval: [1..10, 1s..10s]
+  max_standby_archive_delay: [0..30000, 0s..30s]
+  max_worker_processes: 2..
+  max_logical_replication_workers: 2..
+  max_sync_workers_per_subscription: 1..
+harmless_sources: [{cite: pg-runtime}]
 limits:
   archive_interval:
     - when: store.settings['archive_timeout'].matches('^[1-9][0-9]*$')

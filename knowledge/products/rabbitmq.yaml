@@ -312,12 +312,19 @@ settings:
     values: [SINGLE_INSTANCE, CLUSTER_MULTI_AZ]
     fixed: true
     sources: [{cite: aws-broker-api}]
+  prefetch_count:
+    also: [prefetch, basic.qos]
+    meaning: Maximum number of unacknowledged messages for one consumer; 0 means no limit.
+    default: "0"
+    examples: ["1"]
+    cost: a consumer processes one message at a time
+    sources: [{cite: rmq-conf}]
 tuning: [
   # Clients and queues
-  name, host, port, vhost, virtual_host, username, password, connection_timeout, prefetch, prefetch_count, basic.qos,
-  mandatory, exchange, routing_key, alternate-exchange, dead-letter-routing-key, x-dead-letter-routing-key,
-  arguments.x-dead-letter-routing-key, queue-mode, x-queue-mode, queue-version, x-queue-version, queue_leader_locator,
-  x-queue-leader-locator, queue_master_locator, x-stream-max-segment-size-bytes, ha-sync-batch-size,
+  name, host, port, vhost, virtual_host, username, password, connection_timeout, mandatory, exchange, routing_key,
+  alternate-exchange, dead-letter-routing-key, x-dead-letter-routing-key, arguments.x-dead-letter-routing-key,
+  queue-mode, x-queue-mode, queue-version, x-queue-version, queue_leader_locator, x-queue-leader-locator,
+  queue_master_locator, x-stream-max-segment-size-bytes, ha-sync-batch-size,
   # Nodes
   "listeners.*", "num_acceptors.*", "distribution.listener.*", tcp_listen_options.backlog, tcp_listen_options.nodelay,
   "tcp_listen_options.linger.*", tcp_listen_options.sndbuf, tcp_listen_options.recbuf, tcp_listen_options.exit_on_close,
@@ -536,7 +543,10 @@ hazards:
       - store.settings['queue_type'] == 'classic'
       - store.settings['auto_delete'] == 'true' || store.settings['exclusive'] == 'true'
       - store.has_lossless_consumer || store.writers.exists(o, o.may_lose_nothing)
-    what: an auto-delete or exclusive queue is deleted with its messages when its last consumer disconnects
+    what:
+      - if: store.settings['exclusive'] == 'true'
+        say: an exclusive queue is deleted with its messages when the connection that declared it closes
+      - say: an auto-delete queue is deleted with its messages when its last consumer disconnects
     instead: Declare the queues in {store.name} with `auto_delete=false` and `exclusive=false`.
     breaks: [data_loss]
     sources: [{cite: rmq-queues}]
@@ -550,7 +560,7 @@ hazards:
     breaks: [data_loss]
     sources: [{cite: rmq-ttl}]
   - when:
-      - store.settings['x-max-priority'] != '0'
+      - store.settings['x-max-priority'] != '0' && store.settings['queue_type'] == 'classic'
       - store.operations.exists(o, known(o.requirements.ordering) && o.requirements.ordering != 'none')
     what: with x-max-priority, a message can overtake earlier messages of a lower priority
     instead: Declare the queues in {store.name} without `x-max-priority`, and use a separate queue for urgent messages.
@@ -574,6 +584,21 @@ hazards:
     what: with a disk_free_limit of 0, a backlog fills the disk before publishers are blocked
     instead: Set `disk_free_limit.absolute` on {store.name} to several gigabytes.
     sources: [{cite: rmq-configure}]
+  - when:
+      - store.settings['single-active-consumer'] == 'true'
+      - store.settings['prefetch_count'] != '1' || store.acknowledges_on_delivery
+    operations: >-
+      store.operations.filter(o, known(o.service.concurrency) && o.service.concurrency > 1 &&
+      !(known(o.guard) && o.guard == 'single-writer') && !o.restores_order &&
+      o.consumes.exists(c, known(c.from) && c.from.name == store.name && store.operations.exists(x,
+      known(x.requirements.ordering) && x.requirements.ordering != 'none' &&
+      (x.name == o.name || x.publishes.exists(p, p.event == c.event)))))
+    what: the single active consumer hands its messages to several threads, which can finish them out of order
+    instead: >-
+      Set `prefetch_count=1` on the consumers of {store.name}, with manual acknowledgment, or give each key one thread
+      (`guard: single-writer`).
+    breaks: [ordering]
+    sources: [{cite: rmq-ack}]
 refuses:
   - when: store.settings['ha-mode'] != '' && version_at_least(store.version, '4.0')
     what: mirrored classic queues (ha-mode) were removed in 4.0, so each queue has a single replica

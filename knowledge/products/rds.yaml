@@ -168,6 +168,9 @@ harmless:
   backup_target: region
   rds.adaptive_autovacuum: "1"
   wal_level: [replica, logical]
+  replica_parallel_workers: 0..
+  slave_parallel_workers: 0..1
+  binlog_group_commit_sync_delay: 0..1000
 limits:
   connections:
     - when: store.settings['engine'] == 'postgres' && store.settings['max_connections'].matches('^[0-9]+$')

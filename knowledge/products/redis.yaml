@@ -388,19 +388,19 @@ tuning: [
   # Process, network and access
   port, bind, protected-mode, databases, timeout, "tcp-*", "tls-*", "unixsocket*", "io-threads*", hz, dynamic-hz,
   daemonize, supervised, pidfile, always-show-logo, set-proc-title, proc-title-template, locale-collate, "oom-score-*",
-  requirepass, masterauth, masteruser, user, "acl*", "client-output-buffer-limit*", client-query-buffer-limit,
-  loglevel, logfile, "syslog-*", "slowlog-*", "latency-*", notify-keyspace-events, lua-time-limit, busy-reply-threshold,
+  requirepass, masterauth, masteruser, user, "acl*", "client-output-buffer-limit*", client-query-buffer-limit, loglevel,
+  logfile, "syslog-*", "slowlog-*", "latency-*", notify-keyspace-events,
   # Memory
   maxmemory-samples, maxmemory-clients, activedefrag, activerehashing, active-expire-effort, "lazyfree-*", "lfu-*",
   "hash-max-*", "list-max-*", list-compress-depth, "set-max-*", "zset-max-*", hll-sparse-max-bytes, "stream-node-*",
   "active-defrag-*", disable-thp, jemalloc-bg-thread, "reserved-memory*", maxmemory-reserved, maxfragmentationmemory-reserved,
   # Files
-  dir, dbfilename, appendfilename, appenddirname, rdbcompression, rdb-del-sync-files, rdb-save-incremental-fsync,
+  dbfilename, appendfilename, appenddirname, rdbcompression, rdb-del-sync-files, rdb-save-incremental-fsync,
   aof-use-rdb-preamble, aof-timestamp-enabled, aof-rewrite-incremental-fsync, "auto-aof-rewrite-*",
   # Replication, cluster and Sentinel
-  "repl-diskless-sync*", "repl-backlog-*", repl-disable-tcp-nodelay, replica-lazy-flush, slave-lazy-flush,
-  replica-announce-ip, replica-announce-port, cluster-config-file, cluster-port, "cluster-announce-*",
-  cluster-migration-barrier, parallel-syncs, auth-pass, resolve-hostnames, announce-hostnames, deny-scripts-reconfig,
+  repl-diskless-sync, repl-diskless-sync-max-replicas, "repl-backlog-*", replica-lazy-flush, slave-lazy-flush,
+  replica-announce-ip, replica-announce-port, cluster-config-file, cluster-port, "cluster-announce-*", auth-pass,
+  resolve-hostnames, announce-hostnames, deny-scripts-reconfig,
   # ElastiCache
   ReplicationGroupId, ReplicationGroupDescription, TransitEncryptionEnabled, TransitEncryptionMode,
   GlobalReplicationGroupId, CacheClusterId, cluster_id, description, EngineVersion, CacheNodeType,
@@ -415,13 +415,21 @@ harmless:
   aof-load-truncated: "yes"
   replica-ignore-maxmemory: "yes"
   replica-ignore-disk-write-errors: "no"
-  repl-diskless-load: [disabled, on-empty-db, swapdb]
-  repl-timeout: ["30", "60", "120", "180", "300", "600"]
-  repl-ping-replica-period: ["1", "5", "10"]
+  repl-diskless-load: disabled
+  repl-timeout: 30..600
+  repl-ping-replica-period: 1..10
   cluster-replica-validity-factor: "10"
-  shutdown-timeout: ["10", "30", "60"]
+  shutdown-timeout: 10..60
   shutdown-on-sigterm: [default, save]
   proto-max-bulk-len: [512mb, "536870912"]
+  dir: persistent-path
+  cluster-migration-barrier: 1..
+  parallel-syncs: "1"
+  repl-disable-tcp-nodelay: "no"
+  repl-diskless-sync-delay: 0..10
+  lua-time-limit: 1000..10000
+  busy-reply-threshold: 1000..10000
+harmless_sources: [{cite: redis-conf}, {cite: elasticache}]
 limits:
   connections:
     - when: store.settings['service'] in ['none', 'elasticache']
@@ -653,11 +661,13 @@ hazards:
     breaks: [survive, tolerate_faults]
     sources: [{cite: redis-sent}]
   - when:
-      - store.settings['rename-command'].matches('(?i)(^|, *)(config|slaveof|info|multi|exec)( |,|$)')
+      - store.settings['rename-command'].matches('(?i)(^|, *)(config|slaveof|client|info|multi|exec|ping|publish|subscribe)( |,|$)')
       - store.nodes > 1 && store.settings['service'] == 'none' && store.settings['cluster-enabled'] == 'no'
       - store.failover.mode == 'automatic' || store.settings['sentinel'] == 'true'
     what: rename-command removes a command that Sentinel needs for a failover
-    instead: Keep CONFIG, SLAVEOF, INFO, MULTI and EXEC on {store.name}, and restrict them with ACLs.
+    instead: >-
+      Keep CONFIG, SLAVEOF, CLIENT, INFO, MULTI, EXEC, PING, PUBLISH and SUBSCRIBE on {store.name},
+      and restrict them with ACLs.
     breaks: [survive, tolerate_faults, recovery_time]
     sources: [{cite: redis-conf}, {cite: redis-sent}]
   - when:

@@ -184,28 +184,33 @@ settings:
     default: ""
     fixed: true
     sources: [{cite: scylla-conf}]
+  cdc.enabled:
+    meaning: Whether a table's changes are captured. If it is not specified, it is assumed to be on where needed.
+    default: ""
+    values: ["", "true", "false"]
+    examples: ["true"]
+    cost: each write is also stored in a log table
+    sources: [{cite: scylla-cdc}]
 tuning: [
   # Addresses and paths
   cluster_name, "seed_provider.*", seeds, "listen_*", "broadcast_*", "rpc_*", storage_port, ssl_storage_port,
-  "native_transport_*", internode_compression, inter_dc_tcp_nodelay, data_file_directories, commitlog_directory,
-  hints_directory, saved_caches_directory, workdir, "api_*", "prometheus_*", "native_shard_aware_transport_*",
-  maintenance_socket,
+  "native_transport_port*", native_transport_max_threads, "native_transport_max_frame_size*",
+  native_transport_allow_older_protocols, "native_transport_idle_timeout*", internode_compression, inter_dc_tcp_nodelay,
+  saved_caches_directory, "api_*", "prometheus_*", "native_shard_aware_transport_*", maintenance_socket,
   # Security
   "authenticator*", "authorizer*", "role_manager*", "roles_*", "permissions_*", "server_encryption_options.*",
   "client_encryption_options.*", "audit*",
   # Performance
   num_tokens, "concurrent_*", "compaction_throughput*", "compaction_large_*", "memtable*", "commitlog_segment_size*",
-  "commitlog_total_space*", "commitlog_sync_batch_window*", "column_index_*", "stream_*", "hinted_handoff_throttle*",
-  smp, memory, schema_commitlog_segment_size_in_mb, murmur3_partitioner_ignore_msb_bits, sstable_format,
+  "commitlog_total_space*", "column_index_*", "stream_*", "hinted_handoff_throttle*", smp, memory, schema_commitlog_segment_size_in_mb,
+  murmur3_partitioner_ignore_msb_bits, sstable_format,
   # Timeouts, thresholds and diagnostics
   "request_timeout*", "range_request_timeout*", "counter_write_request_timeout*", "cas_contention_timeout*",
-  "truncate_request_timeout*", tombstone_warn_threshold, "batch_size_*", phi_convict_threshold,
-  strict_is_not_null_in_views,
+  "truncate_request_timeout*", tombstone_warn_threshold, "batch_size_*", strict_is_not_null_in_views,
   # Table options and features
   bloom_filter_fp_chance, "caching.*", comment, "compression.*", min_index_interval, max_index_interval,
-  speculative_retry, read_repair_chance, dclocal_read_repair_chance, incremental_backups, "snapshot_*",
-  compaction.class, "compaction.min_*", "compaction.max_*", "compaction.compaction_window_*",
-  compaction.sstable_size_in_mb, cdc.enabled,
+  read_repair_chance, dclocal_read_repair_chance, incremental_backups, "snapshot_*", compaction.class,
+  "compaction.min_*", "compaction.max_*", "compaction.compaction_window_*", compaction.sstable_size_in_mb,
   # Drivers
   contact_points, local_datacenter, keyspace, keyspace_name, port, page_size]
 harmless:
@@ -221,6 +226,15 @@ harmless:
   unsafe_bypass_fsync: "false"
   consistent_cluster_management: "true"
   force_schema_commit_log: "true"
+  data_file_directories: persistent-path
+  commitlog_directory: persistent-path
+  hints_directory: persistent-path
+  commitlog_sync_batch_window_in_ms: 0..2
+  # Without a speculative retry, a read waits for a dead replica until the failure detector marks it as down.
+  speculative_retry: [ALWAYS, 99p, 95p, 90p, 99PERCENTILE, 99.0PERCENTILE, 95PERCENTILE, 90PERCENTILE, 1ms..200ms]
+  workdir: persistent-path
+  phi_convict_threshold: 5..12
+harmless_sources: [{cite: cass-yaml}, {cite: cass-ddl}]
 limits:
   flush_interval:
     - when: store.settings['commitlog_sync_period_in_ms'].matches('^[1-9][0-9]*$')
@@ -554,6 +568,12 @@ hazards:
     breaks: [staleness]
     for: readers
     sources: [{cite: scylla-conf}]
+  - when: store.settings['cdc.enabled'] == 'false'
+    operations: store.writers.filter(o, o.publishes.exists(p, known(p.via) && p.via == 'cdc'))
+    what: change data capture is off, so no event is published
+    instead: Set `cdc.enabled=true` on the tables of {store.name}.
+    breaks: [atomicity]
+    sources: [{cite: scylla-cdc}]
 reports:
   - when: "!version_at_least(store.version, '4.3')"
     what: >-

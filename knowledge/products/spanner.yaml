@@ -80,10 +80,24 @@ settings:
     default: "false"
     values: ["true", "false"]
     sources: [{cite: spanner-admin}]
-tuning: [name, display_name, project, instance, instance_id, database, edition, num_nodes, node_count, processing_units,
+  edition:
+    meaning: The pricing tier. If it is not specified, it is assumed to offer the instance configuration.
+    default: ""
+    values: ["", STANDARD, ENTERPRISE, ENTERPRISE_PLUS]
+    spellings: {EDITION_UNSPECIFIED: ""}
+    examples: [ENTERPRISE_PLUS]
+    cost: compute capacity costs more
+    sources: [{cite: spanner-editions}]
+  max_commit_delay:
+    meaning: How long a commit may be held to batch it with others, up to 500 ms.
+    default: ""
+    examples: [0ms]
+    cost: write throughput can be lower
+    sources: [{cite: spanner-api}]
+tuning: [name, display_name, project, instance, instance_id, database, num_nodes, node_count, processing_units,
   "autoscaling_config.*", "autoscalingConfig.*", "labels.*", database_dialect, ddl, default_leader, default_time_zone,
   "encryption_config.*", "encryptionConfig.*", version_retention_period, "optimizer_*", "timeouts.*", "lifecycle.*",
-  min_sessions, max_sessions, num_channels, max_commit_delay, return_commit_stats, read_lock_mode, priority,
+  min_sessions, max_sessions, num_channels, return_commit_stats, read_lock_mode, priority,
   rpc_priority, request_tag, transaction_tag]
 harmless:
   instance_type: PROVISIONED
@@ -170,6 +184,16 @@ profiles:
         - say: "{store.settings['max_staleness']}"
     why: Any replica can serve a stale read, from a consistent prefix.
     sources: [{cite: spanner-tb}]
+  - when: store.settings['max_commit_delay'] != ''
+    set:
+      commit_wait:
+        - if: store.settings['max_commit_delay'].matches('^0[.][0-9]+s$')
+          say: "{int(double(store.settings['max_commit_delay'].replace('s', '')) * 1000.0)}ms"
+        - if: store.settings['max_commit_delay'].matches('^[0-9]+ ?(m?s)?$')
+          say: "{with_unit(store.settings['max_commit_delay'], 'ms')}"
+        - say: 500ms
+    why: A commit can be held for up to max_commit_delay.
+    sources: [{cite: spanner-api}]
 refuses:
   - when: store.settings['config'].matches('(^|/)regional-') && store.region_count > 1
     what: a regional instance configuration has replicas in one region, but the spec lists {store.region_count}
@@ -177,6 +201,14 @@ refuses:
       Move {store.name} to a dual-region or multi-region configuration, or to a custom one if the other regions need only
       read-only replicas.
     sources: [{cite: spanner-configs}]
+  - when:
+      - store.settings['edition'] in ['STANDARD', 'ENTERPRISE']
+      - any:
+          - store.settings['config'].matches('(^|/)(dual-region-|nam|eur[0-9]|asia[0-9])')
+          - store.region_count > 1 && (store.settings['edition'] == 'STANDARD' || store.voters == store.nodes)
+    what: the {store.settings['edition']} edition offers no dual-region or multi-region configuration
+    instead: Set `edition=ENTERPRISE_PLUS` on {store.name}.
+    sources: [{cite: spanner-editions}]
 hazards:
   - when: store.settings['default_backup_schedule_type'] == 'NONE' && store.needs_backup && !known(store.backups.every)
     what: "`default_backup_schedule_type=NONE` leaves new databases without a backup schedule"
@@ -187,5 +219,6 @@ hazards:
       - store.writers.exists(o, o.publishes.exists(p, known(p.via) && p.via == 'cdc'))
     what: "`exclude_txn_from_change_streams` hides commits from change streams that allow exclusion, so their events are lost"
     instead: Set `exclude_txn_from_change_streams=false` on transactions that publish events from {store.name}.
+    breaks: [atomicity]
     for: writers
     sources: [{cite: spanner-api}]
