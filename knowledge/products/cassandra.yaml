@@ -223,9 +223,9 @@ settings:
 tuning: [
   # Addresses and paths
   cluster_name, "seed_provider.*", seeds, "listen_*", "broadcast_*", "rpc_*", storage_port, ssl_storage_port,
-  "native_transport_port*", native_transport_max_threads, "native_transport_max_frame_size*",
-  native_transport_allow_older_protocols, "native_transport_idle_timeout*", internode_compression, inter_dc_tcp_nodelay,
-  saved_caches_directory, start_rpc, "thrift_*",
+  "native_transport_port*", native_transport_max_threads, native_transport_flush_in_batches_legacy,
+  "native_transport_max_frame_size*", native_transport_allow_older_protocols, "native_transport_idle_timeout*",
+  internode_compression, inter_dc_tcp_nodelay, saved_caches_directory, start_rpc, "thrift_*",
   # Security
   "authenticator*", "authorizer*", "role_manager*", "roles_*", "permissions_*", "server_encryption_options.*",
   "client_encryption_options.*", "audit*", "credentials_*", "network_authorizer*", "cidr_authorizer*",
@@ -277,6 +277,7 @@ harmless:
   native_transport_rate_limiting_enabled: "false"
   native_transport_max_concurrent_connections: "-1"
   native_transport_max_concurrent_connections_per_ip: "-1"
+  native_transport_max_requests_per_second: 1000000..
 harmless_sources: [{cite: cass-yaml}, {cite: cass-ddl}]
 limits:
   flush_interval:
@@ -657,6 +658,13 @@ hazards:
     instead: Set `cdc_enabled` to true on every {store.name} node, and `cdc = true` on its tables.
     breaks: [atomicity]
     sources: [{cite: cass-cdc}]
+  - when: store.settings['commitlog_sync'] == 'group'
+    operations: >-
+      store.writers.filter(o, known(o.requirements.latency['p99']) &&
+      seconds(o.requirements.latency['p99']) <= seconds(duration(with_unit(store.settings['commitlog_sync_group_window'], 'ms'))))
+    what: commitlog_sync_group_window alone can hold a write for its whole latency SLO
+    instead: Lower `commitlog_sync_group_window` on {store.name} to a small part of the SLO.
+    sources: [{cite: cass-yaml}]
 reports:
   - when:
       - store.settings['serial_consistency'] != ''

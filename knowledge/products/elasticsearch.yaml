@@ -200,6 +200,10 @@ profiles:
     set: {minority_writes: accept, writes: eventual}
     why: A partitioned primary could keep acknowledging writes after another had taken over.
     sources: [{cite: jep-es}]
+  - when: version_at_least(store.version, '6.0') && !version_at_least(store.version, '7.0') && store.nodes > 1
+    set: {replication: semi-sync}
+    why: A failed replica leaves the in-sync set, so writes continue without it.
+    sources: [{cite: es-docs}]
   - when: &split-brain
       - "!version_at_least(store.version, '7.0') && store.nodes > 1"
       - >-

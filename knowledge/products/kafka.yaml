@@ -540,9 +540,9 @@ tuning: [
   bootstrap.servers, client.id, client.rack, client.dns.lookup, group.id, group.instance.id, key.serializer,
   value.serializer, key.deserializer, value.deserializer, "schema.registry.*", batch.size, buffer.memory,
   queue.buffering.max.messages, queue.buffering.max.kbytes, max.request.size, default.api.timeout.ms, send.buffer.bytes,
-  receive.buffer.bytes, fetch.min.bytes, fetch.max.bytes, fetch.message.max.bytes, max.partition.fetch.bytes,
-  partition.assignment.strategy, allow.auto.create.topics, application.id, num.stream.threads, num.standby.replicas,
-  state.dir, default.key.serde, default.value.serde,
+  receive.buffer.bytes, fetch.min.bytes, "fetch.purgatory.*", fetch.max.bytes, fetch.message.max.bytes,
+  max.partition.fetch.bytes, partition.assignment.strategy, allow.auto.create.topics, application.id,
+  num.stream.threads, num.standby.replicas, state.dir, default.key.serde, default.value.serde,
   # Security and monitoring
   "security.*", "ssl.*", "sasl.*", "basic.auth.*", authorizer.class.name, super.users, allow.everyone.if.no.acl.found,
   metric.reporters, "metrics.*",
@@ -864,6 +864,14 @@ hazards:
       Remove `partitioner.class` from producers to {store.name}. If the class keeps each key in one partition, remove it
       only from the spec.
     breaks: [ordering]
+    sources: [{cite: kafka-configuration}]
+  - when: store.settings['linger.ms'] != '' && store.settings['acks'] != '0'
+    operations: >-
+      store.writers.filter(o, known(o.requirements.latency['p99']) &&
+      seconds(o.requirements.latency['p99']) <= double(store.settings['linger.ms']) / 1000.0 &&
+      o.publishes.all(p, !known(p.via) || !(p.via in ['outbox', 'cdc'])))
+    what: linger.ms alone can hold a write for its whole latency SLO
+    instead: Lower `linger.ms` on {store.name} to a small part of the SLO.
     sources: [{cite: kafka-configuration}]
 refuses:
   - when:

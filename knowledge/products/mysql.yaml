@@ -350,7 +350,9 @@ tuning: [
   group_replication_local_address, group_replication_group_seeds, group_replication_ip_allowlist,
   group_replication_ssl_mode, "group_replication_recovery_ssl_*", "group_replication_recovery_tls_*",
   group_replication_recovery_use_ssl, group_replication_recovery_get_public_key,
-  group_replication_recovery_public_key_path, group_replication_member_weight, group_replication_communication_stack,
+  group_replication_recovery_public_key_path, group_replication_recovery_compression_algorithms,
+  group_replication_recovery_zstd_compression_level, group_replication_member_weight,
+  group_replication_communication_stack,
   # Logging
   log_error, log_error_verbosity, log_output, log_timestamps, general_log, general_log_file, slow_query_log,
   slow_query_log_file, long_query_time, "log_slow_*", log_queries_not_using_indexes, innodb_print_all_deadlocks,
@@ -652,6 +654,13 @@ hazards:
       is down for longer cannot resume
     instead: Set `binlog_expire_logs_seconds` on {store.name} above the longest expected outage. The default is 30 days.
     sources: [{cite: mysql-purge}]
+  - when: store.settings['binlog_group_commit_sync_delay'] != '0' && store.settings['skip_log_bin'] == 'OFF'
+    operations: >-
+      store.writers.filter(o, known(o.requirements.latency['p99']) &&
+      seconds(o.requirements.latency['p99']) <= double(store.settings['binlog_group_commit_sync_delay']) / 1000000.0)
+    what: binlog_group_commit_sync_delay alone can hold a write for its whole latency SLO
+    instead: Lower `binlog_group_commit_sync_delay` on {store.name} to a small part of the SLO.
+    sources: [{cite: mysql-help}]
 snippets:
   - settings: [innodb_flush_log_at_trx_commit, sync_binlog, transaction_isolation, binlog_format,
       binlog_expire_logs_seconds, default_storage_engine, innodb_doublewrite, replica_skip_errors, replica_exec_mode]

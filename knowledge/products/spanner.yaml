@@ -222,3 +222,10 @@ hazards:
     breaks: [atomicity]
     for: writers
     sources: [{cite: spanner-api}]
+  - when: store.settings['max_commit_delay'] != ''
+    operations: >-
+      store.writers.filter(o, known(o.requirements.latency['p99']) &&
+      seconds(o.requirements.latency['p99']) <= seconds(duration(with_unit(store.settings['max_commit_delay'], 'ms'))))
+    what: max_commit_delay alone can hold a write for its whole latency SLO
+    instead: Lower `max_commit_delay` on {store.name} to a small part of the SLO.
+    sources: [{cite: spanner-api}]
