@@ -232,11 +232,11 @@ tuning: [
   "crypto_provider.*", "transparent_data_encryption_options.*",
   # Performance
   num_tokens, "concurrent_*", "compaction_throughput*", "compaction_large_*", "memtable*", "commitlog_segment_size*",
-  "commitlog_total_space*", "column_index_*", "stream_*", "hinted_handoff_throttle*", "allocate_tokens_*", "key_cache_*", "row_cache_*",
-  "counter_cache_*", "prepared_statements_cache_*", "file_cache_*", "index_summary_*", "trickle_fsync*",
-  disk_access_mode, disk_optimization_strategy, commitlog_disk_access_mode, "commitlog_compression.*", "sstable*",
-  uuid_sstable_identifiers_enabled, storage_compatibility_mode, max_hints_delivery_threads, "max_hints_file_size*",
-  auto_hints_cleanup_enabled, "batchlog_replay_throttle*", "dynamic_snitch_*",
+  "commitlog_total_space*", "column_index_*", "stream_*", "hinted_handoff_throttle*", "allocate_tokens_*",
+  "key_cache_*", "row_cache_*", "counter_cache_*", "prepared_statements_cache_*", "file_cache_*", "index_summary_*",
+  "trickle_fsync*", disk_access_mode, disk_optimization_strategy, commitlog_disk_access_mode, "commitlog_compression.*",
+  "sstable*", uuid_sstable_identifiers_enabled, storage_compatibility_mode, max_hints_delivery_threads,
+  "max_hints_file_size*", auto_hints_cleanup_enabled, "batchlog_replay_throttle*", "dynamic_snitch_*",
   # Timeouts, thresholds and diagnostics
   "request_timeout*", "range_request_timeout*", "counter_write_request_timeout*", "cas_contention_timeout*",
   "truncate_request_timeout*", tombstone_warn_threshold, "batch_size_*", internode_timeout, cross_node_timeout,

@@ -202,8 +202,8 @@ tuning: [
   "client_encryption_options.*", "audit*",
   # Performance
   num_tokens, "concurrent_*", "compaction_throughput*", "compaction_large_*", "memtable*", "commitlog_segment_size*",
-  "commitlog_total_space*", "column_index_*", "stream_*", "hinted_handoff_throttle*", smp, memory, schema_commitlog_segment_size_in_mb,
-  murmur3_partitioner_ignore_msb_bits, sstable_format,
+  "commitlog_total_space*", "column_index_*", "stream_*", "hinted_handoff_throttle*", smp, memory,
+  schema_commitlog_segment_size_in_mb, murmur3_partitioner_ignore_msb_bits, sstable_format,
   # Timeouts, thresholds and diagnostics
   "request_timeout*", "range_request_timeout*", "counter_write_request_timeout*", "cas_contention_timeout*",
   "truncate_request_timeout*", tombstone_warn_threshold, "batch_size_*", strict_is_not_null_in_views,
