@@ -237,7 +237,7 @@ settings:
       librdkafka commits from a background thread.
     default: "true"
     values: ["true", "false"]
-    examples: ["true"]
+    cost: the consumer must commit each offset itself, after it has processed the record
     sources: [{cite: kafka-cons}, {cite: librdkafka-config}]
   enable.auto.offset.store:
     meaning: Whether librdkafka marks a record's offset for the next commit as soon as it hands the record over.
@@ -955,7 +955,7 @@ snippets:
     language: properties
     first: "# Every producer"
     code: NAME=VALUE
-  - settings: [isolation.level, enable.auto.offset.store]
+  - settings: [isolation.level]
     when: store.settings['client'] != 'sarama'
     language: properties
     first: "# Every consumer"
@@ -971,3 +971,7 @@ snippets:
     code: |-
       kafka-configs.sh --bootstrap-server "$BROKER" --alter --entity-type topics --entity-name "$TOPIC" \
         --add-config NAME=VALUE
+  - settings: ["enable.auto.commit: false", "enable.auto.offset.store: false"]
+    language: properties
+    first: "# Every consumer, which must then commit each offset itself after processing the record"
+    code: NAME=VALUE
