@@ -76,6 +76,7 @@ layouts:
 #                   of capacity. `writes: everywhere`: every region takes writes. `locks: none`: it takes no row locks.
 #                   upgrade: what else the owner of an existing store must know. copies, acknowledgments: the
 #                   settings that grow with `tolerate_faults`. not_for_caches: a setting that a cache leaves at its default.
+#                   current_reads: the setting with which a read is linearizable.
 # upgrades  Like `products`, but only for existing stores, for which they take precedence.
 # Every product with `one-region` can also be deployed once in each home region.
 archetypes:
@@ -862,6 +863,7 @@ archetypes:
     products:
       - {product: cometbft, store: {settings: {verified_reads: true}}, backups: *snapshots, layouts: {validators: {}},
          called: {validators: a validator set with equal voting power}, stale: {ordered_reads: false}, sources: [{cite: comet}],
+         terms: {all: {current_reads: ordered_reads}},
          needs: {all: [{title: An ABCI application beside each validator, nodes: 0}]}}
       - {product: fabric, store: {settings: {orderer: BFT}, failover: {mode: automatic, timeout: 60s}}, backups: *snapshots, layouts: {validators: {}},
          needs: {all: [{title: "endorsing peers, one for each organization", nodes: 4}]},

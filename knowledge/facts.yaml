@@ -90,7 +90,9 @@ operation:
       && operation.stores.all(s, s.regions == operation.client_regions)
   is_safe_from_partitions:
     means: Its clients and service are in one region of a multi-region system, and each of its stores is in one zone there.
-    is: operation.stands_in_one_region && !operation.stores.exists(s, s.zone_count > 1)
+    is: >-
+      operation.stands_in_one_region && !operation.stores.exists(s, s.zone_count > 1) &&
+      !operation.writes.exists(d, size(d.stores) == 0 && size(d.written_in) > 1 && !d.has_homes)
   writes_facts_twice:
     means: Everything it writes is kept in several sources of truth, one of which supports transactions.
     is: >-

@@ -358,10 +358,19 @@ options:
     page: crdt-counters
     alternative: ["One leader for the whole amount wastes none of it, but a remote request waits for that leader, and fails in a partition."]
     build:
-      - Divide each amount of $subject among the regions, which spend only their own share.
       - >-
-        When a share runs low, ask the region with the largest one for half of it. The sender subtracts the amount before it
-        sends, and the receiver adds it once, by the ID of the transfer.
+        **Grant.** One allocator holds the unassigned part of each amount of $subject. It leases each location a share, large
+        enough for that location's recent demand during a partition. A location spends only its own share.
+      - >-
+        **Refill.** A location asks for more when half of its share is spent. The allocator subtracts the grant before it
+        responds, and the location adds it once, by the ID of the grant. Make the grants smaller as the amount runs out.
+      - >-
+        **Reclaim.** When a lease ends and the allocator is reachable, the location subtracts its unspent share and returns it.
+        Never reassign the share of an unreachable location, because it may have been spent.
+      - if: excess
+        say: >-
+          **Limit the overspend.** A value that $readers reads can be $age old. If that read authorizes spending, up to $excess
+          writes ($rate × $age), plus those in flight, can arrive after a share is empty. Keep that much in reserve.
     test: ["regions that spend during a partition, and repeat their transfers, never exceed the bound together"]
     summary: >-
       The remaining amount of {data.name} is divided among the replicas. Each replica spends its share without

@@ -60,6 +60,22 @@
       rewrite: conditional-transitions
       build: ["Make every change of state conditional on the previous state, and check that a row matched."]
 
+- topic: disposable-homes
+  for: data
+  stage: lifecycles
+  when:
+    - data.is_disposable || known(data.class) && data.class == 'session'
+    - "!known(data.home) && !known(data.conflict) && size(data.written_in) + size(data.invariants) + size(data.derived_from) == 0"
+    # Other disposable data, such as a counter, can be shared by the users of all regions.
+    - known(data.class) && data.class == 'session' || known(data.key) && system.data.exists(d, d.has_homes && known(d.key) && d.key == data.key)
+  asks: Which region keeps a row of {data.name}?
+  options:
+    inherited-home:
+      title: Rows in the home region
+      summary: Each row stays in the home region of the data that it is used with.
+      rewrite: inherited-home
+      confirm: ["Each row of $subject is used only in the home region of its $owner. If not, set its `written_in`."]
+
 - topic: disconnected-clients
   for: operation
   stage: data-paths
@@ -106,7 +122,7 @@
             Record each delete as a tombstone, and keep the tombstones and the log for $tombstones, which outlasts the longest outage.
             A device or site that has been away for longer must download everything again before it uploads.
         - if: shares
-          say: Give each location a share of $shares. A location rejects requests when its share runs out.
+          say: Give each location a share of $shares, and refill it while the location is connected. A location rejects requests when its share runs out.
       confirm: [{if: assumed, say: "$assumed is a device or a site, because its link can be down for an hour or more. Set its `kind`."}]
       caveats:
         - if: syncs
@@ -257,7 +273,7 @@
       supported: [{if: "true", strength: moderate, why: "A log absorbs peaks, and batches cost far less than single rows."}]
       rewrite: log-first
       page: log-first
-      problem: [$subject takes $rate events.]
+      problem: [$subject receives events at $rate.]
       build:
         - >-
           **Append** the events to the log, and respond once its replicas have them. Do not write $items in the request.
@@ -328,6 +344,7 @@
       title: An index in the main database
       test: ["a search at full data size uses the index, and meets its latency target"]
       summary: The database that holds the data also indexes it for search.
+      excluded: [{if: "searches.all(q, q.kind == 'location')", why: The kind of store decides the index for a location.}]
       supported: [{if: "true", strength: moderate, why: "The index commits with its data, and needs no further store."}]
       rewrite: main-index
       page: search-index
@@ -337,10 +354,13 @@
         - if: vector
           say: >-
             Give $item an approximate nearest-neighbor index, such as the HNSW index of pgvector, and keep it in memory.
-        - if: location
-          say: Give $item a spatial index, and search within a radius before you sort by distance.
         - if: size
           say: Plan for an index of about $size, which is half of the data, and $rate searches.
+    location-search:
+      title: A search in the item's own store
+      summary: The store that holds the locations also searches them.
+      excluded: [{if: "!searches.all(q, q.kind == 'location')", why: The operation searches for more than locations.}]
+      supported: [{if: "true", strength: moderate, why: It needs no further store.}]
     search-store:
       title: A search store
       test: [you can rebuild the index from its source while writes continue]
@@ -349,7 +369,7 @@
       excluded:
         - {if: operation.needs_latest, why: A search store lags behind its source.}
         - if: >-
-            searches.all(q, q.kind == 'location' && q.data.is_disposable && q.data.total_size > 0.0 &&
+            searches.all(q, q.kind == 'location' && q.data.is_disposable && (q.data.total_size > 0.0 || known(q.data.items)) &&
             q.data.total_size < 5000000000.0)
           why: A few positions that may be lost fit in a memory store, which also searches them.
       supported:
@@ -530,6 +550,7 @@
         - >-
           Each day, export the oldest day to $archive under a name that contains its date. Compare the row count and a
           checksum before you drop it.
+        - {if: homes, say: "Run a separate job and archive in each of $homes, so that no row leaves its home region."}
 
 - topic: enforced-invariants
   for: data
@@ -539,7 +560,7 @@
   options:
     store-invariants:
       title: Constraints
-      test: [the store rejects a direct write that would break each invariant]
+      test: [two concurrent requests that would together break an invariant cannot both commit]
       summary: The store rejects a write that would break an invariant, whichever operation makes it.
       rewrite: invariants
       page: concurrency-control
@@ -560,9 +581,9 @@
             there is never none.
         - if: bounded
           say: >-
-            Put the limit of $subject in the `WHERE` clause of the update, and reject the change if no row matches.
-            If an external system has already made a change that exceeds the limit, record it as a discrepancy, and raise an
-            alert.
+            Test the bound of $subject in the update itself, as in `WHERE amount >= :n`, and reject the request if no row matches.
+        - if: [bounded, reported]
+          say: If a rejected change has already happened elsewhere, such as a completed sale, record the shortfall and raise an alert.
         - if: counted
           say: >-
             Keep one counter for each $group of $subject, because two inserts of different rows do not conflict. Change it in the

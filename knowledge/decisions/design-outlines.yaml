@@ -66,7 +66,7 @@
         - &key-window
           if: window
           say: >-
-            Stop repeating a call after $span, because the keys of $forgetful expire after $window. Then look up its
+            Retry for at most $span, because the keys of $forgetful last only $window. Then look up the
             outcome, or leave it to a person.
         - &stated-limit {if: limited, say: "Give up after $span, as `retries` says, and alert."}
         - &duplicates {if: repeats, say: "$callee can receive duplicate or out-of-order requests."}
@@ -77,8 +77,8 @@
         - &duplicate-or-loss
           if: once
           say: >-
-            Whether a duplicate call is better than a lost one. If so, set `tolerates: duplicate`, and unknown outcomes can
-            simply be repeated.
+            Whether a duplicate call is harmless, as a second email may be and a second payment is not. If it is harmless, set
+            `tolerates: duplicate`, and retry after a timeout.
       confirm:
         - &assumed-window {if: assumed, say: $assumed remembers an idempotency key for $window. Set its `idempotency_window`.}
     leader-acts:
@@ -183,8 +183,8 @@
         - &tested
           if: tested
           say: >-
-            $subject reads and then writes $tested. If a call depends on what it read, make that write before the call,
-            under a lock or a condition. Otherwise two runs can read the same value, and both make the call.
+            $subject reads and then writes $tested. If the call depends on that value, write $tested before the call, with
+            a lock or a conditional update. Otherwise two runs can read the same value, and both make the call.
         - &rivals
           if: rivals
           say: $rivals can change $shared during a call, so check that data again in each later transaction.
@@ -243,7 +243,7 @@
       title: Record the intent, then call
       test: ["a crash before or after the call leaves exactly one effect, and a recorded outcome"]
       summary: The operation commits a row, makes a call that is safe to repeat, and records the outcome.
-      parameters: [{if: keyed, say: A job repeats a call that is still open after $age.}]
+      parameters: [{if: keyed, say: A job repeats a call to $callee that is still open after $age.}]
       excluded: [{if: "!is_repeatable", why: The callee could not recognize a repeat.}]
       supported: [{if: "true", strength: weak, why: The pending row lets the job finish the request after any crash.}]
       page: intent-then-call
@@ -258,27 +258,28 @@
       premise: [*if-it-changes]
       build:
         - &record-intent >-
-          In one transaction, insert a row into $table with the parameters of the call, and reserve any limited resource
-          that it uses. Derive the row's ID from $identity. A repeat then finds the first attempt, and stops.
+          Before the call, save its parameters in a new row of $table. Derive the row's ID from $identity. A duplicate
+          then finds that row, and makes no call.
+        - &reserve {if: reserved, say: "If the operation claims anything in $reserved, reserve it in the same transaction, and release it if the call is rejected."}
         - *pending
         - if: keyed
           say: >-
             Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by the
             row's ID.
         - {if: repeats, say: "Call $callee outside any transaction, with a timeout of $timeout."}
-        - &record-outcome In one transaction, record the outcome unless the row already has one. On success, make the remaining writes. On a rejection, release the reservation.
+        - &record-outcome In one transaction, record the outcome unless the row already has one. On success, make the remaining writes.
         - >-
           A timeout, throttling or an outage is not a rejection. Every $interval, a job retries each attempt that has been
           open for $age, and records its outcome. Use exponential backoff with jitter.
       rules:
         - if: [window, lookup]
-          say: Stop repeating a call after $span, well before $callee forgets the key after $window. Then ask it for the outcome.
+          say: Retry for at most $span, because $callee keeps its keys for only $window. Then ask it for the outcome.
         - if: [window, manual]
-          say: Stop repeating a call after $span, well before $callee forgets the key after $window. Then leave it to a person.
+          say: Retry for at most $span, because $callee keeps its keys for only $window. Then leave it to a person.
         - *stated-limit
         - *duplicates
         - *own-keys
-        - {if: [job, keyed], say: "Any number of instances can run this without a leader, because they share the row's ID and key."}
+        - {if: [job, keyed], say: "This needs no leader. Every instance derives the same row ID, so only one insert succeeds."}
         - {if: [pause, keyed], say: "A process that resumes after a pause of $pause only repeats the same call."}
         - &webhooks
           if: webhooks
@@ -290,6 +291,9 @@
             leave the call to the job.
         - *tested
         - *rivals
+        - &claim-first
+          if: [transition, rivals]
+          say: Commit a conditional change of state before the call, and call only if it matched. A later check cannot undo the call.
         - *events
         - *no-two-phase
       decide:
@@ -319,13 +323,14 @@
       covers: *partial-work
       problem: *call-and-write
       premise:
-        - $callee cannot detect a duplicate, so a call is never repeated blindly.
+        - The spec gives $callee no `idempotency_keys`, so a call is never repeated blindly.
         - *if-it-changes
       build:
         - *record-intent
+        - *reserve
         - *pending
         - >-
-          Only the run that took the row first calls $callee, outside any transaction, with a timeout of $timeout and no
+          Call $callee only if this run inserted or claimed the row. Call outside any transaction, with a timeout of $timeout and no
           automatic retries. Send the row's ID as your reference.
         - *record-outcome
         - if: lookup
@@ -343,6 +348,7 @@
         - *too-slow
         - *tested
         - *rivals
+        - *claim-first
         - *events
       decide:
         - *phases
@@ -467,10 +473,13 @@
           $identity.
         - Make the writes in each other store together with that ID, so that a repeat changes nothing.
         - >-
-          Close the row. Every $interval, a job repeats the other stores' writes for the rows that have been open for $age. If another store
-          refuses its writes, the job undoes those in the first store.
+          Close the row. Every $interval, a job repeats the other stores' writes for the rows that have been open for $age.
+        - {if: changes, say: "If another store rejects its writes, the job undoes those in the first store."}
+        - {if: erases, say: "Never undo a delete. The job retries until every store has applied it."}
       rules: [Others can see the first store's change before the rest., *events]
-      decide: ["Which of $stores commits first, and what undoes its writes. It should be the one that can refuse the request."]
+      decide:
+        - {if: changes, say: "Which of $stores commits first, and what undoes its writes. It should be the one that can reject the request."}
+        - {if: erases, say: "The order of the deletes. Delete first what grants access, and last what frees a unique value."}
 
 - topic: causal-delivery
   for: operation
@@ -667,6 +676,10 @@
       covers: [conflict-unresolved, invariant-not-mergeable, lww-lost-update]
       build:
         - {if: appended, say: "Entries only accumulate, as a grow-only set. Each has the ID and the sequence number of its device or site, so no clock is needed."}
+        - if: deltas
+          say: >-
+            Send each change as an amount with a unique ID, and never as a new total. The server applies each ID once. Amounts add
+            up in any order, so they need no clock.
         - if: merged-set
           say: >-
             Use an observed-remove set with version vectors. Tag each addition with its location's ID and counter; a removal covers
@@ -692,11 +705,10 @@
         - if: latest
           say: An edit beats every edit that it has seen. Between concurrent offline edits, clock skew still decides, and one is lost silently.
         - if: escrow
-          say: A location spends only its own share of $subject. To move a share, the sender subtracts it before the receiver adds it.
+          say: A location spends only its own share of $subject. To move a share, the sender subtracts it before the receiver adds it. Do not reassign the share of a lost location until you know what it has spent.
         - if: bounded
           say: >-
-            No location can test the bound of $subject alone. Show an offline change as provisional until the server has checked it,
-            and undo it if the server refuses.
+            No location can test the bound of $subject alone, so the server tests it when a change arrives.
         - if: contended
           say: >-
             No location can test the invariant of $subject alone. Show an offline change as provisional until the server has checked
@@ -709,7 +721,7 @@
             How two changes of one row combine: by merging, by a person's choice, or by refusing the second. Set `conflict` on
             $subject.
         - if: bounded
-          say: "Whether an offline change must be final. Then each location needs a share, so set `escrow: true`."
+          say: "What happens to a change that exceeds the bound. Either undo it, or keep it and record the shortfall. To prevent it, give each location a share with `escrow: true`."
     owned-rows:
       title: One owner for each row
       test: [a write to a row at a location that does not own it is rejected]

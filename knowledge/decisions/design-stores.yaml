@@ -1,7 +1,8 @@
 # Topics that only the designer decides: stores, and the paths between them. `man dsdesign-rules` describes the keys.
 
 # The options are the archetypes of archetypes.yaml. A group of items can use a kind that no argument excludes for any
-# of them, and that one supports. The search starts with the best supported kind.
+# of them, and that one supports. The search starts with the best supported kind. If that is `memory` or `columns`, the
+# score prefers it to a shared database, whatever the price.
 - topic: store-kind
   for: data
   stage: stores
@@ -62,8 +63,9 @@
       supported:
         - {if: "true", strength: weak, why: The data is short-lived or can be rebuilt.}
         - if: >-
-            data.peak_writes + data.peak_reads > 5000.0 && (expires_soon || kind in ['feed', 'counter']) ||
-            data.peak_writes > 5000.0 && data.is_disposable && data.total_size > 0.0 && data.total_size < 5000000000.0 ||
+            data.peak_writes + data.peak_reads > 5000.0 && (expires_soon || kind in ['feed', 'counter']) && data.total_size < 500000000000.0 ||
+            data.peak_writes >= 1000.0 && data.is_disposable && data.total_size < 5000000000.0 &&
+            (data.total_size > 0.0 || !data.only_appended && (expires_soon || known(data.items) && data.items <= 5000000)) ||
             is_copy && known(data.type) && data.type == 'set'
           strength: strong
           why: Memory takes this load for a fraction of the cost.
@@ -77,7 +79,12 @@
           why: A column store does not update single rows well.
       supported:
         - {if: "true", strength: weak, why: The data is scanned.}
-        - {if: "is_large || data.total_size > 1000000000000.0 || data.derived_from.exists(n, system.data.exists(d, d.name == n && d.total_size > 1000000000000.0))", strength: strong, why: It scans and compresses far better.}
+        - if: >-
+            (is_large || data.total_size > 1000000000000.0 ||
+            data.derived_from.exists(n, system.data.exists(d, d.name == n && d.total_size > 1000000000000.0))) &&
+            data.readers.all(o, o.peak_rate <= 1000.0 || o.queries.exists(q, q.kind == 'aggregate'))
+          strength: strong
+          why: It scans and compresses far better.
     search:
       title: Search store
       summary: An inverted or vector index.
@@ -138,6 +145,7 @@
       page: outbox
       build: &projection
         - Update $copies in $consumer, from committed events. A repeated or late event must change nothing.
+        - {if: batch, say: "Write up to $batch events in one batch. The size of the store depends on that."}
         - if: job
           say: $job compares the old and the new copy every hour, and repairs differences.
 
@@ -157,6 +165,7 @@
             data.readers.all(o, known(o.requirements.staleness) && o.requirements.staleness >= duration('10m'))
           strength: strong
           why: No reader needs it to be current, so it needs no events.
+        - {if: size(data.writers) == 0, strength: weak, why: Its sources may have no events.}
       rewrite: scheduled-refresh
       page: rollups
       build:
@@ -233,7 +242,7 @@
             No operation of the spec consumes $outside. Have a relay deliver each row to its receiver at least once, in
             order for each key, and delete the row only after that.
         - if: [brokered, broker]
-          say: Send $brokered through $broker. Use a partition key only if order matters, because one partition limits the throughput of its key.
+          say: Send $brokered through $broker. Give events that must stay in order the same key. They share one partition, which limits their rate.
         - if: [resent, broker]
           say: Keep the sent rows of the outbox for 7 days, so that you can send them again if $broker loses them.
       caveats: &reordering
@@ -280,6 +289,14 @@
       operation.can_be_called && !operation.is_write && operation.queries.exists(q, q.kind == 'aggregate') &&
       known(operation.duration) && operation.duration.exists(p, operation.duration[p] >= duration('10s'))
     is_hot: sources.exists(d, known(d.hottest_key) && d.hottest_key * operation.peak_rate > 3000.0)
+    is_bulky: >-
+      operation.queries.exists(q, q.kind != 'aggregate' && known(q.rows) && known(q.data.item_size) &&
+      operation.peak_rate * double(q.rows) * double(q.data.item_size) > 50000000.0)
+    is_small: sources.all(d, d.total_size <= 250000000.0 && (d.total_size > 0.0 || known(d.class) && d.class == 'configuration'))
+    # A writer may read other items from a replica if it must not wait for their region.
+    may_read_locally: >-
+      !operation.is_write || is_remote && size(operation.read_then_write) == 0 &&
+      known(operation.requirements.on_partition) && operation.requirements.on_partition == 'continue'
   when: size(sources) > 0 && !known(operation.reads_from)
   asks: Where does {operation.name} read?
   options:
@@ -313,7 +330,7 @@
       test: ["reads continue while the primary is unreachable, and you can see the lag of each replica"]
       phrase: replica reads
       summary: The operation reads from a replica, which can lag.
-      excluded: [{if: "operation.is_write || !may_lag || !operation.can_be_called && !known(operation.every)", why: The operation needs current data.}]
+      excluded: [{if: "!may_read_locally || !may_lag || !operation.can_be_called && !known(operation.every)", why: The operation needs current data.}]
       supported:
         - {if: is_remote, strength: strong, why: The primary is far from some clients.}
         - {if: operation.peak_rate > 20000.0 || is_long_query, strength: strong, why: The reads would slow the primary.}
@@ -337,6 +354,11 @@
         - if: readers
           say: Send these reads to $readers, so that they cannot slow the primary. If no replica answers, read from the primary.
         - {if: session, say: $session}
+        - if: monotonic
+          say: >-
+            Keep each client on one replica, and return a version with each response. The client remembers the highest
+            version that it has read, and ignores an older response. That also works during a partition.
+      caveats: [{if: inputs, say: "$subject can act on an outdated row of $inputs, for as long as a partition lasts."}]
     cache:
       title: Cache
       test: ["the store survives an empty cache at peak load, and a change is visible within its bound"]
@@ -347,7 +369,7 @@
         - {if: "operation.queries.exists(q, q.kind in ['text', 'vector', 'location'])", why: Two searches are rarely the same.}
       supported:
         - {if: operation.peak_rate > 60000.0 || is_hot, strength: strong, why: The reads exceed what the store or one key takes.}
-        - {if: operation.peak_rate > 1000.0, strength: weak, why: A hit costs less than a read of the store.}
+        - {if: operation.peak_rate > 1000.0 || is_bulky, strength: weak, why: A hit costs less than a read of the store.}
       rewrite: cache
       page: caching
       problem: [$subject reads $items at $rate.]
@@ -380,7 +402,9 @@
       summary: Every process holds a small data set in full, and follows its changes.
       excluded: [{if: "!may_be_cached", why: The operation needs current data.}]
       supported:
-        - if: operation.peak_rate > 5000.0 && sources.exists(d, d.total_size <= 100000000.0 && (d.total_size > 0.0 || d.class == 'configuration'))
+        - if: >-
+            is_small && (operation.peak_rate > 5000.0 || (is_bulky || size(operation.client_regions) > 1 && operation.peak_rate >= 100.0) &&
+            sources.all(d, d.peak_writes <= 10.0))
           strength: strong
           why: The data is small, and read far more often than it changes.
         - {if: "operation.peak_rate > 5000.0 && size(operation.client_regions) > 1", strength: weak, why: Reads then need no network.}
@@ -389,7 +413,11 @@
       build:
         - >-
           Load all of $items into each process before it reports ready. Then poll for newer versions at least every
-          $ttl. The $rate reads then never leave the process.
+          $ttl. Reads then never leave the process.
+        - if: response
+          say: >-
+            Each response has about $response, which is $bandwidth at peak. Send the version of the data as an `ETag`, and
+            respond with `304 Not Modified` if the client has that version. The price does not include this traffic.
         - If the store is unreachable, the copy ages. Decide whether a request fails once the copy is older than its `staleness`.
     cdn:
       title: CDN
@@ -519,7 +547,9 @@
             Only the submitter sees the response of $sources. Put it into the transaction with that service's signature, which every
             validator checks. Without one, the others must trust the submitter.
         - {if: states, say: "Validate each change of $states against its previous state."}
-        - A party reads its own node, which can lag. Only a final block authorizes an action.
+        - An ordinary query reads the party's own node, which can lag. Only a final block authorizes an action.
+        - if: current
+          say: $current must be linearizable, so submit that read as a transaction, and take its result from the final block.
         - >-
           Emit each event from its transaction. A consumer follows the final blocks of its own node, acts only on what concerns its
           party, and keeps its cursor and its retries in a private database, which the price omits.
@@ -527,6 +557,49 @@
         - >-
           Every party sees all data in $subject. If all of them would trust one operator, one database with Raft and a signed audit
           log does the same for far less work.
+
+- topic: off-ledger-objects
+  for: data
+  stage: sizing
+  when: data.is_blob
+  asks: What keeps one party from replacing an object of {data.name}?
+  options:
+    hashed-objects:
+      title: Hashes on the ledger
+      test: [a reader rejects an object that was changed in its store]
+      summary: The ledger holds the hash of each object, and readers verify it.
+      rewrite: hashed-objects
+      page: pbft
+      build:
+        - Store each object of $subject in $store first. Then commit its SHA-256 hash to $ledger, in the transaction that refers to it.
+        - Verify the hash on every read. If the content could be guessed, hash it with a random salt that stays with the object.
+      caveats: ["A hash exposes a forged object of $subject, but the operator of $store can still withhold or delete the object."]
+
+- topic: location-index
+  for: data
+  stage: sizing
+  when: data.readers.exists(o, o.queries.exists(q, q.kind == 'location' && q.data.name == data.name))
+  asks: Which index finds the rows of {data.name} near a point?
+  options:
+    geo-cells:
+      title: Geospatial sets by area
+      test: ["a search at the edge of a cell finds the rows across it, and no expired row"]
+      summary: Each city or grid cell has its own geospatial set.
+      supported: [{if: "true", strength: strong, why: A memory store cannot search its rows by a field.}]
+      rewrite: geo-cells
+      page: search-index
+      build:
+        - Keep one geospatial set of $subject for each city or grid cell, and shard by cell. Search every cell that the radius touches.
+        - Store the current cell in each row. When a row moves to another cell, remove it from the old set.
+        - if: lifetime
+          say: >-
+            Members of a set have no TTL, so keep the time of each member's last update in a sorted set. Searches skip the
+            members that are older than $lifetime, and a job removes them from both sets.
+    spatial-index:
+      title: Spatial index
+      summary: The store indexes the rows by location.
+      supported: [{if: "true", strength: weak, why: The index commits with its rows.}]
+      build: ["Add a spatial index, and search within a radius before you sort by distance."]
 
 - topic: tenancy
   for: data

@@ -214,8 +214,8 @@ options:
       - &promotion
         if: [new, timeout]
         say: >-
-          If the primary sends no heartbeat for $timeout, an independent observer fences it and promotes a standby. That
-          wait is long enough for $pause.
+          If the primary sends no heartbeat for $timeout, an independent observer fences it and promotes a standby. This
+          timeout keeps $pause from causing a failover.
       - &pause {if: failover, say: A failover$product pauses writes for about $failover.}
       - &remote {if: remote, say: "Asynchronous replicas in $remote can serve local reads, which lag."}
       - &manual {if: manual, say: "If $leader is lost, an operator promotes another region."}
@@ -542,7 +542,7 @@ options:
     costs:
       - Each commit waits for a round trip to a standby.
       - >-
-        Commits block while no standby responds. If there are two candidate standbys, commits block only when both fail.
+        Commits block if all standbys are down.
       - A failover manager with its own quorum must decide on promotions and fence the old primary.
     steps:
       - milestone: placement
@@ -782,7 +782,7 @@ options:
       - if: quorum
         say: $subject runs $algorithm with $voters voters $spread. A write needs $quorum of $voters, so it tolerates $faults.
       - *trip
-      - {if: [new, timeout], say: "A follower starts an election after $timeout without a heartbeat, which is at least ten round trips."}
+      - {if: [new, timeout], say: "The election timeout is $timeout, so that ordinary network delays cause no election."}
       - *pause
       - *remote
       - *manual

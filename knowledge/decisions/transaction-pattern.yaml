@@ -396,7 +396,7 @@ options:
   record-around-the-call:
     title: Recorded intent
     implemented_by: [intent-then-call, at-most-once-send]
-    phrase: a recorded intent
+    phrase: a durable record of each external call
     alternative: ["Calling inside the transaction is simpler, but a crash after the call leaves no record of it."]
     summary: >-
       One transaction records the {operation.name} request as `pending`. The external call is made next, with that

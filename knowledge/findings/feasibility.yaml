@@ -973,6 +973,10 @@
     unguarded: >-
       system.operations.filter(o, known(o.guard) ? o.guard == 'none' && o.writes.exists(d, d in at_risk)
       : o.writes.exists(d, d in apart))
+    # Rejecting requests is no option for a location that is meant to work offline.
+    spends_offline: >-
+      at_risk.all(d, size(d.stores) == 0 && d in operation.bounded_writes && !d.allows_only_one) &&
+      topology.regions.exists(r, known(r.kind) && r.kind in ['device', 'site'] && r.name in operation.client_regions)
   when:
     - operation.must_go_on
     - operation.needs_agreement
@@ -1010,7 +1014,8 @@
     between: [operation.requirements.on_partition]
     explains: [invariant-not-mergeable, invariant-needs-one-decision, guard-of-one-copy-among-writers, invariant, no-lost-update]
     relaxations:
-      - to: "Send all writes through one leader, and reject requests that cannot reach it (CP)."
+      - if: "!spends_offline"
+        to: "Send all writes through one leader, and reject requests that cannot reach it (CP)."
         favours: correctness
         stance: cp
         gives: [on_partition]
@@ -1036,6 +1041,13 @@
         decision: how the sides divide the limit
         record: "data.{operation.bounded_writes}.escrow: true"
         pattern: crdt-counters
+      - if: spends_offline
+        to: Accept every offline change, and record a shortfall if the total exceeds the bound.
+        favours: simplicity
+        stance: ap
+        cost: The bound is no longer an invariant, and someone must resolve each shortfall.
+        decision: who resolves a shortfall
+        record: data.{at_risk}.invariants
       - if: homed.exists(d, 'unique' in d.invariants)
         to: Derive each row's home from its unique value, and declare `exactly-one` in place of `unique`.
         favours: availability

@@ -22,9 +22,15 @@ package enum Designer {
   /// The limit on the analyses that check the approach.
   private static let approachLimit = 48
 
-  /// Whether a spec describes a system that has no architecture yet.
   package static func needsProposal(_ analysis: Analysis) -> Bool {
-    hasTarget(analysis) && analysis.facts.graph.isUnbuilt
+    hasTarget(analysis) && isUnbuilt(analysis)
+  }
+
+  /// Whether a spec has no architecture yet. Declared products that the designer cannot complete are
+  /// an architecture, and are analyzed as they are declared.
+  package static func isUnbuilt(_ analysis: Analysis) -> Bool {
+    analysis.facts.graph.isUnbuilt
+      && (!analysis.description.declaresProduct || Brief(analysis) != nil)
   }
 
   static func hasTarget(_ analysis: Analysis) -> Bool {
@@ -38,7 +44,7 @@ package enum Designer {
     target(of: analysis, plan: plan, settling: nil)
   }
 
-  /// The design for the recommended ways out of a new system's conflicts; `nil` if it needs none.
+  /// The design for the recommended options of a new system's conflicts; `nil` if it needs none.
   ///
   /// - Parameter stated: The design for the requirements as they are stated.
   package static func settledTarget(of analysis: Analysis, stated: Once<TargetDesign?>)
@@ -48,9 +54,9 @@ package enum Designer {
     // A witness or an escrow can meet the requirements as they are stated.
     if let design = stated.value?.presented, let verdict = design.verdict,
       verdict.status != .fallsShort,
-      settled.keepsRequirements
+      settled.keepsRequirements && !settled.analysis.usesEscrow
         || design.analysis.choices.isEmpty
-          && design.analysis.facts.graph.data.contains(where: { $0.value.escrow?.value == true })
+          && design.analysis.usesEscrow
           && design.analysis.requirements.stated.allSatisfy({
             $0.conclusion.holds || ![.survive, .onPartition, .latency].contains($0.kind)
           })
@@ -67,7 +73,10 @@ package enum Designer {
   ) -> TargetDesign? {
     guard hasTarget(analysis) else { return nil }
     let isProposal = needsProposal(analysis)
-    let isBuilt = !isProposal && analysis.description.system.value.stage?.value != .greenfield
+    let isBuilt =
+      !isProposal
+      && (analysis.description.system.value.stage?.value != .greenfield
+        || analysis.facts.graph.isUnbuilt)
     var design = TargetDesign(analysis: analysis)
     if isBuilt { design.apply(plan?.value ?? design.ownPlan()) }
     if let brief = Brief(design.analysis) {
@@ -218,6 +227,15 @@ package enum Designer {
       design.stores[index].exclude(fit.filter { !$0.value }.map(\.key))
       let departure = design.score.departures.first { $0.store == design.stores[index].name }
       design.stores[index].departure = departure?.reason(in: design, ranked, brief)
+      if departure?.dependsOnSize == true,
+        brief.tree["stores"][design.stores[index].name]["product"] == nil,
+        let items = codes(
+          design.stores[index].items.filter { brief.guessesSize(of: $0, in: winner.sketch) })
+      {
+        design.stores[index].notes.append(
+          "**This product was chosen for the assumed size of \(items).** State the `size`, because a relational database may be enough."
+        )
+      }
     }
     // A blueprint states its own limits, which the planning figures do not know.
     if brief.spec.uses.isEmpty {
@@ -230,6 +248,10 @@ package enum Designer {
     design.searched = (search.candidates.count, search.isExhausted)
     return design
   }
+}
+
+extension Analysis {
+  fileprivate var usesEscrow: Bool { facts.graph.data.contains(where: \.isEscrowed) }
 }
 
 extension TargetDesign {

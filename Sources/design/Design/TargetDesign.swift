@@ -100,6 +100,14 @@ package struct TargetDesign: Sendable {
       + analysis.choices.filter { settled?.isSettled($0[0], in: analysis) != true }
   }
 
+  /// The alternative that would meet a requirement, as sentences with a leading space; empty if there is none.
+  package func remedy(for requirement: String) -> String {
+    let design = alternatives.first { other in
+      other.score.flaws.allSatisfy { $0.kind == .forbidden } && other.score.meets(requirement)
+    }
+    return design.map { " \($0.summary) would meet it. \($0.reason)" } ?? ""
+  }
+
   /// The files of the target spec.
   package var files: [SourceFile] { analysis.facts.file.files }
 

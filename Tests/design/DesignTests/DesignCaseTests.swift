@@ -154,6 +154,9 @@ struct DesignCaseTests {
   @Test(arguments: try DesignCase.all(in: "data-paths"))
   func `a load or a query gets its data path`(_ example: DesignCase) throws { try example.check() }
 
+  @Test(arguments: try DesignCase.all(in: "kinds"))
+  func `an item is placed by its own needs`(_ example: DesignCase) throws { try example.check() }
+
   @Test(arguments: try DesignCase.all(in: "restraint"))
   func `a mechanism is chosen only for a need`(_ example: DesignCase) throws { try example.check() }
 

@@ -32,8 +32,9 @@ struct DesignCatalogTests {
   }
 
   @Test func `every pattern is expected by a design case`() throws {
-    let cases = try ["protocols", "data-paths", "steering", "defaults", "approach"].flatMap(
-      DesignCase.all(in:))
+    let cases = try ["protocols", "data-paths", "steering", "defaults", "approach", "kinds"]
+      .flatMap(
+        DesignCase.all(in:))
     // The examples of a topic cover the options that the analysis weighs too.
     let topics = try builtIn.get().topics.filter { Approach.aspect(of: $0) == nil }
     let patterns = Set(topics.flatMap(\.options).filter { $0.recipe.page != nil }.map(\.id))

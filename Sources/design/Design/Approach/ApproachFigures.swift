@@ -34,7 +34,7 @@ struct ApproachFigures {
             "fields": proposal != nil && $0.value.type?.value == .map ? "" : nil,
             "grows": $0.onlyGrows ? "" : nil,
             "hybrid": $0.value.timestamps?.value == .hybrid ? "" : nil,
-          ]
+          ].merging(overspend(of: $0)) { $1 }
         }
       case .operation: graph.operation(subject.name).map(order)
       case .coordination: graph.lock(subject.name).map(lease)
@@ -51,6 +51,19 @@ struct ApproachFigures {
   /// The reported pause, if a timer is longer.
   private func outlasted(by seconds: Double?) -> String? {
     pause.flatMap { $0 < seconds ?? 0 ? timeText($0) : nil }
+  }
+
+  /// What can be spent after a share has run out, because a reader still saw some of it.
+  private func overspend(of item: DataNode) -> Figures {
+    let readers = item.readers.filter { !$0.writes.contains(identical: item) }
+    let rate = unique(item.writers).reduce(0) { $0 + analysis.budgets.rate(of: $1) }
+    guard item.isEscrowed, rate > 0, let age = readers.compactMap(\.stalenessBound).max(),
+      age < Duration.endless.inSeconds
+    else { return [:] }
+    return [
+      "readers": readers.labels, "age": timeText(age), "rate": rateText(rate),
+      "excess": countText(Double(whole(rate * age))),
+    ]
   }
 
   // MARK: Stores

@@ -82,7 +82,7 @@ package struct OperationBehavior: Sendable {
     case .unknown: return nil
     case .refuses: return (isStrong ? .consistent : nil, "rejects requests")
     case .pauses: return (isStrong ? .consistent : nil, waiting)
-    case .goesOn where node.writes.contains { $0.value.escrow?.value == true }:
+    case .goesOn where node.writes.contains { $0.isEscrowed }:
       return (.available, "stays available within its share")
     // Clients that are next to the leader survive a partition between regions, but not every one.
     case _ where isStrong: return (.consistent, waiting)
@@ -103,7 +103,7 @@ extension OperationNode {
 
   fileprivate var usesOnlyShares: Bool {
     let items = reads + writes
-    return !items.isEmpty && items.allSatisfy { $0.value.escrow?.value == true }
+    return !items.isEmpty && items.allSatisfy { $0.isEscrowed }
   }
 
   /// Whether the operation uses only a local copy, which is reconciled with its source later.

@@ -68,7 +68,10 @@ extension TargetDesign.NewStore {
     let same = products.first {
       items.isEmpty ? $0.archetype == archetype : $0.items.contains(items[0])
     }
-    guard let best = same?.candidates.first else { return }
+    // A store for special data does not provide the scheme of a general one.
+    guard let best = same?.candidates.first, same?.kind != .memory || kind == .memory else {
+      return
+    }
     candidates = unique([best] + candidates)
     exclude(same?.unfit ?? [])
   }

@@ -46,7 +46,7 @@ package struct ScoredDesign: Sendable {
 
   /// Whether a spec has no architecture to score.
   package static func isUnbuilt(_ analysis: Analysis) -> Bool {
-    analysis.facts.graph.isUnbuilt
+    Designer.isUnbuilt(analysis)
   }
 
   private static func requirements(of analysis: Analysis, misses: [Miss]) -> [Requirement] {

@@ -64,8 +64,9 @@ extension Answer {
       how.contains(names) ? how : "For \(names), \(English.lowercasingFirst(how))"
     }
     if status == .met {
-      let start = figure > 0 ? "In the worst case (\(names))" : "For example"
-      named.how = "\(start), \(English.lowercasingFirst(how))"
+      named.how =
+        figure > 0
+        ? "\(how) This is the worst case, which applies to \(names)." : addressed(how, to: names)
       return named
     }
     named.how = addressed(how, to: names)

@@ -11,12 +11,20 @@ extension NeedsTable {
     let cost = target.score.cost
     switch need.key {
     case "budget":
-      guard let miss = target.score.misses.first(where: { $0.requirement == "budget" }) else {
-        return codes(target.declined.map(\.operation)).map {
-          .notDesigned("The estimate of \(dollarText(cost.total)) a month leaves out \($0).")
-        } ?? cost.conclusion(in: analysis.description).map(Answer.init)
+      guard let conclusion = cost.conclusion(in: analysis.facts) else { return nil }
+      if conclusion.holds, let names = codes(target.declined.map(\.operation)) {
+        return .notDesigned(
+          "The estimate of \(dollarText(cost.total)) a month leaves out \(names).")
       }
-      var missed = answer(miss)
+      var missed = Answer(conclusion)
+      guard conclusion.status == .notMet else { return missed }
+      if let line = cost.lines.max(by: { $0.dollars < $1.dollars }), !line.name.isEmpty,
+        let charge = line.charges.max(by: { $0.dollars < $1.dollars })
+      {
+        missed.how +=
+          " The largest part is \(code(line.name)), with \(dollarText(charge.dollars)) for \(charge.text)."
+      }
+      missed.how += target.remedy(for: need.key)
       let declared = target.source.facts.graph.services.filter {
         !$0.isExternal && !$0.operations.isEmpty && $0.value.existing == nil
       }

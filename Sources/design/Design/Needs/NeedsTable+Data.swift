@@ -105,10 +105,12 @@ extension NeedsTable {
       return answer
     }
     let merge = target.approach.decisions(on: .conflicts).first { $0.subjects.contains(item.name) }
+    if let merge, item.isEscrowed || [.merge, .application].contains(item.value.conflict?.value) {
+      return .yours("See the step \"\(merge.option.title)\".")
+    }
     return switch item.value.conflict?.value {
     case .reject: .yours("Write only if the row is unchanged since it was read.")
-    case .merge where merge != nil, .application where merge != nil:
-      .yours("See \"\(merge!.option.title)\".")
+
     case .lastWriterWins where item.home?.value.per == nil: .met("The store keeps the later write.")
     default: .notDesigned("No step of the design says how concurrent writes are combined.")
     }

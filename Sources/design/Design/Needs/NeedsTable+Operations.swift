@@ -17,7 +17,8 @@ extension NeedsTable {
     case "repeated_by_users", "once_per":
       requirement("exactly_once", of: operation, isInherited: false)
     case "follows":
-      requirement("session", of: operation, isInherited: false) ?? ownWrites(of: operation)
+      requirement("session", of: operation, isInherited: false)
+        ?? requirement("consistency", of: operation, isInherited: false)
     case "not_before": step(for: operation.name, topic: "waits")
     case "pushes":
       budget(.pushes, of: [operation.service ?? operation]).flatMap {
@@ -52,45 +53,24 @@ extension NeedsTable {
       return .yours(
         "The outline takes the call to \(callees) out of the request. The rest is not estimated.")
     }
-    if [.exactlyOnce, .atomicity].contains(kind), result.finding == nil,
-      let outline = outline(of: operation) ?? recordedSaga(of: operation)
-    {
-      // An outline replaces the steps that a result is about, but it cannot do the impossible.
-      return isPossible(kind, for: operation) ? outline : Answer(result.conclusion)
-    }
+    if let outline = target.choices.answering(result, of: operation) { return Answer(outline) }
     if result.conclusion.status == .notMet {
       var answer = Answer(result.conclusion)
       // Only a result that counts in the score tells the designs apart.
       if target.score.misses.contains(where: {
         $0.subject == operation.name && $0.requirement == name
       }) {
-        answer.how += remedy(for: name)
+        answer.how += target.remedy(for: name)
       }
       return answer
     }
-    if result.checked.caveat == .assumedMiss, result.finding?.assumesClients != false {
+    // The estimate says more than the finding that reports it.
+    if result.checked.caveat == .assumedMiss {
       return Answer(result.checked)
     }
-    // The team provides the operator, and settles a finding.
-    if result.conclusion.caveat == .needsOperator || result.finding != nil {
-      return .yours(Answer(result.conclusion).how)
-    }
-    return work ?? Answer(result.conclusion)
-  }
-
-  private func recordedSaga(of operation: OperationNode) -> Answer? {
-    choice(for: operation.name, topic: "stated-sagas").map { _ in
-      .yours("See the outline for \(code(operation.name)).")
-    }
-  }
-
-  /// Whether any steps could give an operation its exactly-once effect or its atomicity.
-  private func isPossible(_ kind: RequirementKind, for operation: OperationNode) -> Bool {
-    let required = operation.plan.requirements
-    return kind == .exactlyOnce
-      ? required.exactlyOnce?.value != true
-        || operation.effects.allSatisfy { $0.takesKeys || $0.value.statusLookup?.value == true }
-      : required.atomicity?.value != .allOrNothing || !operation.lacksProtocol
+    if result.conclusion.caveat == .needsOperator { return .yours(Answer(result.conclusion).how) }
+    // No instruction settles a finding.
+    return (result.finding == nil ? work : nil) ?? Answer(result.conclusion)
   }
 
   /// What the team must build so that a requirement holds; `nil` if the stores provide it.
@@ -114,12 +94,6 @@ extension NeedsTable {
         }
     default: nil
     }
-  }
-
-  private func ownWrites(of operation: OperationNode) -> Answer? {
-    operation.readAge.isCurrent && !operation.reads.isEmpty
-      ? .met("It reads the current data in \(operation.readStores.labels).")
-      : step(for: operation.name, topic: "read-source")
   }
 
   /// The callees that the outline of an operation calls after the response.

@@ -28,7 +28,8 @@ struct NeedsTable {
       } ?? []
     let relaxed = (target.settled?.relaxed ?? []).map {
       ProposalVerdict.Row(
-        need: $0, answer: .missed("The recommended option of the conflict below relaxes it."),
+        need: $0,
+        answer: .missed("It conflicts with another requirement, so this design relaxes it."),
         isRelaxed: true)
     }
     let overridden = analysis.requirements.overridden
@@ -36,7 +37,7 @@ struct NeedsTable {
       ProposalVerdict.Row(need: $0, answer: answer($0))
     }
     let implied = target.score.misses.filter { miss in
-      miss.isNotMet
+      (miss.isNotMet || miss.requirement == "growth")
         && !rows.contains { $0.answer.status == .missed && covers($0.need, miss) }
         && (graph.operation(miss.subject) == nil || isUsers(miss.subject))
         && !(["latency", "availability"].contains(miss.requirement)
@@ -110,17 +111,10 @@ struct NeedsTable {
 
   /// Says by how much and why a requirement is missed, and what would meet it.
   func answer(_ miss: Miss) -> Answer {
-    .missed(
-      English.capitalized(miss.reason) + "." + remedy(for: miss.requirement),
+    Answer(
+      status: miss.isNotMet ? .missed : .notDesigned,
+      how: English.capitalized(miss.reason) + "." + target.remedy(for: miss.requirement),
       figure: Double(miss.size))
-  }
-
-  /// The design that would meet a requirement, as sentences with a leading space; empty if there is none.
-  func remedy(for requirement: String) -> String {
-    let design = target.alternatives.first { other in
-      other.score.flaws.allSatisfy { $0.kind == .forbidden } && other.score.meets(requirement)
-    }
-    return design.map { " \($0.summary) would meet it. \($0.reason)" } ?? ""
   }
 
   /// A miss for the first shown finding about a subject that has one of some categories or rules.
@@ -142,17 +136,13 @@ struct NeedsTable {
 
   /// Refers to the step that a choice has in the proposal.
   func step(for subject: String, topic: String) -> Answer? {
-    choice(for: subject, topic: topic).map {
-      .yours(
-        "The step \"\(VisibleText.line($0.title))\" \($0.outline == nil ? "says" : "outlines") how."
-      )
-    }
+    choice(for: subject, topic: topic).map(Answer.init)
   }
 
   /// The outline that stands in for the steps of an operation.
   func outline(of operation: OperationNode) -> Answer? {
     target.choices.first { $0.subject == operation.name && $0.outline?.isWhole == true }
-      .map { _ in .yours("See the outline for \(code(operation.name)).") }
+      .map(Answer.init)
   }
 
   /// A miss if a budget of some kinds is exceeded, and otherwise its sum.
@@ -177,5 +167,16 @@ struct NeedsTable {
       : .met(
         "It needs \(worst.demand.missing.isEmpty ? "an estimated" : "at least") \(sum)",
         figure: worst.utilization)
+  }
+}
+
+extension Answer {
+  /// Names the mechanism that the team must build, and the step that describes it.
+  init(_ choice: TargetDesign.Choice) {
+    self = .yours(
+      choice.outline?.isWhole == true
+        ? "See the outline for \(code(choice.subject))."
+        : "\(choice.summary.map { $0 + " " } ?? "")See the step \"\(VisibleText.line(choice.title))\"."
+    )
   }
 }

@@ -45,14 +45,18 @@ enum Assumptions {
     var rest = scale?.dataSize.map { Double($0.value.bytes) } ?? 0
     var unsized: [DataNode] = []
     var sums: [String] = []
+    // The bytes that will not share the relational primary.
+    var bulk = 0.0
     for item in graph.data {
       if let bytes = item.value.statedBytes {
         rest -= bytes
+        if item.isBulky { bulk += bytes }
       } else if let (bytes, sum) = retained(item, at: workload.facts.growthRate(of: item)),
         workload.isOpen(item)
       {
         sketch.data[item.name]["size"] = .size(bytes)
         rest -= bytes
+        if item.isBulky { bulk += bytes }
         sums.append("\(code(item.name)) reaches \(sum)")
       } else {
         unsized.append(item)
@@ -60,7 +64,7 @@ enum Assumptions {
     }
     // Most of the rest is in bulky items, or else in those that gain rows.
     let takers = [
-      unsized.filter { $0.isBlob || $0.isOf(.analytics, .telemetry) },
+      unsized.filter(\.isBulky),
       unsized.filter { workload.load(of: $0).rowsInserted > 0 && !$0.isShortLived },
       unsized.filter { !$0.isShortLived && !$0.isOf(.configuration) }, unsized,
     ].first { !$0.isEmpty }
@@ -70,7 +74,7 @@ enum Assumptions {
     let total = scale?.dataSize.map { Double($0.value.bytes) }
     var guesses: [String] = []
     let primary = workload.brief.catalog.archetype(.sql)?.envelope[.size] ?? .infinity
-    var room = 0.8 * primary / workload.growth + min(rest, 0)
+    var room = 0.8 * primary / workload.growth + min(rest + bulk, 0)
     for item in unsized where total == nil && workload.isOpen(item) {
       let each = item.value.itemSize.map { Double($0.value.bytes) } ?? usual.itemSize
       let time = min(
@@ -82,13 +86,14 @@ enum Assumptions {
         * time
       guard bytes >= usual.notable else { continue }
       let basis =
-        "\(item.isBlob ? "objects" : "rows") of \(sizeText(each)) that are kept for \(timeText(time))"
+        "\(item.isBlob ? "objects" : "rows") of \(sizeText(each)) that accumulate for \(timeText(time))"
       // A guessed row size must not rule out a relational primary, unless no plausible one fits.
       let isCapped =
         item.value.itemSize == nil && !item.isBlob && bytes > room && bytes <= guessError * primary
       let planned = rounded(isCapped ? max(room, usual.notable) : bytes)
       if !item.isBlob { room -= planned }
       sketch.data[item.name]["size"] = .size(planned)
+      sketch.markAsGuess("size", of: item.name, in: "data")
       guesses.append(
         isCapped
           ? "\(code(item.name)) stays within \(sizeText(planned)), although \(basis) would reach \(sizeText(rounded(bytes)))"
@@ -140,4 +145,8 @@ enum Assumptions {
       "\(rateText(rate)) on average × \(sizeText(each)) × \(timeText(time)) = \(sizeText(rounded(rate * each * time)))"
     )
   }
+}
+
+extension DataNode {
+  fileprivate var isBulky: Bool { isBlob || isOf(.analytics, .telemetry) }
 }

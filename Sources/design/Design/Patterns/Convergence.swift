@@ -44,14 +44,15 @@ enum Convergence {
     let rule =
       switch value.conflict?.value {
       case _ where isAppended: "appended"
+      case nil where item.changesByAmounts: "deltas"
       case .merge: "merged-\(type)"
       case .lastWriterWins: "latest"
       case .reject: "rejected"
       case .application: "resolved"
-      case nil: value.escrow?.value == true ? "merged-counter" : "unmerged"
+      case nil: item.isEscrowed ? "merged-counter" : "unmerged"
       }
     let invariant =
-      value.escrow?.value == true
+      item.isEscrowed
       ? "escrow" : item.isBounded ? "bounded" : item.isContended ? "contended" : "free"
     return [
       rule: "", invariant: "", "outage": longestOutage(in: graph).map(timeText),

@@ -113,6 +113,14 @@ enum DerivedViews {
     ]
   }
 
+  /// Searches by location in a memory store, which has no index on its rows.
+  static let geoCells: Rewrite = { name, sketch, workload in
+    guard let item = workload.graph.item(name),
+      sketch.placement(of: item.home?.name)?.archetype.kind == .memory
+    else { return nil }
+    return ["lifetime": item.lifetime.map(timeText)]
+  }
+
   static let mainIndex: Rewrite = { name, _, workload in
     guard let (operation, read) = read(name, workload, where: \.isSearch), !read.item.isOf(.search)
     else { return nil }

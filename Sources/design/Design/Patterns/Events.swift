@@ -139,7 +139,10 @@ struct Events {
         deadlines.map { $0 / 3 }.reduce(2 * workload.facts.outage(of: polling), min)),
       "tabled": codes(plain), "tables": codes(unique(plain.compactMap { routes[$0] })),
       "outside": codes(plain.filter { receivers[$0] == nil }),
-      "resent": rest.contains { table(for: $0, sketch) != nil } ? "" : nil,
+      "resent": rest.contains {
+        table(for: $0, sketch).map { sketch.placement(of: $0.name)?.archetype.kind != .memory }
+          == true
+      } ? "" : nil,
       "reordered": codes(
         rest.filter { event in
           receivers[event]?.contains { workload.needs(of: $0).ordering != "none" } == true

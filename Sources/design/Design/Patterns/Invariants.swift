@@ -15,6 +15,9 @@ enum Invariants {
     let isCounted =
       item.value.type?.value == .set || item.writers.allSatisfy { $0.appends(to: item) }
     var figures: Figures = [
+      "reported": item.writers.contains {
+        !$0.value.calledBy.isEmpty || !$0.consumes.isEmpty || !$0.effects.isEmpty
+      } ? "" : nil,
       "states": item.value.states.map { _ in "" },
       isCounted ? "counted" : "bounded": item.isBounded ? "" : nil,
       "group": item.value.key.map { code($0.value) } ?? "group",

@@ -64,7 +64,7 @@ enum OfflineWork {
       "tombstones": timeText(Convergence.tombstoneLifetime(in: workload.graph)),
       "pulls": items.contains { sketch.operations.contains("pull-\($0.name)") } ? "" : nil,
       "outage": outage.map(timeText),
-      "shares": codes(operation.writes.filter { $0.value.escrow?.value == true }.map(\.name)),
+      "shares": codes(operation.writes.filter { $0.isEscrowed }.map(\.name)),
       "assumed": codes(regions.filter { brief.topology.regions[$0]?.value.kind == nil }),
     ]
     if writes != nil {
@@ -79,7 +79,8 @@ enum OfflineWork {
       value.fill([
         "guard": "single-writer",
         // Only changes that can conflict need more than the order of the location's log.
-        "ordering_by": isOwner || operation.writes.allSatisfy(\.isLog) ? "sequence" : clock,
+        "ordering_by": isOwner || operation.writes.allSatisfy { $0.isLog || $0.changesByAmounts }
+          ? "sequence" : clock,
         "publishes": [event: ["to": .text(site.store), "via": "outbox", "key": "entity-id"]],
       ])
       let updated = operation.writes.filter(operation.reads.contains(identical:)).map(\.name)

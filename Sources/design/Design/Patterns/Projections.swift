@@ -42,7 +42,10 @@ enum Projections {
       old.isEmpty
       ? nil
       : addComparison(old.map(\.name), copies.map(\.name), repairing: consumer, &sketch, workload)
-    return ["copies": codes(copies.map(\.name)), "consumer": code(consumer), "job": job.map(code)]
+    return [
+      "batch": sketch.operations[consumer]["batch"].map { _ in countText(Double(batchSize)) },
+      "copies": codes(copies.map(\.name)), "consumer": code(consumer), "job": job.map(code),
+    ]
   }
 
   /// Keeps a derived item current where the writers of its sources do not write it.
@@ -58,13 +61,22 @@ enum Projections {
     let job =
       old.isEmpty
       ? nil : addComparison(old.map(\.name), [name], repairing: consumer, &sketch, workload)
-    return ["copies": code(name), "consumer": code(consumer), "job": job.map(code)]
+    return [
+      "batch": sketch.operations[consumer]["batch"].map { _ in countText(Double(batchSize)) },
+      "copies": code(name), "consumer": code(consumer), "job": job.map(code),
+    ]
   }
 
   /// Recomputes a derived item on a schedule.
   static let refresh: Rewrite = { name, sketch, workload in
     guard let item = workload.graph.item(name), item.writers.isEmpty,
-      let bound = item.readers.compactMap(\.stalenessBound).min(), bound >= refreshBound,
+      let bound = item.readers.compactMap(\.stalenessBound).min(),
+      // A source that no operation writes has no events to follow.
+      bound >= refreshBound
+        || bound >= 2 * refreshInterval.shortest
+          && item.value.derivedFrom.values.allSatisfy({
+            workload.graph.item($0)?.writers.isEmpty == true
+          }),
       !workload.graph.stores.contains(where: { $0.value.legacy?.value == true })
     else { return nil }
     // The sources can lag too, and that uses up part of the bound.

@@ -14,8 +14,10 @@ enum ReadPaths {
   /// The reads per second that one replica is planned for, and the rows that it scans.
   private static let replicaLimits = (reads: 20_000.0, rows: 10e6)
   /// The data that each process can hold in full, in bytes.
-  private static let localLimit = 100e6
-  /// The most configuration entries of unknown size that fit `localLimit`, at 1 kB each.
+  private static let localLimit = 250e6
+  /// The size from which a response is worth a conditional request, in bytes.
+  private static let largeResponse = 100e3
+  /// The most configuration entries of unknown size that are taken to fit `localLimit`.
   private static let localEntries = 100_000
   /// The required models that REPEATABLE READ provides to a read-only transaction.
   private static let snapshotModels: Set = [
@@ -55,6 +57,11 @@ enum ReadPaths {
         "reads_from": placements.contains { $0.offering.has(.ring) } ? "quorum" : "leader"
       ])
     }
+    if operation.writes.isEmpty, workload.needsLatest(operation) {
+      for setting in placements.compactMap({ $0.term("current_reads") }) {
+        sketch.operations[name].fill(["settings": [setting: "true"]])
+      }
+    }
     // The default level of a relational database gives each statement a separate snapshot.
     if operation.writes.isEmpty, placements.allSatisfy(\.hasRowLocks),
       snapshotModels.contains(operation.plan.requirements.consistency?.value.rawValue ?? "")
@@ -86,10 +93,11 @@ enum ReadPaths {
       ])
       return [:]
     }
-    guard let (operation, _, all) = sources(name, sketch, workload), operation.writes.isEmpty,
+    guard let (operation, _, all) = sources(name, sketch, workload),
       case let stores = all.filter({
         !$0.placement.layout.has(.localWrites) && !$0.placement.merges && !isUniform($0, workload)
       }), !stores.isEmpty,
+      !operation.writtenStores.contains(where: { stores.map(\.name).contains($0.name) }),
       stores.allSatisfy({
         operation.stalenessBound ?? .infinity >= $0.placement.archetype.staleSeconds
       })
@@ -124,7 +132,8 @@ enum ReadPaths {
     let settings = stores.flatMap(\.placement.offering.staleSettings)
     sketch.operations[name].fill([
       "reads_from": remote.isEmpty ? "follower" : "nearest",
-      "session_by": operation.hasSession ? "position" : nil,
+      "session_by": operation.needsOnlyMonotonicReads
+        ? "sticky" : operation.hasSession ? "position" : nil,
       "settings": settings.isEmpty ? nil : .map(settings),
     ])
     let first = stores[0].placement
@@ -141,9 +150,12 @@ enum ReadPaths {
       },
       "trip": first.writesEverywhere ? nil : trip.map { timeText(rounded($0)) },
       // A request that touches resident data must stay in its home region.
-      sketch.hasResidentData ? "resident" : "movable": "",
+      sketch.hasResidentData || !operation.writes.isEmpty ? "resident" : "movable": "",
+      "monotonic": operation.needsOnlyMonotonicReads ? "" : nil,
+      "inputs": operation.writes.isEmpty
+        ? nil : operation.reads.filter { stores.map(\.name).contains($0.home?.name) }.labels,
       "readers": remote.isEmpty ? (count == 1 ? "a read replica" : "\(count) read replicas") : nil,
-      "session": operation.hasSession && lags
+      "session": operation.hasSession && !operation.needsOnlyMonotonicReads && lags
         ? first.term("session")
           ?? "After a client has written, send its reads to \(code(first.regions[0])) until the replicas have caught up."
         : nil,
@@ -210,7 +222,12 @@ enum ReadPaths {
         "local-copy", to: "stores", ["product": "in-process", "role": "cache"])
     let ttl = readThrough(cache, items, in: operation, invalidation: "stream", &sketch, workload)
     sketch.stores[cache]["cache", "hit_ratio"] = "100%"
+    let bytes = operation.plan.reads.reduce(0) {
+      $0 + Double($1.rows.value ?? 0) * Double($1.item.value.itemSize?.value.bytes ?? 0)
+    }
     return [
+      "response": bytes >= largeResponse ? sizeText(rounded(bytes)) : nil,
+      "bandwidth": sizeText(rounded(bytes * workload.rate(of: operation))) + "/s",
       "items": codes(items.map(\.name)), "ttl": timeText(ttl),
       "rate": rateText(workload.rate(of: operation)),
     ]

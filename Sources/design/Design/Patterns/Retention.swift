@@ -28,11 +28,17 @@ enum Retention {
     let share = hot / min(lifetime, 2 * horizon)
     var value = sketch.data[name]
     let compression = item.value.compression?.value
+    let homes = DataGroup(items: [item], store: nil).homes(workload)
+    let permitted = DataGroup(items: [item], store: nil).permittedRegions(workload)
+    let regions = (permitted.isEmpty ? homes : permitted).filter(workload.brief.regions.contains)
     let archive = sketch.addItem(
       "\(name)-archive",
       [
         "class": "blob", "size": .size(bytes * (1 - share) / (compression ?? 1)),
         "keep_for": value.take("keep_for"), "expires_after": value["expires_after"],
+        "written_in": regions.isEmpty ? nil : .texts(regions),
+        "home": homes.count > 1 ? "per-item" : nil,
+        "resident": permitted.isEmpty || regions.isEmpty ? nil : "true",
       ])
     // Only the export removes rows, because a TTL could remove some that it has not copied.
     value["pruned"] = "true"
@@ -40,6 +46,9 @@ enum Retention {
     value["items"] = nil
     value["expires_after"] = .time(hot)
     sketch.data[name] = value
+    for guessed in [name, archive] where workload.brief.guessesSize(of: name, in: sketch) {
+      sketch.markAsGuess("size", of: guessed, in: "data")
+    }
     sketch.addWorker(
       "archive-\(name)", beside: nil,
       [
@@ -48,7 +57,7 @@ enum Retention {
       ])
     return [
       "archive": code(archive), "hot": timeText(hot), "size": sizeText(rounded(bytes * share)),
-      "total": sizeText(rounded(bytes)),
+      "total": sizeText(rounded(bytes)), "homes": homes.count > 1 ? codes(homes) : nil,
     ]
   }
 

@@ -78,7 +78,8 @@ package struct Outline: Sendable {
         guard let operation else {
           let item = subject.kind == .data ? graph.item(subject.name) : nil
           return .init(
-            option, of: topic, for: subject, figures: item.map { figures(of: $0, in: graph) } ?? [:]
+            option, of: topic, for: subject, in: facts,
+            figures: item.map { figures(of: $0, in: graph) } ?? [:]
           )
         }
         // The premise of an outline for a whole operation is that its steps are open.
@@ -88,7 +89,7 @@ package struct Outline: Sendable {
         let name = option.recipe.table.map { unusedName("\(subject.name)-\($0)", tables.contains) }
         if let name { tables.insert(name) }
         var choice = TargetDesign.Choice(
-          option, of: topic, for: subject,
+          option, of: topic, for: subject, in: facts,
           figures: sums.figures.merging([
             "table": name.map(code), isPending ? "pending" : "waits": "",
           ]) { $1 })
@@ -132,6 +133,28 @@ extension [TargetDesign.Choice] {
   /// The outline that provides a requirement of an operation.
   func providing(_ kind: RequirementKind, for operation: String) -> TargetDesign.Choice? {
     first { $0.path == ["operations", operation] && $0.outline?.provides.contains(kind) == true }
+  }
+
+  /// The outline that replaces the steps which a result is about, so that the result does not apply.
+  func answering(_ result: RequirementResult, of operation: OperationNode) -> TargetDesign.Choice? {
+    if let outline = providing(result.kind, for: operation.name) { return outline }
+    guard result.kind.dependsOnProtocol, result.kind != .deadline, result.finding == nil else {
+      return nil
+    }
+    let required = operation.plan.requirements
+    // No steps make a keyless call take effect exactly once, or isolate separate commits.
+    let isBeyondOutline =
+      switch result.kind {
+      case .exactlyOnce:
+        required.exactlyOnce?.value == true
+          && !operation.effects.allSatisfy { $0.takesKeys || $0.value.statusLookup?.value == true }
+      case .atomicity: required.atomicity?.value == .allOrNothing && operation.lacksProtocol
+      default: result.isStated
+      }
+    return first {
+      !isBeyondOutline && $0.path == ["operations", operation.name]
+        && ($0.outline?.isWhole == true || $0.topic == "stated-sagas")
+    }
   }
 
   /// Whether a finding describes the hazard that one of the outlines addresses.

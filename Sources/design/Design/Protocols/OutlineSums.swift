@@ -150,6 +150,7 @@ struct OutlineSums {
       item.writers.filter { $0 !== operation && (item.isContended || !$0.appends(to: item)) }
     }
     let shared = rows.filter { !rivals(for: $0).isEmpty }
+    let limited = rows.filter(\.isContended)
     let isDeleting = objects.allSatisfy { $0.update.value == .delete }
     return [
       "writes": codes(operation.writes.map(\.name)), "writeless": flag(operation.writes.isEmpty),
@@ -162,7 +163,12 @@ struct OutlineSums {
       "events": codes(operation.publishes.map(\.event)),
       "tracked": codes(rows.filter { $0.value.states != nil }.map(\.name)),
       "totals": codes(operation.reads.filter { !$0.value.derivedFrom.isEmpty }.map(\.name)),
-      "replaces": flag(rows.contains { !operation.appends(to: $0) }),
+      "replaces": flag(
+        rows.contains { !operation.appends(to: $0) && !operation.changesAmount(of: $0) }),
+      "reserved": codes(limited.map(\.name)), "unreserved": flag(limited.isEmpty),
+      operation.plan.writes.allSatisfy { $0.update.value == .delete } ? "erases" : "changes": "",
+      "transition": flag(
+        operation.plan.writes.contains { !$0.states.isEmpty && $0.newState != nil }),
     ]
   }
 
@@ -173,7 +179,7 @@ struct OutlineSums {
       case .webhook: "the sender's event ID"
       case .message: "the event's ID"
       case .poll: "the polled row's ID and, if one row can cause several calls, the occurrence"
-      case .schedule: "the scheduled time of the run and the entity that the call is for"
+      case .schedule: "the run's scheduled time and the ID of the record that it processes"
       }
     let senders = operation.value.calledBy.values.compactMap { graph.service($0.text) }
     let canAsk = senders.allSatisfy { $0.value.statusLookup?.value == true }

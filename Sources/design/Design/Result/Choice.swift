@@ -19,6 +19,8 @@ extension TargetDesign {
     package var page: String?
     /// The pattern's name within a sentence.
     package var phrase: String?
+    /// What the option does, as a sentence.
+    var summary: String?
     /// The difficulty that the choice addresses, as a sentence.
     package var problem: String?
     /// What to build. A fix has its own text instead.
@@ -51,7 +53,10 @@ extension TargetDesign {
 }
 
 extension TargetDesign.Choice {
-  init(_ option: DecisionOption, of topic: DecisionTopic, for subject: Subject, figures: Figures) {
+  init(
+    _ option: DecisionOption, of topic: DecisionTopic, for subject: Subject, in facts: FactBase,
+    figures: Figures
+  ) {
     let recipe = option.recipe
     var texts = RecipeTexts(figures, subject: subject.name)
     self.init(
@@ -62,6 +67,9 @@ extension TargetDesign.Choice {
       recipe: texts.fill(recipe.build), caveats: texts.fill(recipe.caveats),
       assumptions: texts.fill(recipe.confirm), isAboutFigures: topic.use?.stage == .workload)
     test = texts.fill(recipe.test).first
+    if recipe.page != nil, !topic.isCustom {
+      summary = BoundText(option.summary, about: subject, in: facts).text
+    }
     if topic.use?.stage == .outlines {
       parameters = texts.fill(recipe.parameters)
       outline = Outline(

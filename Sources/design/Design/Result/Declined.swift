@@ -81,7 +81,7 @@ package struct Declined: Sendable {
     if let cluster {
       reason =
         "the best design that it knows takes \(cluster.nodes) nodes for \(sizeText(rounded(cluster.bytes))) of data, at \(price)"
-    } else if cost.total > max(Self.budgetFactor * budget, Self.floor) {
+    } else if cost.leastTotal(in: facts) > max(Self.budgetFactor * budget, Self.floor) {
       reason =
         "the best design that it knows costs \(price), against a budget of \(dollarText(budget))"
     } else {

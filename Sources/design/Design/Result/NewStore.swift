@@ -24,7 +24,7 @@ extension TargetDesign {
     /// Why the default store, a managed relational database, was ruled out; `nil` if it was not.
     package internal(set) var departure: String?
     /// The other parts that the product needs, and instructions for building it.
-    package let notes: [String]
+    package internal(set) var notes: [String]
     /// The product that the store had before.
     package let replaces: String?
     /// The product and its layout, without names.
@@ -90,12 +90,7 @@ extension TargetDesign.NewStore {
     if store.isCache { planned[.size] = nil }
     let isShared = placement.layout.has(.separate) && profile.deployments > 1
     if kind == .device { planned = [:] }
-    let guessed = store.data.filter {
-      let given = brief.spec.data[$0.name]?.value
-      return $0.value.size != nil && given != nil && given?.statedBytes == nil
-        && (given?.itemSize == nil || $0.lifetime == nil)
-        && brief.spec.system.value.scale?.value.dataSize == nil
-    }
+    let guessed = store.data.filter { brief.guessesSize(of: $0.name, in: candidate.sketch) }
     let load = [LoadMeasure.writes, .reads, .searches, .size].compactMap { measure -> String? in
       guard let amount = planned[measure], amount >= 0.05 else { return nil }
       return (measure == .size && !guessed.isEmpty ? "an assumed " : "")
@@ -139,11 +134,11 @@ extension TargetDesign.NewStore {
     }
     if placement.layout.has(.separate), placement.regions.count > 1,
       placement.archetype.kind != .device,
-      let items = codes(store.data.filter { $0.home === store }.map(\.name))
+      let items = codes(store.data.filter { $0.home === store && !$0.isEscrowed }.map(\.name))
     {
       if profile.isPartitioned {
         notes.append(
-          "Each region keeps only its own rows of \(items). Route each request to the home region of its rows, also if its user travels."
+          "Each region keeps only its own rows of \(items). Route each request to the home region of its rows, even if the user is traveling."
         )
       } else if store.data.allSatisfy({ !$0.value.derivedFrom.isEmpty }) {
         notes.append(

@@ -27,6 +27,10 @@ package struct CostEstimate: Sendable {
     var engineers = 0
 
     package var dollars: Double { charges.reduce(0) { $0 + $1.dollars } }
+    func dollars(following basis: Charge.Basis) -> Double {
+      charges.filter { $0.basis == basis }.reduce(0) { $0 + $1.dollars }
+    }
+
     /// The quantities and their prices, without those that are too small to matter.
     package var sizing: String {
       let least = dollars / 100
@@ -70,16 +74,12 @@ package struct CostEstimate: Sendable {
   private func assumption(in spec: SystemDescription) -> String {
     let proxies = lines.filter(\.isProxy).reduce(0) { $0 + $1.dollars }
     if proxies > total / 2 { return " at the price of comparable cloud machines" }
-    let isAssumed =
-      spec.system.value.scale?.value.averageLoad == nil
-      && spec.operations.contains { $0.value.rate != nil && $0.value.perDay == nil }
-    return isAssumed && usage > total / 3
+    return spec.assumesAverageLoad && dollars(following: .averageLoad) > total / 3
       ? " if the load averages \(countText(100 * spec.averageShare))% of its peak" : ""
   }
 
-  /// The part of the total that follows from the average load.
-  private var usage: Double {
-    lines.flatMap(\.charges).filter(\.isUsage).reduce(0) { $0 + $1.dollars }
+  func dollars(following basis: Charge.Basis) -> Double {
+    lines.reduce(0) { $0 + $1.dollars(following: basis) }
   }
   package var parts: Int { lines.reduce(0) { $0 + $1.parts } }
   package var operating: Double { lines.reduce(0) { $0 + $1.operating } }
@@ -137,40 +137,10 @@ package struct CostEstimate: Sendable {
   }
 }
 
-extension CostEstimate {
-
-  package static let budgetCheck: BudgetCheck = { facts, knowledge in
-    let (graph, spec) = (facts.graph, facts.graph.description)
-    guard !graph.isUnbuilt else { return .notShown("the spec has no deployment to price") }
-    let estimate = CostEstimate(
-      facts, knowledge, outlines: Outline.all(in: facts, knowledge: knowledge))
-    let isUnsized =
-      spec.system.value.scale?.value.dataSize != nil && !graph.data.contains(where: \.hasSize)
-    return worst([
-      estimate.conclusion(in: spec),
-      isUnsized ? .notShown("`data_size` is not priced; give each item its `size`") : nil,
-    ])
-  }
-
-  /// Whether the estimate is within the budget; `nil` if the spec has none.
-  func conclusion(in spec: SystemDescription) -> Conclusion? {
-    guard let budget = spec.constraints?.value.budget?.value.dollars else { return nil }
-    let (low, high) = Self.range(total)
-    guard total > budget else {
-      let doubt = high > budget ? ", but the top of the range is above the budget" : ""
-      return .met(
-        "stores and servers cost an estimated \(dollarText(total)) a month in the first year\(doubt)"
-      ).with(basis: .estimate)
-    }
-    let largest = lines.max { $0.dollars < $1.dollars }.map {
-      " Start with \($0.name.isEmpty ? "the servers" : code($0.name)), at about \(dollarText($0.dollars))."
-    }
-    return .notMet(
-      "it costs about \(dollarText(total)) a month\(proviso(in: spec)), against \(dollarText(budget))",
-      fix: "Compare the estimate with your bill, and then reduce the cost or raise the `budget`."
-        + (largest ?? "")
-    ).with(
-      ratio: total / budget, attained: dollarText(total), basis: .estimate,
-      caveat: low <= budget ? .rough : nil)
+extension SystemDescription {
+  /// Whether the average rate of some operation is a default share of its peak.
+  var assumesAverageLoad: Bool {
+    system.value.scale?.value.averageLoad == nil
+      && operations.contains { $0.value.rate != nil && $0.value.perDay == nil }
   }
 }

@@ -12,9 +12,16 @@ struct Departure: Sendable {
   let product: String
   /// The load that exceeds one relational primary, as a phrase; `nil` if one would carry it.
   let excess: String?
+  /// Whether it is the kind of store that its data calls for, so that it does not count against a design.
+  let isCalledFor: Bool
+  /// Whether only the size of its data rules out the default.
+  private(set) var dependsOnSize = false
 
   /// Returns `nil` for a default store, and for one that only serves a data path, such as a cache.
-  init?(_ profile: StoreProfile, in spec: SystemDescription, _ catalog: ArchetypeCatalog) {
+  init?(
+    _ profile: StoreProfile, in spec: SystemDescription, _ catalog: ArchetypeCatalog,
+    _ fit: StoreFit
+  ) {
     let node = profile.store
     // A ranking is an index of other data.
     let holdsRecords = node.data.contains {
@@ -25,6 +32,7 @@ struct Departure: Sendable {
     else { return nil }
     let name = profile.offering?.title ?? node.product?.name ?? ""
     store = node.name
+    isCalledFor = fit.isCalledFor(profile)
     if archetype.kind == .objects || archetype.kind == .sql && !profile.isShardedByApplication {
       guard !profile.isManaged, !profile.regions.contains(where: spec.isOwnHardware) else {
         return nil
@@ -34,14 +42,18 @@ struct Departure: Sendable {
     }
     product = (profile.isShardedByApplication ? "sharded " : "") + name
     let limits = catalog.archetype(.sql)?.envelope ?? [:]
-    excess =
-      LoadMeasure.allCases.lazy.compactMap { measure -> String? in
-        guard let limit = limits[measure], let load = profile.load[measure],
-          isOverCapacity(load / limit / Double(profile.deployments))
-        else { return nil }
-        return
-          "\(measure.text(rounded(load))), against a planning figure of \(measure.amount(limit))"
-      }.first
+    let exceeded = LoadMeasure.allCases.compactMap { measure -> (isSize: Bool, text: String)? in
+      guard let limit = limits[measure], let load = profile.load[measure],
+        isOverCapacity(load / limit / Double(profile.deployments))
+      else { return nil }
+      return (
+        measure.isSize,
+        "\(measure.text(rounded(load))), against a planning figure of \(measure.amount(limit))"
+      )
+    }
+    excess = exceeded.first?.text
+    dependsOnSize =
+      exceeded.allSatisfy(\.isSize) && (excess != nil || isCalledFor && archetype.kind == .columns)
   }
 
   /// Why a design does not use the default in place of this store, as a sentence or two.

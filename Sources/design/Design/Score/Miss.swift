@@ -22,7 +22,7 @@ package struct Miss: Sendable {
   package var size: Int
   /// The size that the miss would have if an assumption held. It ranks designs, but is not reported as a miss.
   var risk = 0
-  /// Whether the miss is within the error of an estimate.
+  /// Whether the shortfall is within the error of an estimate or of a guessed figure.
   var isRough = false
   /// Whether the result is "not met". Otherwise the requirement is only at risk, whatever its weight.
   package var isNotMet = true
@@ -39,7 +39,7 @@ package struct Miss: Sendable {
   }
 
   package var clause: String {
-    "it \(isNotMet ? "misses" : "risks missing") `\(requirement)`\(subject.isEmpty ? "" : " for \(code(subject))"): \(reason)"
+    "it \(isNotMet ? "does not meet" : "may not meet") `\(requirement)`\(subject.isEmpty ? "" : " for \(code(subject))"): \(reason)"
   }
 
   /// - Parameter outlines: The protocols that are the user's to implement.
@@ -47,12 +47,9 @@ package struct Miss: Sendable {
     in analysis: Analysis, results: RequirementResults, outlines: [TargetDesign.Choice],
     costing cost: CostEstimate
   ) -> [Miss] {
-    let (spec, outlined) = (analysis.description, outlines.outlinedOperations)
+    let spec = analysis.description
     var misses = analysis.facts.graph.operations.flatMap { node in
-      let own = results[node].filter {
-        !($0.kind.dependsOnProtocol && $0.kind != .deadline && $0.finding == nil
-          && outlined.contains(node.name)) && outlines.providing($0.kind, for: node.name) == nil
-      }
+      let own = results[node].filter { outlines.answering($0, of: node) == nil }
       return own.compactMap { Miss($0, of: node, analysis.knowledge) }.groups(by: \.requirement)
         .compactMap {
           $0.max { $0.size < $1.size }
@@ -65,21 +62,21 @@ package struct Miss: Sendable {
         Miss(
           subject: store.name, requirement: "growth", stated: "\(countText(spec.growth))x/year",
           reason: "it has \(load), and a year of growth exceeds that", goal: .availability,
-          size: atRisk * doublings(factor * spec.growth)))
+          size: atRisk * doublings(factor * spec.growth), isNotMet: false))
     }
     // What a new system costs, and who operates it, depends on its products.
     if spec.isNew, spec.stores.contains(where: { $0.value.product?.value == "custom" }) {
       return misses
     }
     if let budget = spec.constraints?.value.budget?.value.dollars,
-      let price = cost.conclusion(in: spec), !price.holds
+      let price = cost.conclusion(in: analysis.facts), price.ratio > 1
     {
       misses.append(
         Miss(
           subject: "", requirement: "budget", stated: dollarText(budget), attained: price.attained,
           reason: price.reason,
           goal: .cost, size: price.caveat == .rough ? atRisk : notMet * doublings(price.ratio),
-          isRough: price.caveat == .rough))
+          isRough: price.caveat != nil, isNotMet: price.status == .notMet))
     }
     if spec.team?.value.operators?.value == 0, let line = cost.lines.first(where: \.needsOperator) {
       misses.append(
@@ -124,9 +121,8 @@ extension Miss {
       reason: isThreatened ? result.conclusion.clause : checked.clause, goal: kind.goal,
       size: isThreatened ? Self.atRisk : 0, isRough: checked.caveat == .rough,
       isNotMet: result.projection == .notMet)
-    let isLight = kind == .availability || checked.caveat == .duringFailover
     let full =
-      (isLight ? Self.atRisk : Self.notMet)
+      (kind == .availability ? Self.atRisk : Self.notMet)
       * (kind == .recoveryTime || checked.ratio <= 1 ? 1 : doublings(checked.ratio))
     if checked.status == .notMet {
       size = full

@@ -6,8 +6,12 @@ struct Charge {
   /// The quantity and the price of one unit, as a phrase.
   let text: String
   let dollars: Double
-  /// Whether it follows from the average load, and not from the peak.
-  var isUsage = false
+  /// The figure that its quantity is proportional to.
+  var basis: Basis?
+
+  enum Basis { case averageLoad, size, instanceRate }
+
+  func following(_ basis: Basis?) -> Charge { Charge(text: text, dollars: dollars, basis: basis) }
 }
 
 /// Looks up list prices, and remembers the oldest one that was used.

@@ -70,11 +70,12 @@ struct Pricing {
           factor: share)
     }
     var charges = [
-      charge(steady, .vcpu, "vCPUs"), charge(idle, .burstableVCPU, "burstable vCPUs"),
+      charge(steady, .vcpu, "vCPUs")?.following(.instanceRate),
+      charge(idle, .burstableVCPU, "burstable vCPUs"),
       charge(micro, .burstableVCPU, "burstable vCPUs with 1 GB", share: StoreBill.micro.price),
       charge(
         peak.instances, .vcpu, "vCPUs at peak times",
-        share: peak.months / Double(max(peak.instances, 1))),
+        share: peak.months / Double(max(peak.instances, 1)))?.following(.instanceRate),
     ].compactMap(\.self)
     let requests = services.flatMap(\.operations).filter(\.isRequest)
     let regions = Set(requests.flatMap { $0.service?.places.map(\.region) ?? [] }).count
@@ -85,7 +86,8 @@ struct Pricing {
         prices.plain(.balancer, in: cloud).charge(
           Double(regions), English.count(regions, "load balancer")),
         prices.plain(.millionBalanced, in: cloud).charge(
-          millions, "\(countText(rounded(millions))) million requests"),
+          millions, "\(countText(rounded(millions))) million requests"
+        ).following(.averageLoad),
       ]
     }
     return .init(name: "", charges: charges, isProxy: cloud == nil, parts: 0)

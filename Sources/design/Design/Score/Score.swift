@@ -30,6 +30,9 @@ package struct Score: Sendable {
   /// The uses of blueprints whose database does not run PostgreSQL.
   private let ports: [(use: String, fit: BlueprintDesign.Fit)]
   let departures: [Departure]
+  let misplacements: [StoreFit.Misplacement]
+  /// The outlined operations that count against the design.
+  private let unspecified: [String]
   private let priorities: PriorityOrder
 
   /// - Parameter broken: Sentences about the constraints that the design is known to break.
@@ -45,8 +48,11 @@ package struct Score: Sendable {
       StoreProfile($0, in: analysis.facts, knowledge: analysis.knowledge, outlines: outlines)
     }
     if countsCapacity { flaws += profiles.compactMap(Self.overload) }
+    let fit = StoreFit(analysis.facts, analysis.knowledge)
+    misplacements = profiles.flatMap(fit.misplacements)
+    unspecified = outlines.outlinedOperations.filter { !fit.splits($0) }
     departures = profiles.compactMap {
-      Departure($0, in: analysis.description, analysis.knowledge.archetypes)
+      Departure($0, in: analysis.description, analysis.knowledge.archetypes, fit)
     }
     var concerns: [Finding] = []
     for finding in open {
@@ -138,7 +144,7 @@ package struct Score: Sendable {
   var troubled: Set<String> {
     Set(
       flaws.map(\.subject) + misses.filter { $0.size + $0.risk > 0 }.map(\.subject)
-        + concerns.map(\.subject.name))
+        + concerns.map(\.subject.name) + misplacements.map(\.item))
   }
 
   /// What counts before cost, with the most important first. Lower is better.
@@ -150,16 +156,17 @@ package struct Score: Sendable {
     func sizes(_ size: (Miss) -> Int) -> [Int] {
       priorities.goals.map { goal in misses.filter { $0.goal == goal }.map(size).reduce(0, +) }
     }
-    let open = Set(concerns.map(\.rule.id)).count + outlines.outlinedOperations.count
+    let open = Set(concerns.map(\.rule.id)).count + unspecified.count
     // A rough estimate comes after the distance, so that it never rules out the default store.
-    return flawSizes + sizes { $0.isRough ? 0 : $0.size } + [open, distance]
+    return flawSizes + sizes { $0.isRough ? 0 : $0.size } + [open, misplacements.count, distance]
       + sizes { ($0.isRough ? $0.size : 0) + $0.risk }
   }
 
   /// How far the stores are from the default, and from those on which the blueprints are tested. Once
   /// a design has left the default, a further store counts only if its load does not call for it.
   var distance: Int {
-    min(departures.count, 1) + departures.count { $0.excess == nil }
+    let counted = departures.filter { !$0.isCalledFor }
+    return min(counted.count, 1) + counted.count { $0.excess == nil }
       + ports.reduce(0) { $0 + $1.fit.rawValue }
   }
 
@@ -205,19 +212,23 @@ package struct Score: Sendable {
     let (rank, goals) = (level - kinds.count, priorities.goals)
     if rank == goals.count {
       let new = concerns.first { own in !other.concerns.contains { $0.rule.id == own.rule.id } }
-      let outlined = outlines.outlinedOperations.filter {
-        !other.outlines.outlinedOperations.contains($0)
-      }
+      let outlined = unspecified.filter { !other.unspecified.contains($0) }
       return new.map { "\($0.quotedTitle) (\(code($0.subject.name)))." }
         ?? codes(outlined).map { "It has no protocol for \($0)." } ?? ""
     }
     if rank == goals.count + 1 {
-      let new = departures.first { own in !other.departures.contains { $0.product == own.product } }
+      return misplacements.first { own in !other.misplacements.contains { $0.item == own.item } }?
+        .text ?? ""
+    }
+    if rank == goals.count + 2 {
+      let new = departures.first { own in
+        !own.isCalledFor && !other.departures.contains { $0.product == own.product }
+      }
       return codes(ports.map(\.use)).map { "The protocol of \($0) is not tested on it." }
         ?? new.map { "No limit or requirement calls for \($0.product)." } ?? ""
     }
     let worse = misses.filter { miss in
-      miss.goal == goals[rank % (goals.count + 2)] && miss.size > 0
+      miss.goal == goals[rank % (goals.count + 3)] && miss.size > 0
         && !other.misses.contains { $0.isSame(as: miss) && $0.size >= miss.size }
     }
     return worse.max { $0.size < $1.size }.map { English.capitalized($0.clause) + "." } ?? ""

@@ -62,9 +62,7 @@ struct StoreBill {
         Double(parts) * Self.smallestCores, "\(parts) supporting nodes × 2 vCPUs")
     let base = listed(.base)?.charge(
       Double(profile.deployments), English.count(profile.deployments, "base fee"))
-    let usage = (requests + transfer).compactMap(\.self).map {
-      Charge(text: $0.text, dollars: $0.dollars, isUsage: true)
-    }
+    let usage = (requests + transfer).compactMap(\.self).map { $0.following(.averageLoad) }
     let nodes = nodes.map {
       profile.usualShards == nil
         ? $0
@@ -72,7 +70,10 @@ struct StoreBill {
           text: "\($0.text), billed in full only for the peaks",
           dollars: $0.dollars * profile.billedTime)
     }
-    return ([base, nodes, beside] + storage).compactMap(\.self) + usage
+    let isSizedForData =
+      cores > 2 * max(Self.smallestCores, Self.fullSize.primary * profile.utilization)
+    return [base, nodes?.following(isSizedForData ? .size : nil), beside].compactMap(\.self)
+      + storage.compactMap { $0?.following(.size) } + usage
   }
 
   private func listed(_ unit: ListPrice.Unit) -> ListPrice.Tiers? {

@@ -38,6 +38,9 @@ struct StoreProfile {
   let isAtSites: Bool
   /// The reads per second at today's peak, including the misses of caches.
   private var reads = 0.0
+  /// The bytes per second that reads of rows return at today's peak.
+  private var readBytes = 0.0
+  private let growth: Double
   /// The regions that hold data.
   let regions: [String]
   /// The number of separate installations.
@@ -53,6 +56,10 @@ struct StoreProfile {
   private static let assumedTimeToLive = 3600.0
   /// The least size that is assumed for a row that is read, and the largest billed unit, in bytes.
   private static let billedRead = (row: 200.0, unit: 4096.0)
+  /// The bytes per second that a node of full size is planned to return.
+  private static let readBandwidth = 1e9
+  /// A search index up to this size stays in memory, where a search takes this share of the usual work.
+  private static let smallIndex = (bytes: 5e9, work: 0.25)
   /// A warehouse bills at least this many bytes for a query.
   private static let smallestScan = 10e6
   /// The copies of each row that a cluster without shards keeps in each region.
@@ -70,6 +77,7 @@ struct StoreProfile {
     let spec = facts.graph.description
     let id = store.product?.id ?? ""
     self.store = store
+    growth = spec.growth
     archetype = knowledge.archetypes.archetype(of: id)
     let engine = store.engineSetting
     let offerings = archetype?.products.filter { $0.id == id } ?? []
@@ -162,7 +170,9 @@ struct StoreProfile {
         let indexes = indexCounts[access.item.name] ?? TableLayout(access.item).indexes.count
         indexCounts[access.item.name] = indexes
         traffic.indexUnits += written * Double(indexes)
-        units += written
+        // An object store takes a batch of rows as one object.
+        let isOneObject = archetype?.kind == .objects && !access.item.isBlob && rows > rate.runs
+        units += isOneObject ? written * rate.runs / rows : written
       }
       if writes.count + own > 1 {
         traffic.transactionUnits += units
@@ -198,12 +208,13 @@ struct StoreProfile {
         let size = read.item.value.itemSize.map { Double($0.value.bytes) } ?? 0
         let rows = Double(read.rows.value ?? 1)
         reads += atPeak
+        if !read.item.isBlob, read.query.value != .aggregate { readBytes += atPeak * rows * size }
         // An object store bills a request, whatever its size.
         traffic.readUnits +=
           rate
           * (read.item.isBlob ? rows : Double(whole(rows * max(size, Self.billedRead.row) / unit)))
         if read.item.isBlob, operation.isRequest, store.isCache || read.cache.value == nil {
-          traffic.servedBytes += rate * size
+          traffic.servedBytes += rate * rows * size
         }
         if read.query.value == .aggregate || store.product?.family == .analytics {
           let all = read.scansAll ? facts.budgets.items[read.item.name]?.bytes ?? 0 : rows * size
@@ -232,6 +243,13 @@ struct StoreProfile {
     // A managed service's standby serves no reads.
     let readers = max(0, replicas - (offering?.copies ?? 1) * deployments)
     let limit = (primary * Double(deployments) + Double(readers) * each) * Double(shards)
+    let bandwidth = Self.readBandwidth * Double((deployments + readers) * shards)
+    if readBytes / bandwidth > reads / limit {
+      return (
+        readBytes / bandwidth,
+        "reads of \(sizeText(rounded(readBytes)))/s, against a planning figure of \(sizeText(bandwidth))/s"
+      )
+    }
     return (
       reads / limit,
       "\(LoadMeasure.reads.text(reads)), against a planning figure of \(LoadMeasure.reads.amount(limit))"
@@ -248,6 +266,9 @@ struct StoreProfile {
       "\(English.count(shards, "partition")) for a load that is planned with \(whole(demand))"
     )
   }
+
+  /// The items for which the store is the source of truth.
+  var ownItems: [DataNode] { store.data.filter { $0.home === store } }
 
   var bytes: Double { load[.size] ?? 0 }
   /// The share of the data that the first year's bill covers.
@@ -292,6 +313,9 @@ struct StoreProfile {
     figures.merge(offering?.shard ?? [:]) { $1 }
     if hasSinglePrimary { figures[.reads] = figures[.freshReads] }
     var load = load
+    if let limit = figures[.reads] {
+      load[.reads] = max(load[.reads] ?? 0, limit * growth * readBytes / Self.readBandwidth)
+    }
     if figures[.rowsWritten] == nil {
       load[.writes] = max(load[.writes] ?? 0, load[.rowsWritten] ?? 0)
     }
@@ -333,7 +357,11 @@ struct StoreProfile {
 
   /// The requests of one node as a share of its planning figure.
   var utilization: Double {
-    (demands.filter { !$0.key.isSize }.values.max() ?? 0) * shareOfInstallation
+    var demands = demands
+    if archetype?.kind == .search, bytes > 0, bytes <= Self.smallIndex.bytes {
+      demands[.searches]? *= Self.smallIndex.work
+    }
+    return (demands.filter { !$0.key.isSize }.values.max() ?? 0) * shareOfInstallation
       / (store.role == .broker ? Self.partitionsPerBroker : 1)
   }
 

@@ -106,7 +106,8 @@ final class Builder: Sendable {
         return
       }
       if let guarded, !Flow.isKept(by: guarded, from: sketch.tree, to: next.tree) { continue }
-      var choice = TargetDesign.Choice(option, of: topic, for: subject, figures: figures)
+      var choice = TargetDesign.Choice(
+        option, of: topic, for: subject, in: workload.facts, figures: figures)
       choice.added =
         next.operations.names[sketch.operations.names.count...]
         + Array(next.data.names[sketch.data.names.count...])

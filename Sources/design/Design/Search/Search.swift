@@ -124,7 +124,10 @@ struct Search {
   /// The best of the candidates that are closest to the default stores; `nil` if that is the winner.
   var plainest: Int? {
     let ranking = ranking
-    let index = ranking.min { candidates[$0].score.distance < candidates[$1].score.distance }
+    let index = ranking.min {
+      let (one, other) = (candidates[$0].score, candidates[$1].score)
+      return (one.misplacements.count, one.distance) < (other.misplacements.count, other.distance)
+    }
     return index == ranking.first ? nil : index
   }
 

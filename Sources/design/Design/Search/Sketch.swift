@@ -64,6 +64,14 @@ struct Sketch: Sendable {
     return chosen
   }
 
+  /// Lists a guessed value under `unconfirmed`, so that no analysis of the target takes it for a
+  /// measurement. Only the result of a budget depends on that.
+  mutating func markAsGuess(_ key: String, of name: String, in section: String) {
+    guard tree.rest["constraints", "budget"] != nil else { return }
+    let value = tree[section][name][key]
+    tree.rest["unconfirmed", "\(section).\(name).\(key)"] = value
+  }
+
   /// Adds a data item under a free name, and returns the name.
   mutating func addItem(_ name: String, _ value: YAMLValue) -> String {
     let name = unusedName(name, data.contains)

@@ -119,7 +119,7 @@ struct DataGroup {
   func layouts(_ workload: Workload) -> [StoreLayout] {
     let brief = workload.brief
     let required = users.map(\.plan.requirements)
-    let isHomed = items.contains { $0.value.home != nil || $0.value.escrow?.value == true }
+    let isHomed = items.contains { $0.value.home != nil || $0.isEscrowed }
     // A copy of homed data stays where its source is.
     if homes(workload).count > 1, staysHome(workload) {
       return [brief.catalog.layout(isHomed ? "home-regions" : "independent")].compactMap(\.self)
@@ -309,6 +309,7 @@ extension OperationNode {
     return sets.filter { !$0.isEmpty }.map { writes in
       unique((writes + tested).map(\.item)).filter {
         !$0.isBlob && (isAtomic || !$0.canFollow && !isLoader)
+          && !workload.facts.budgets.isIncidental(self, to: $0)
       }
     }
   }

@@ -89,6 +89,12 @@ extension Brief {
   /// Whether a product that can also be self-hosted is rented as a service. A cloud's own editions of
   /// the relational databases are separate products.
   func isRented(_ placement: Placement) -> Bool {
+    // One provider would operate the validators of all parties.
+    if placement.layout.hasValidators, topology.trust?.value == .multiOrganization,
+      constraints.managedOnly?.value != true
+    {
+      return false
+    }
     guard cloud != nil, let product = knowledge.product(id: placement.offering.id) else {
       return false
     }

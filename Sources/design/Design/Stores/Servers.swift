@@ -71,6 +71,9 @@ enum Servers {
         "runs_in": .texts(isAlone ? [zones[0]] : zones),
         "instances": .number(isAlone ? 1 : max(2, (faults ?? 0) + 1, each * zones.count)),
       ])
+      if service?.instanceRange == nil, each > 1 {
+        sketch.markAsGuess("instances", of: name, in: "services")
+      }
     }
     let long = workload.graph.operations.filter {
       !brief.builtOperations.contains($0.name)
@@ -138,6 +141,14 @@ enum Servers {
   private static func regions(
     running operation: OperationNode, _ sketch: Sketch, _ workload: Workload
   ) -> [String] {
+    // A server sees the data that it handles, so it runs only where resident data may be.
+    let items = (operation.reads + operation.writes).filter { $0.home?.isLocal != true }
+    let permitted = DataGroup(items: items, store: nil).permittedRegions(workload).filter(
+      workload.brief.regions.contains)
+    let homes = permitted.filter { region in
+      items.contains { $0.home?.allRegions.contains(region) == true }
+    }
+    if !homes.isEmpty { return homes }
     var stores = operation.writtenStores.isEmpty ? operation.stores : operation.writtenStores
     if stores.isEmpty {
       stores = operation.publishes.compactMap(\.store) + operation.consumes.compactMap(\.store)

@@ -32,6 +32,14 @@ struct StoreChoice {
     return ["cloud": isAssumed && isManaged ? brief.cloud.map(code) : nil]
   }
 
+  /// The declared stores whose product has no layout in the catalog for their data and cloud.
+  static func storesWithoutLayout(in tree: SpecTree, _ workload: Workload) -> [StoreNode] {
+    let choice = StoreChoice(workload, tree)
+    return zip(choice.groups, choice.eligible).filter { $1.isEmpty }.compactMap(\.0.store).filter {
+      $0.value.product != nil
+    }
+  }
+
   private var brief: Brief { workload.brief }
 
   private init(_ workload: Workload, _ tree: SpecTree) {
@@ -427,7 +435,7 @@ struct StoreChoice {
     ].compactMap(\.self)
     let items = codes(group.items.map(\.name)) ?? ""
     if let product = group.store?.value.product?.value {
-      return "The catalog has no way to run \(code(product)) as a store for \(items)"
+      return "The catalog has no layout of \(code(product)) that can hold \(items)"
         + (limits.isEmpty ? "." : " within \(English.list(limits)).")
     }
     return "No product provides \(needs.isEmpty ? "storage" : English.list(needs)) for \(items)"

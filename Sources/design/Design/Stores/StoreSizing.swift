@@ -61,7 +61,8 @@ enum StoreSizing {
     ])
     sketch.stores[name]["backups"] = backups
     let isBlob = placement.archetype.role == "blob"
-    let isContinuous = backups["point_in_time"] == "true"
+    // A validator catches up from its peers, and is never rolled back to an earlier time.
+    let isContinuous = backups["point_in_time"] == "true" && !placement.layout.hasValidators
     return [
       "continuous": isContinuous && !isBlob ? "" : nil,
       "snapshots": isContinuous || isBlob ? nil : "",

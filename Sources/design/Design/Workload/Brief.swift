@@ -108,6 +108,21 @@ struct Brief: Sendable {
       .map(\.name))
     readRegions()
     cloud = chooseCloud()
+    guard spec.declaresProduct, let workload = Workload(self.tree, self) else { return }
+    for store in StoreChoice.storesWithoutLayout(in: self.tree, workload) {
+      openStores.removeAll { $0 == store.name }
+      openItems.subtract(store.data.filter { $0.home === store }.map(\.name))
+    }
+    if openItems.isEmpty { return nil }
+  }
+
+  /// Whether the size that a sketch gives one of the user's items follows from no figure of the spec.
+  func guessesSize(of item: String, in sketch: Sketch) -> Bool {
+    guard let given = analysis.facts.graph.item(item), sketch.data[item]["size"] != nil else {
+      return false
+    }
+    return given.value.statedBytes == nil && (given.value.itemSize == nil || given.lifetime == nil)
+      && spec.system.value.scale?.value.dataSize == nil
   }
 
   /// The stores with a finding that only another product can close.

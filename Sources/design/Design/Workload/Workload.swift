@@ -39,6 +39,10 @@ final class Workload: Sendable {
     allNeeds[graph.description.operations.position(of: operation.name)!]
   }
 
+  func needsLatest(_ operation: OperationNode) -> Bool {
+    needs(of: operation).consistency.contains { $0.implies(.regular) }
+  }
+
   func load(of item: DataNode) -> ItemLoad { facts.budgets.items[item.name]! }
 
   func rate(of operation: OperationNode) -> Double { facts.budgets.rate(of: operation) }
@@ -120,6 +124,17 @@ extension BudgetSheet {
     return rates[operation.name]?.items ?? 0
   }
 
+  /// Whether an operation makes so few of an item's writes that it should not decide the item's store.
+  /// A write that an invariant or a business record depends on always does.
+  func isIncidental(_ operation: OperationNode, to item: DataNode) -> Bool {
+    let rate = rate(of: operation)
+    return rate > 0 && rate < 1 && 100 * rate <= items[item.name]?.rowsWritten ?? 0
+      && item.invariants.isEmpty && item.value.states == nil && !item.isBusinessRecord
+      && !item.isOf(.auditLog)
+      && operation.value.steps.isEmpty
+      && operation.plan.requirements.atomicity?.value != .allOrNothing
+  }
+
   /// The calls per second that an operation makes to a service at peak.
   func callRate(of operation: OperationNode, to service: ServiceNode) -> Double {
     // A sweep calls only for the few rows that were left behind.
@@ -170,6 +185,17 @@ extension OperationNode {
   /// Whether a client must see its own earlier writes.
   var hasSession: Bool { !value.follows.isEmpty || !plan.requirements.session.isEmpty }
 
+  /// Whether a client needs only never to read an older value than before.
+  var needsOnlyMonotonicReads: Bool {
+    value.follows.isEmpty && plan.requirements.session.values == [.monotonicReads]
+  }
+
+  func changesAmount(of item: DataNode) -> Bool {
+    plan.writes.allSatisfy {
+      $0.item !== item || [.increment, .decrement].contains($0.update.value)
+    }
+  }
+
   func tolerates(_ tolerance: Tolerance) -> Bool {
     value.tolerates.values.contains(tolerance)
       || plan.steps.contains { !$0.effectCalls.isEmpty && $0.tolerates.contains(tolerance) }
@@ -193,6 +219,7 @@ extension DataNode {
     isBounded || !invariants.isDisjoint(with: [.unique, .exactlyOne, .sequentialID, .sumPreserved])
   }
   package var isBlob: Bool { value.dataClass?.value == .blob || value.type?.value == .blob }
+  var isEscrowed: Bool { value.escrow?.value == true }
   var isLog: Bool { value.type?.value == .log }
   var isCounter: Bool { value.type.map { $0.value == .counter } ?? isOf(.counter) }
   var isBusinessRecord: Bool { isOf(.money, .inventory, .order, .booking) }
@@ -205,6 +232,11 @@ extension DataNode {
         && readers.allSatisfy { $0.stalenessBound ?? 0 >= 1 }
     return mayLag && !isContended && !readers.contains(where: \.hasSession)
   }
+  /// Whether every write adds to or subtracts from an amount.
+  var changesByAmounts: Bool {
+    !writers.isEmpty && writers.allSatisfy { $0.changesAmount(of: self) }
+  }
+
   /// How long a row is kept, in seconds; `nil` if the spec does not say.
   package var lifetime: Double? {
     [value.deletedAfter?.value, value.keepFor?.value.duration].compactMap(\.self).max()?.inSeconds

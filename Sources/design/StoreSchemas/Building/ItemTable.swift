@@ -155,6 +155,7 @@ struct ItemTable {
   private mutating func addIndexes() {
     for index in layout.indexes {
       if let search = index.search, search != .text {
+        if search == .location { table.isSearchedByLocation = true }
         table.notes.append(
           "Add a column and an index for the \(search.rawValue) search. Their types depend on the extension."
         )

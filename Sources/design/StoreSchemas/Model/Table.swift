@@ -19,6 +19,7 @@ struct Table {
   var bounds: [Condition] = []
   var indexes: [Index] = []
   var isPartitioned = false
+  var isSearchedByLocation = false
   /// Whether it holds a data item of the spec, as opposed to the bookkeeping of a protocol.
   var isForItem = false
 

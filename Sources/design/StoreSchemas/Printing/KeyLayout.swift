@@ -34,6 +34,12 @@ struct KeyLayout {
       var parts = [key(of: table)]
       if !table.unique.isEmpty { parts.append(uniqueness(table.unique)) }
       parts += indexes.map { index($0, of: table) }
+      if interface == .redis, table.isSearchedByLocation {
+        parts += [
+          "GEO set `\(table.name):{<cell>}:geo` for searches",
+          "sorted set `\(table.name):{<cell>}:seen` ordered by the time of the last update",
+        ]
+      }
       return "`\(table.name)`: \(parts.joined(separator: "; "))."
     }
       + (spreadsStates

@@ -130,11 +130,11 @@ package struct BuildSteps {
       ]
       return (item.name, cells.map { $0.isEmpty ? "–" : $0 })
     }
-    let lines = rows.groups { $0.cells }.map { alike in
+    let lines = rows.groups { $0.cells + [$0.cells[3] == "–" ? "" : $0.name] }.map { alike in
       [Phrasing.subjects(alike.map(\.name), limit: Self.nameLimit, style: MarkdownText.tableCode)]
         + alike[0].cells
     }
-    return MarkdownText.table(["data", "store", "key", "indexes", "size of each"], lines)
+    return MarkdownText.table(["data", "store", "key", "indexes", "total size"], lines)
   }
 
   /// The same keys in the terms of each store that gets no SQL.

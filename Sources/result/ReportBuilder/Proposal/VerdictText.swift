@@ -28,16 +28,14 @@ package struct VerdictText {
       !verdict.rows.isEmpty && problems == 0 && verdict.outlined.isEmpty && verdict.declined.isEmpty
       && verdict.undecidedChecks == 0
       && verdict.rows.allSatisfy { [.met, .metIf, .yoursToBuild].contains($0.answer.status) }
-    let provisos = [
-      keys(.yoursToBuild).map { "once you follow the steps for \($0)" },
-      keys(.metIf).map { "with a condition on \($0)" },
-    ]
     let parts: [String?] = [
       isMet
-        ? (["It meets every requirement"] + provisos.compactMap(\.self)).joined(separator: ", ")
-          + "." : nil,
-      keys(.missed, isRelaxed: true).map { "That option relaxes \($0)." },
-      keys(.missed).map { "**It misses \($0).**" }
+        ? keys(.yoursToBuild).map {
+          "It meets every requirement, once you follow the steps for \($0)."
+        } ?? "It meets every requirement." : nil,
+      isMet ? keys(.metIf).map { "The table below gives a condition for \($0)." } : nil,
+      keys(.missed, isRelaxed: true).map { "As a result, it relaxes \($0)." },
+      keys(.missed).map { "**It does not meet \($0).**" }
         ?? (problems == 0 ? nil : "**It has \(Phrasing.count(problems, "open problem")).**"),
       conflicts == 0
         ? nil : "You decide how to resolve the \(conflicts == 1 ? "conflict" : "conflicts") below.",
@@ -63,7 +61,7 @@ package struct VerdictText {
   /// A line for each answer that is a miss.
   package var misses: [String] {
     verdict.rows.filter { $0.answer.status == .missed }.groups(by: \.answer.how).map {
-      "**It misses** \(Self.needs($0)). \($0[0].answer.how)"
+      "**It does not meet** \(Self.needs($0)). \($0[0].answer.how)"
     }
   }
 

@@ -29,7 +29,8 @@ struct OperationDesign {
     words += [node.coordinationStyle].compactMap(\.self)
     if node.writesLedger { return ["signed transaction"] }
     let guards: [WriteGuard: String] = [
-      .constraint: "constraint", .uniqueIndex: "unique index", .compareAndSet: "conditional write",
+      .constraint: "database constraint", .uniqueIndex: "unique index",
+      .compareAndSet: "conditional write",
       .rowLock: "row lock", .serializable: "serializable", .singleWriter: "single writer",
     ]
     words += plan.writes.compactMap { $0.guardKind.value.flatMap { guards[$0.writeGuard] } }
@@ -63,7 +64,7 @@ struct OperationDesign {
           ? "index read" : target == .nearest ? "nearest replica" : "\(target.rawValue) read")
     }
     if words.isEmpty {
-      words = [node.writes.isEmpty ? (node.reads.isEmpty ? "call" : "read") : "write"]
+      words = [node.writes.isEmpty ? (node.reads.isEmpty ? "call" : "plain read") : "plain write"]
     }
     return unique(words)
   }

@@ -121,7 +121,7 @@ package struct TargetSections: Sendable {
     let others = unique(stores.map(\.product)).dropFirst()
     guard let main = stores.first else { return "the existing stores" }
     return Phrasing.joined(
-      others.isEmpty
+      others.isEmpty && stores.allSatisfy({ $0.title == main.title })
         ? [main.title]
         : [main.product] + (others.count > 2 ? ["\(others.count) other products"] : others))
   }
@@ -250,14 +250,11 @@ package struct TargetSections: Sendable {
       func names(_ names: [String]) -> String {
         Phrasing.subjects(names, limit: 4, style: MarkdownText.code)
       }
-      let way = target.alternatives.first { other in
-        other.score.flaws.allSatisfy { $0.kind == .forbidden }
-          && other.score.meets(worst.requirement)
-      }
+
       return
-        "**It misses `\(worst.requirement)`**\(same.isEmpty ? "" : " for \(names(same))"): \(worst.reason)."
-        + (others.isEmpty ? "" : " So \(others.count == 1 ? "does" : "do") \(names(others)).")
-        + (way.map { " \($0.summary) would meet it. \($0.reason)" } ?? "")
+        "**It does not meet `\(worst.requirement)`**\(same.isEmpty ? "" : " for \(names(same))"): \(worst.reason)."
+        + (others.isEmpty ? "" : " It is also not met for \(names(others)).")
+        + target.remedy(for: worst.requirement)
     }
   }
 

@@ -130,6 +130,21 @@ extension RequirementCheck {
     return all.min { $0.spares < $1.spares }
   }
 
+  /// An object store cannot forge an object if readers verify it against a hash on a ledger.
+  private func hashCommitment(of store: StoreNode, on path: [OperationNode]) -> Conclusion? {
+    func isLedger(_ store: StoreNode) -> Bool { store.scheme.tolerance == .byzantine }
+    let items = path.flatMap { $0.reads + $0.writes }.filter {
+      $0.stores.contains(identical: store)
+    }
+    guard store.role == .blob, store.value.run.integrity?.value.checksums?.value == .endToEnd,
+      let ledger = items.flatMap(\.writers).flatMap(\.writtenStores).first(where: isLedger),
+      items.allSatisfy({
+        !$0.writers.isEmpty && $0.writers.allSatisfy { $0.writtenStores.contains(where: isLedger) }
+      })
+    else { return nil }
+    return .metIf("readers verify each object in \(store.label) against a hash in \(ledger.label)")
+  }
+
   func byzantineTolerance(of node: OperationNode) -> Conclusion? {
     let required = node.plan.requirements
     let faults = max(required.tolerateFaults?.value ?? 1, 1)
@@ -146,12 +161,15 @@ extension RequirementCheck {
           {
             return nil
           }
+          if let verified = hashCommitment(of: store, on: path) { return verified }
           guard store.product != nil || store.scheme.replication != nil else {
             return .omitted("guarantees.replication", of: store)
           }
           return .notMet(
             "one dishonest node of \(store.label) can forge its data", at: store,
-            fix: "Keep that data in a Byzantine fault tolerant store.")
+            fix: store.role == .blob
+              ? "Commit the hash of each object to a Byzantine fault tolerant store, verify it on each read, and set `integrity.checksums: end-to-end`."
+              : "Keep that data in a Byzantine fault tolerant store.")
         }
         guard store.isPlaced else { return .omitted("replicas", of: store) }
         // Each party can read its own node.

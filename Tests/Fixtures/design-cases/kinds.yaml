@@ -1,0 +1,83 @@
+# Each item gets the kind of store, the region and the mechanism that its own needs call for.
+
+busy disposable rows leave the database, although a rare operation writes both:
+  spec:
+    data:
+      presence: {type: register, items: 40k, expires_after: 1m, data_loss: any}
+      members: {class: identity}
+    operations:
+      beat: {writes: {presence: {update: overwrite}}, rate: 1500/s, tolerates: [loss, duplicate]}
+      leave: {writes: {members: {update: delete}, presence: {update: delete}}, rate: 2/min}
+  stores: {presence: memory, members: sql}
+  uses: [commit-then-apply@leave]
+
+a few disposable writes need no second store:
+  spec:
+    data: {presence: {type: register, items: 400, expires_after: 1m, data_loss: any}}
+    operations: {beat: {writes: {presence: {update: overwrite}}, rate: 15/s}}
+  stores: {presence: sql}
+
+a search by location in memory:
+  spec:
+    data: {scooters: {type: register, key: scooter-id, items: 9k, expires_after: 45s, data_loss: any}}
+    operations:
+      move: {writes: {scooters: {update: overwrite}}, rate: 2k/s, tolerates: [loss, duplicate]}
+      find: {reads: {scooters: {query: location}}, rate: 500/s, requirements: {staleness: 20s}}
+  uses: [geo-cells@scooters]
+  figures: {geo-cells: [45 s]}
+
+an archive stays in the home regions:
+  spec:
+    topology: &two-regions
+      regions: {eu: {zones: [a, b, c], provider: "aws:eu-west-1"}, us: {zones: [a, b, c], provider: "aws:us-west-2"}}
+    data: {visits: {class: audit-log, type: log, size: 40TB, keep_for: 4y, written_in: [eu, us], home: per-item, resident: true}}
+    operations: {record: {writes: [visits], from: [eu, us], rate: 300/s}}
+  stores: {visits-archive: [objects, home-regions]}
+  target: {data: {visits-archive: {resident: true}}, stores: {files: {backups: {at: absent}}}}
+  needs: {data.visits.resident: met}
+  broken: [{set: {stores.files.per: absent}, finds: copy-outside-residency}]
+
+sessions follow their users, and the directory is read locally:
+  spec:
+    topology: *two-regions
+    data:
+      handles: {class: uniqueness, invariants: [unique]}
+      players: {class: identity, written_in: [eu, us], home: per-item}
+      tokens: {class: session, expires_after: 7d, data_loss: any}
+    operations:
+      claim: {writes: {handles: {update: insert}}, from: [eu, us], rate: 2/s}
+      enter: {reads: [handles, players], writes: [tokens], from: [eu, us], rate: 90/s, requirements: {on_partition: continue}}
+  stores: {tokens: [any, home-regions], handles: [sql, remote-replicas]}
+  uses: [replica-read@enter]
+  needs: {operations.enter.requirements.on_partition: met}
+
+monotonic reads do not wait for the primary:
+  spec:
+    topology: *two-regions
+    data: {scores: {class: content, written_in: [eu]}}
+    operations:
+      post: {writes: [scores], from: [eu], rate: 1/s}
+      watch: {reads: [scores], from: [eu, us], rate: 50/s, requirements: {on_partition: continue, session: [monotonic-reads]}}
+  target: {operations: {watch: {session_by: sticky, reads_from: nearest}}}
+  needs: {operations.watch.requirements.on_partition: met}
+
+a ledger orders a linearizable read, and holds the hashes of objects:
+  spec:
+    requirements: {byzantine: true}
+    topology: {trust: multi-organization, fault_model: byzantine, regions: {w: {}, x: {}, y: {}, z: {}}}
+    data: {deeds: {class: order}, scans: {class: blob, size: 1TB}}
+    operations:
+      register: {writes: {scans: {update: insert}, deeds: {update: insert}}, from: [w], rate: 1/s}
+      verify: {reads: [deeds], from: [w, x], rate: 5/s, requirements: {consistency: linearizable}}
+  uses: [hashed-objects@scans]
+  target: {stores: {ledger: {deployment: absent}}}
+  needs: {requirements.byzantine: met-if, operations.verify.requirements.consistency: met}
+  broken: [{set: {stores.files.integrity: absent}}]
+
+a product of another cloud stays as it is declared:
+  spec:
+    stores: {profiles-db: {product: firestore}}
+    data: {profiles: {store: profiles-db}, photos: {class: blob, size: 1TB}}
+    operations: {edit: {writes: [profiles], rate: 1/s}, upload: {writes: [photos], rate: 1/s}}
+  stores: {photos: objects}
+  target: {stores: {profiles-db: {product: firestore, replicas: absent}}}
