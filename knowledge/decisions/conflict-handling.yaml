@@ -58,7 +58,8 @@ when:
   # Rows that are only loaded into an analytics or search product do not conflict.
   - none: >-
       size(data.stores) > 0 && data.stores.all(s, known(s.derived_only) && s.derived_only) && !known(data.conflict) &&
-      !known(data.type) && size(data.invariants) == 0 && !data.writers.exists(w, w.reads.exists(d, d.name == data.name))
+      (!known(data.type) || data.is_log && size(data.written_in) < 2) && size(data.invariants) == 0 &&
+      !data.writers.exists(w, w.reads.exists(d, d.name == data.name))
 asks: How are concurrent writes to {data.name} resolved?
 current: >-
   is_escrowed ? 'bounded-counter' : !data.concurrent_writes ? 'single-leader' : is_union ? (known(data.conflict) ? 'union' : '') : refused ? 'reject' : data.conflict == 'last-writer-wins' ?

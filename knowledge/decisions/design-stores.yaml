@@ -410,6 +410,7 @@
         - {if: "operation.peak_rate > 5000.0 && size(operation.client_regions) > 1", strength: weak, why: Reads then need no network.}
       rewrite: local-copy
       page: local-copies
+      problem: ["$subject reads $items at $rate, and all of that data fits in one process."]
       build:
         - >-
           Load all of $items into each process before it reports ready. Then poll for newer versions at least every

@@ -224,7 +224,7 @@ package struct Report: Sendable {
 
   package var blueprintMisses: [String] {
     blueprintNeeds.filter { $0.answer.status == .missed && $0.need.subject != nil }.map {
-      "**It misses** \(MarkdownText.code($0.need.key)) for \(MarkdownText.code($0.need.path[1])). \($0.answer.how)"
+      "**It does not meet** \(MarkdownText.code($0.need.key)) for \(MarkdownText.code($0.need.path[1])). \($0.answer.how)"
     }
   }
 

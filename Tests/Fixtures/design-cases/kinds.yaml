@@ -81,3 +81,13 @@ a product of another cloud stays as it is declared:
     operations: {edit: {writes: [profiles], rate: 1/s}, upload: {writes: [photos], rate: 1/s}}
   stores: {photos: objects}
   target: {stores: {profiles-db: {product: firestore, replicas: absent}}}
+
+read-your-writes as a consistency model keeps the writes local:
+  spec:
+    topology: *two-regions
+    data: {notes: {class: content, type: log}}
+    operations:
+      add: {writes: [notes], from: [eu, us], rate: 9/s, requirements: {on_partition: continue}}
+      show: {reads: [notes], from: [eu, us], rate: 90/s, requirements: {consistency: read-your-writes}}
+  stores: {notes: [any, every-region]}
+  target: {operations: {show: {session_by: sticky}}}

@@ -67,10 +67,10 @@ import Testing
   @Test func `a need that a proposal misses is still missed once its stores exist`() throws {
     let target = try Tool.run("design", "-", input: Self.receipts).output
     let report = try Tool.run("analyze", "-", "--evidence", "none", input: target).output
-    #expect(report.contains("**It misses** `deadline` for `receipts`"))
+    #expect(report.contains("**It does not meet** `deadline` for `receipts`"))
     #expect(!report.contains("No changes are needed"))
     let review = try Tool.run("review", "-", "--evidence", "none", input: target).output
-    #expect(review.contains("**It misses** `deadline`") && !review.contains("**Approve.**"))
+    #expect(review.contains("**It does not meet** `deadline`") && !review.contains("**Approve.**"))
   }
 
   @Test func `a comparison counts the needs that a blueprint misses`() throws {

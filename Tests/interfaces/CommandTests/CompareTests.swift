@@ -61,8 +61,8 @@ import Testing
   }
 
   @Test func `diff says why a spec has no design`() throws {
-    let spec = Self.requirements.replacing("class: telemetry", with: "class: telemetry, store: db")
-    _ = try folder.file("stuck.yaml", spec + "stores: {db: {product: zookeeper}}")
+    let spec = Self.requirements.replacing("class: telemetry", with: "class: blob, size: 900TB")
+    _ = try folder.file("stuck.yaml", spec + "constraints: {budget: 100}")
     let text = try run("diff small.yaml stuck.yaml").output
     #expect(text.contains("**The new spec has no design.**") && !text.contains("The score"))
   }

@@ -90,6 +90,11 @@ extension Approach {
       return nil
     }
     let stated = analysis.facts.graph.operation(name)?.plan.requirements
+    if decision.option.id == "bounded-staleness", analysis.description.isNew,
+      analysis.facts.graph.operation(name)?.value.readsFrom?.value == .leader
+    {
+      return nil
+    }
     if decision.option.id == "read-committed", stated?.consistency == nil { return nil }
     switch topic.decides {
     case .partition:

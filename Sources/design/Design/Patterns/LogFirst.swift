@@ -22,6 +22,7 @@ enum LogFirst {
     let event = operation.publishes.first?.event ?? "\(name)-event"
     let isExact =
       workload.needs(of: operation).exactlyOnce || operation.value.key != nil
+      || operation.value.retries?.attempts?.value.count ?? 0 > 1
       || items.contains { $0.invariants.contains(.unique) }
     let dedup = sketch.operations[name]["idempotency_key"] ?? ["name": "event-id"]
     sketch.operations[name]["update"] = nil

@@ -113,10 +113,15 @@ enum Projections {
         continue
       }
       let event = writer.publishes.first?.event ?? "\(writers[0].writes[0].name)-changed"
-      // A store without transactions cannot commit an outbox row with the write.
-      let hasOutbox = writer.writtenStores.allSatisfy { $0.provided.has(.transactions) }
+      // A store without transactions cannot commit an outbox row with the write, and a memory store has no log to capture.
+      let needsCapture = writer.writes.filter { writes[$0.name] == nil }.compactMap(\.home).contains
+      {
+        !$0.provided.has(.transactions) && sketch.placement(of: $0.name)?.archetype.kind != .memory
+      }
       if writer.publishes.isEmpty {
-        sketch.operations[writer.name].fill(["publishes": [event: ["via": hasOutbox ? nil : "cdc"]]]
+        sketch.operations[writer.name].fill([
+          "publishes": [event: ["via": needsCapture ? "cdc" : nil]]
+        ]
         )
       }
       events[event] = [:]

@@ -1,5 +1,6 @@
 import Analysis
 import Budgets
+import Consistency
 import Knowledge
 import SystemGraph
 import SystemModel
@@ -182,12 +183,18 @@ extension OperationNode {
   /// The staleness bound in seconds.
   var stalenessBound: Double? { plan.requirements.staleness?.value.duration.inSeconds }
 
-  /// Whether a client must see its own earlier writes.
-  var hasSession: Bool { !value.follows.isEmpty || !plan.requirements.session.isEmpty }
+  /// The session guarantees that it requires, under `session` or as its `consistency`.
+  private var sessionModels: [ConsistencyModel] {
+    let required = plan.requirements
+    return (required.session.values.map(\.rawValue) + [required.consistency?.value.rawValue ?? ""])
+      .compactMap { ConsistencyModel($0) }.filter { $0.family == .session }
+  }
+
+  var hasSession: Bool { !value.follows.isEmpty || !sessionModels.isEmpty }
 
   /// Whether a client needs only never to read an older value than before.
   var needsOnlyMonotonicReads: Bool {
-    value.follows.isEmpty && plan.requirements.session.values == [.monotonicReads]
+    value.follows.isEmpty && Set(sessionModels) == [.monotonicReads]
   }
 
   func changesAmount(of item: DataNode) -> Bool {

@@ -38,7 +38,8 @@ package struct VerdictText {
       keys(.missed).map { "**It does not meet \($0).**" }
         ?? (problems == 0 ? nil : "**It has \(Phrasing.count(problems, "open problem")).**"),
       conflicts == 0
-        ? nil : "You decide how to resolve the \(conflicts == 1 ? "conflict" : "conflicts") below.",
+        ? nil
+        : "You decide how to resolve the open \(conflicts == 1 ? "conflict" : "conflicts") below.",
       names(verdict.undecided).map {
         "You decide the details of \($0), for which the steps below give only an outline."
       },

@@ -51,9 +51,10 @@ struct ProposalLaws {
     let json = proposal.json[at: "target"]
     let (report, needs) = (proposal.markdown, json[at: "needs"].list)
     let missed = needs.count { $0[at: "status"].word == "missed" }
-    #expect(report.contains(/\*\*It misses `|That relaxes `/) == (missed > 0))
+    #expect(report.contains(/\*\*It does not meet `|it relaxes `/) == (missed > 0))
     #expect(
-      report.contains(/\| \*\*not met\*\* \| (?!Relaxed if)/) == report.contains("**It misses `"))
+      report.contains(/\| \*\*not met\*\* \| (?!It conflicts with)/)
+        == report.contains("**It does not meet `"))
     let isOutlined = !json[at: "verdict"][at: "outlined"].list.isEmpty
     #expect(report.contains(/only an outline\.|is an outline, which/) == isOutlined)
     #expect(
@@ -75,7 +76,8 @@ struct ProposalLaws {
     #expect(
       hasConflict || serious.allSatisfy { report.contains("`\($0.rule.id)`") },
       "\(serious.map(\.rule.id)) in\n\(report)")
-    #expect(serious.isEmpty || report.contains(/open problem|\*\*It misses `|if you choose A/))
+    #expect(
+      serious.isEmpty || report.contains(/open problem|\*\*It does not meet `|if you choose A/))
   }
 
   @Test(arguments: seeds) func `every decision in JSON is that of the target`(seed: Int) throws {
