@@ -192,7 +192,7 @@ a third party gets a recorded intent:
     services: {courier: {external: true, idempotency_keys: true}}
     data: {parcels: {}}
     operations: {dispatch: {writes: [parcels], calls: [courier], requirements: {atomicity: eventual}}}
-  approach: [record-around-the-call@dispatch, repeats a call that is still open]
+  approach: [record-around-the-call@dispatch, that is still open after 90 s]
 
 nodes that may lie need 3f + 1:
   spec:

@@ -50,6 +50,7 @@ exactly once is out of reach without keys or a lookup:
     services: *sms
     data: *orders
     operations: {notify: {writes: [orders], calls: [sms], rate: 5/s, requirements: {exactly_once: true}}}
+  misses: [exactly_once]
   needs: {operations.notify.requirements.exactly_once: missed}
 
 a call whose duplicates are tolerated:
@@ -110,6 +111,7 @@ no transaction covers a call:
     services: *bank
     data: *orders
     operations: {buy: {writes: [orders], calls: [bank], rate: 5/s, requirements: {atomicity: all-or-nothing}}}
+  misses: [atomicity]
   needs: {operations.buy.requirements.atomicity: missed}
 
 a webhook:

@@ -12,7 +12,7 @@ extension Alternative {
     // The search skips the model checker, so the design is analyzed again in full.
     let full = Analyzer(knowledge: analysis.knowledge).analyze(
       analysis.description, in: analysis.facts.file)
-    if let miss = reason.firstMatch(of: /misses `(\w+)`(?: for `([^`]+)`)?/) {
+    if let miss = reason.firstMatch(of: /not meet `(\w+)`(?: for `([^`]+)`)?/) {
       let (requirement, subject) = (String(miss.1), String(miss.2 ?? ""))
       guard misses(requirement, for: subject, in: full) else { return "it meets the requirement" }
       func size(_ score: Score) -> Int {
@@ -31,6 +31,10 @@ extension Alternative {
       }
       let factor = max(store?.loadFactor?.factor ?? 0, reads?.factor ?? 0)
       return factor > 1 ? nil : "\(name) is at \(factor) of its capacity"
+    }
+    if let item = reason.firstMatch(of: /^It keeps [^`]*`([^`]+)`/)?.1 {
+      return Score(full).misplacements.contains { $0.item == item }
+        && !winner.misplacements.contains { $0.item == item } ? nil : "it places \(item) as well"
     }
     if reason.hasPrefix("No limit or requirement calls for") {
       return Score(full).distance > winner.distance ? nil : "its stores are as plain"
