@@ -40,7 +40,9 @@ let:
     data.writers.filter(w, known(w.retries.attempts) && w.retries.attempts > 1 && known(w.safe_to_repeat) &&
     !w.safe_to_repeat)
   merged_by_type: >-
-    is_minor_set ? 'last-writer-set' : data.type == 'set' ? 'or-set' : data.type == 'counter' ? 'pn-counter' : data.type == 'map' ? 'or-map' :
+    is_minor_set ? 'last-writer-set' :
+    !known(data.type) && known(data.conflict) && known(data.class) && data.class == 'counter' ? 'pn-counter' :
+    data.type == 'set' ? 'or-set' : data.type == 'counter' ? 'pn-counter' : data.type == 'map' ? 'or-map' :
     data.type == 'sequence' ? 'text-crdt' : data.type == 'graph' ? 'tree-move' :
     data.type == 'register' && data.conflict == 'merge' ? 'mv-register' : ''
   is_escrowed: known(data.escrow) && data.escrow && has_bound

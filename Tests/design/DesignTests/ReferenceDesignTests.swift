@@ -158,6 +158,21 @@ struct ReferenceDesignTests {
     #expect(target.isProposal == isCompleted && target.followsPlan != isCompleted)
   }
 
+  @Test(arguments: [("outbox", false), ("dual-write", true)])
+  func `a consumer's deadline limits a repair only if the event can be lost`(
+    route: String, isLate: Bool
+  ) throws {
+    let workload = """
+      data: {orders: {store: db}}
+      operations:
+        place: {writes: [orders], publishes: {Placed: {to: db, via: \(route)}}}
+        resume: {every: 5m, repairs: [place], writes: [orders]}
+        notify: {consumes: {Placed: db}, requirements: {deadline: 30s}}
+      """
+    let analysis = try analyze(spec(workload, ([Self.database], [])))
+    #expect(analysis.facts.graph.operation("place")?.plan.repairers.late.count == (isLate ? 1 : 0))
+  }
+
   @Test func `a bound that is spent offline is a conflict, which escrow resolves`() throws {
     let analysis = try analyze(
       """
