@@ -42,6 +42,11 @@ package struct EvidenceSource {
       withDetails: withDetails, all: all)
   }
 
+  /// A planner for single comparisons.
+  package func planner(depth: EvidenceDepth) -> ComparisonPlanner {
+    ComparisonPlanner(report.recommendations, depth: depth)
+  }
+
   /// The comparisons for a review.
   package func comparisons(_ level: ReportOptions.Evidence, timings: OperationReport?)
     -> EvidenceReport

@@ -201,12 +201,21 @@ import Testing
     #expect(try String(contentsOfFile: kept, encoding: .utf8).contains(#""heartbeat""#))
   }
 
+  @Test func `without arguments, bench prints only the screen of decisions`() throws {
+    let outcome = try Tool.run(["bench"])
+    #expect(outcome.code == 0 && outcome.output.hasPrefix("Decisions in a sample system"))
+    #expect(outcome.output.split(separator: "\n").count < 24)
+    #expect(outcome.errors == "bench: comparing the options of each decision\n")
+  }
+
   @Test(.enabled(if: runsFullTests, "runs in make test-all"))
-  func `without names, every algorithm has a table and progress goes to standard error`() throws {
-    let outcome = try bench()
+  func `a saved run has a table for every algorithm, and shows its progress`() throws {
+    let folder = try TemporaryFolder()
+    let outcome = try bench("--save", folder.url.appending(path: "run.json").path)
     let names = try bench("--list").output.matches(of: /\n  (\S+)/).map(\.1)
     try #require(outcome.code == 0 && names.count > 40)
     #expect(names.filter { !outcome.output.contains("\n\($0)") } == [])
-    #expect(outcome.errors.hasPrefix("bench: measuring operations\nbench: simulating raft\n"))
+    #expect(
+      outcome.errors.contains("decision\nbench: measuring operations\nbench: simulating raft\n"))
   }
 }

@@ -80,7 +80,8 @@ import Testing
   }
 
   @Test func `the summary has every decision, and fits one screen`() throws {
-    let all = try EvidenceSource.sample(seed: 1).comparisons(depth: .quick, all: true).comparisons
+    let planner = try EvidenceSource.sample(seed: 1).planner(depth: .quick)
+    let all = ComparisonTopic.allCases.compactMap { planner.comparison(of: $0) }
     #expect(Set(all.map(\.topic)) == Set(ComparisonTopic.allCases))
     let lines = DecisionSummary.table(all).text(width: 80).split(separator: "\n")
     #expect(lines.count < 24 && lines.allSatisfy { $0.count <= 80 && !$0.contains("–") })
@@ -127,9 +128,10 @@ import Testing
     let rows = try figures("data: {x: {}}\noperations: {put: {writes: [x]}}")
     #expect(
       rows.map(\.title).joined().contains(
-        /standby, a timeout of 30 s.*Raft, 2 of 3, a timeout of 1 s/))
+        /standby, a timeout of 30 s.*Raft, 2 of 3, a timeout of 30 s/))
     #expect(
-      (30_000...35_000).contains(rows[0].values[0]) && (1_000...2_500).contains(rows[1].values[0]))
+      (30_000...35_000).contains(rows[0].values[0]) && (27_000...33_000).contains(rows[1].values[0])
+    )
   }
 
   @Test func `gossip sends a constant number of messages, and heartbeats one for each member`()

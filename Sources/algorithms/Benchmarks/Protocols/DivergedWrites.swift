@@ -46,7 +46,9 @@ extension ProtocolRun {
       }
     default: return nil
     }
-    let needed = kind == .multiLeader ? 1 : settings.writeQuorum ?? deployment.nodes.count / 2 + 1
+    let needed =
+      kind == .multiLeader
+      ? 1 : settings.minimumWriteQuorum ?? settings.writeQuorum ?? deployment.nodes.count / 2 + 1
     return min(first.count, deployment.nodes.count - first.count) >= needed
       ? first.contains(node) : nil
   }

@@ -5,7 +5,8 @@ import Simulation
 protocol InterruptibleBench: ClientBench {
   /// The operations that have had some of their effects, but not all.
   func unfinished(in simulator: borrowing Simulator<W.P>) -> Int
-  func duplicates(in simulator: borrowing Simulator<W.P>) -> Int
+  /// Whether it is certain that no further operation will finish.
+  func isFinal(_ simulator: borrowing Simulator<W.P>) -> Bool
 }
 
 /// What one crash does to the operations in flight.
@@ -14,13 +15,12 @@ struct Interruption: Sendable {
   var stuck = 0
   /// The operations that never finish.
   var abandoned = 0
-  var duplicates = 0
   /// The time from the restart until the last operation that finishes has done so.
   var recovery: Nanoseconds = 0
 }
 
 extension InterruptibleBench {
-  func duplicates(in simulator: borrowing Simulator<W.P>) -> Int { 0 }
+  func isFinal(_ simulator: borrowing Simulator<W.P>) -> Bool { false }
 
   /// Runs until the crashed node restarts, and then checks at doubling intervals for over a minute.
   func interruption() -> Interruption {
@@ -31,14 +31,14 @@ extension InterruptibleBench {
     var simulator = scenario.run(seed: run.seed).simulator
     let stuck = unfinished(in: simulator)
     var result = Interruption(stuck: stuck, abandoned: stuck)
-    for elapsed in (0..<12).map({ Nanoseconds(40_000_000) << $0 }) {
+    for elapsed in (0..<12).map({ Nanoseconds(40_000_000) << $0 }) where result.abandoned > 0 {
       let before = simulator.counts.events
       while simulator.next(until: restart + elapsed) != nil {}
-      guard result.abandoned > 0, simulator.counts.events > before else { continue }
+      guard simulator.counts.events > before else { continue }
       let left = unfinished(in: simulator)
       if left < result.abandoned { (result.abandoned, result.recovery) = (left, elapsed) }
+      if isFinal(simulator) { break }
     }
-    result.duplicates = duplicates(in: simulator)
     return result
   }
 }

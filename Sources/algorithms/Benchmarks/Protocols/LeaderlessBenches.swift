@@ -51,6 +51,10 @@ struct QuorumBench: ClientBench {
       conflict: run.settings.keepsSiblings ? .siblings : .lastWriterWins, nodes: nodes)
     settings.timeout = run.load.deadline
     settings.fallbackTimeout = max(100_000_000, 2 * run.deployment.longestRoundTrip)
+    settings.minimumRead = run.settings.minimumReadQuorum
+    settings.minimumWrite = run.settings.minimumWriteQuorum
+    settings.isSloppy = settings.minimumRead != nil || settings.minimumWrite != nil
+    settings.handOff = 2_000_000_000
     return settings
   }
 

@@ -31,6 +31,7 @@ struct OutboxBench: InterruptibleBench {
       run.kind == .dualWrite ? .dualWrite : run.kind == .changeCapture ? .logTailing : .polling
     policy.interval = max(1_000_000, run.settings.pollingInterval)
     policy.batch = 10_000
+    policy.pollsOnSchedule = run.kind == .outbox
     let fixed = policy
     return scenario(
       Rows(work: run.settings.work), clients(of: 0..<1, retries: false), disk: OutboxNode.Disk()
@@ -44,7 +45,7 @@ struct OutboxBench: InterruptibleBench {
     Set(simulator.disk(of: 0).rows.map(\.event)).subtracting(simulator.disk(of: 1).events).count
   }
 
-  func duplicates(in simulator: borrowing Simulator<OutboxNode>) -> Int {
+  private func duplicates(in simulator: borrowing Simulator<OutboxNode>) -> Int {
     let stored = simulator.disk(of: 1).events
     return stored.count - Set(stored).count
   }

@@ -38,6 +38,7 @@ struct PrimaryBackupBench: ClientBench {
     }
     var settings = PrimaryBackup.Settings(
       replicas: replicas, acknowledgement: acknowledgement, failover: failover)
+    settings.nonVoters = run.settings.nonVoters
     settings.shrinkNeedsCoordinator = run.settings.managerControlsISR && failover != .none
     settings.promotesAnyReachable = run.kind == .asynchronous || run.settings.promotesAnyReachable
     settings.timeout = run.settings.failoverTimeout
@@ -90,12 +91,14 @@ struct PrimaryBackupBench: ClientBench {
     }
     let regions = run.deployment.nodes.map { run.deployment.places[$0].region }
     let alone = regions.indices.dropFirst().filter {
-      replicas == 2 && run.settings.successorRunsAlone
+      replicas - settings.nonVoters.count == 2 && run.settings.successorRunsAlone
         || regions[$0] != regions[0] && run.settings.remoteSuccessorRunsAlone
     }
     return scenario(RegisterWorkload(run.load), clients, disk: .init()) { node, disk, seed in
       var own = settings
-      if alone.contains(node) { own.acknowledgement = .asynchronous }
+      if alone.contains(node) || settings.nonVoters.contains(node) {
+        own.acknowledgement = .asynchronous
+      }
       return PrimaryBackup(node, settings: own, disk: disk, seed: seed)
     }
   }

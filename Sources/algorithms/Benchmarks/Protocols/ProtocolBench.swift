@@ -64,11 +64,13 @@ extension ClientBench {
         ?? .open(perSecond: run.load.perSecond),
       timeout: retries ? responseTimeout : run.load.deadline, retries: retries,
       retryDelay: 50_000_000, nodes: Array(nodes), deadline: run.load.deadline)
+    // Tendermint waits between its blocks itself.
+    if run.kind != .tendermint { clients.batchInterval = run.settings.blockInterval }
     if let first = run.faults.map(\.at).min(), run.load.perSecondBeforeFault > 0 {
       let at = run.load.warmUp + first
       // Extend the burst briefly past a leader failure, because unavailability is measured from the
       // first operation invoked after the failure.
-      let isLeader = run.faults.contains { $0.what == .leaderCrash || $0.what == .leaderLoss }
+      let isLeader = run.faults.contains { $0.what == .leaderCrash || $0.what.destroysDisks }
       let untilLast = min(run.load.lead, (run.faults.map(\.at).max() ?? first) - first)
       clients.burst = .init(
         from: max(0, at - run.load.lead), to: at + untilLast + (isLeader ? 100_000_000 : 0),

@@ -109,3 +109,8 @@ package enum ProtocolKind: String, Sendable, Hashable, CaseIterable {
   /// words.
   package static let maxNodes = 60
 }
+
+extension ProtocolKind {
+  /// Whether the protocol is a form of primary-backup replication.
+  package var hasPrimary: Bool { [.asynchronous, .semiSynchronous, .synchronous].contains(self) }
+}

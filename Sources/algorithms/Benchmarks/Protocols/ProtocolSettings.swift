@@ -31,7 +31,9 @@ package struct ProtocolSettings: Sendable, Hashable {
   package var successorRunsAlone = false
   /// Whether a standby in another region accepts writes on its own once it has been promoted.
   package var remoteSuccessorRunsAlone = false
-  /// How long Tendermint waits after each block.
+  /// The standbys that no write waits for.
+  package var nonVoters: [NodeID] = []
+  /// The interval between a ledger's blocks.
   package var blockInterval: Nanoseconds = 0
   /// The most commands in a block of HotStuff or Tendermint.
   package var blockSize = Int.max
@@ -64,6 +66,9 @@ package struct ProtocolSettings: Sendable, Hashable {
   package var readQuorum: Int?
   /// The write quorum, or `nil` for a majority of the replicas.
   package var writeQuorum: Int?
+  /// The replicas that a sloppy quorum must reach, or `nil` if the quorum is strict.
+  package var minimumReadQuorum: Int?
+  package var minimumWriteQuorum: Int?
   /// Whether concurrent versions are kept as siblings. Otherwise the last writer wins.
   package var keepsSiblings = false
   /// How often leaders exchange changes in multi-leader replication.

@@ -53,6 +53,7 @@ struct TwoPhaseCommitBench: InterruptibleBench {
     policy.resendInterval = max(100_000_000, 2 * trip)
     policy.doubtTimeout = max(150_000_000, 2 * trip)
     policy.forcesDecision = run.settings.persistsDecision
+    policy.logsDecision = run.settings.persistsDecision
     // The participants are databases that cannot contact each other, so they query only the
     // coordinator.
     policy.inDoubt = .askCoordinator
@@ -75,14 +76,25 @@ struct TwoPhaseCommitBench: InterruptibleBench {
     return Set(partial + logs.flatMap(\.prepared.values).compactMap(\.branch.value)).count
   }
 
+  func isFinal(_ simulator: borrowing Simulator<TwoPhaseCommitNode>) -> Bool {
+    unresolvable(among: simulator.processes).count == unfinished(in: simulator)
+  }
+
+  /// The transactions that stay in doubt, because the coordinator has forgotten them.
+  private func unresolvable(among nodes: [TwoPhaseCommitNode]) -> Set<Int> {
+    let prepared = participants.flatMap { nodes[$0].log.prepared }
+    return Set(prepared.filter { !nodes[0].canResolve($0.key) }.compactMap(\.value.branch.value))
+  }
+
   func violations(of result: RunResult<Transactions>) -> [ProtocolMetrics.ViolationCount] {
     let nodes = result.simulator.processes
+    let inDoubt = unresolvable(among: nodes)
     var half: [Int] = []
     for operation in result.history.operations {
       let done = participants.count { nodes[$0].log.committedValues.contains(operation.call) }
       let isWhole = done == participants.count || done == 0
       let isTrue = operation.answer != .committed || done == participants.count
-      if !isWhole || !isTrue { half.append(operation.call) }
+      if !isWhole || !isTrue || inDoubt.contains(operation.call) { half.append(operation.call) }
     }
     return [
       .init(

@@ -1,5 +1,6 @@
 import Quantities
 import ReferenceAlgorithms
+import Simulation
 
 /// A way to timestamp writes. The raw value is its name in commands and reports.
 package enum ClockKind: String, Sendable, CaseIterable {
@@ -85,6 +86,29 @@ package struct ClockTrial: Sendable {
           return (wait.timestamp, wait.remaining(at: now))
         })
     }
+  }
+
+  /// The share of dependent pairs in which a replica shows the second write without the first.
+  ///
+  /// The replica shows a write on arrival, unless its timestamp reveals a missing dependency. A
+  /// scalar timestamp cannot reveal one.
+  ///
+  /// - Parameter lag: The mean of each write's exponentially distributed replication delay.
+  package func missedDependencies(_ kind: ClockKind, lag: Nanoseconds) -> SampleMean {
+    var random = SeededGenerator(seed: seed)
+    func delay() -> Double { DelaySampler.exponential(&random) * Double(lag) }
+    var (writer, replica) = (VectorClock(nodes: 2), VectorClock(nodes: 2))
+    let misses = (0..<Self.pairs).map { _ -> Int in
+      writer.tick(0)
+      let hasFirst = delay() <= Double(gap) + delay()
+      if hasFirst { replica.merge(writer) }
+      writer.tick(1)
+      replica.tick(1)
+      let showsSecond = kind != .vector || writer.isAtMost(replica)
+      replica.merge(writer)
+      return showsSecond && !hasFirst ? 1 : 0
+    }
+    return SampleMean(of: misses)
   }
 
   private static func order<Stamp: Comparable>(_ first: Stamp, _ second: Stamp) -> CausalOrder {

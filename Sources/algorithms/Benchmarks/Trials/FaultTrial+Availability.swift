@@ -59,14 +59,15 @@ extension FaultTrial {
       gap: resumes ? metrics?.unavailable : nil, sites: metrics?.regions ?? [], timeline: timeline)
   }
 
-  /// The time without a response after the leader crashes, in milliseconds.
-  package func failovers(recovery: Nanoseconds) -> (gap: SampleMean, timeline: RequestTimeline) {
+  /// The time without a response after the leader fails, in milliseconds.
+  package func failovers(_ fault: ProtocolFault.FaultAction = .leaderCrash, recovery: Nanoseconds)
+    -> (gap: SampleMean, timeline: RequestTimeline)
+  {
     let run = Self.spreading(60, over: recovery, in: run)
     let runs = seeds(max(8, faults / 4), of: run) { run in
       var run = run
-      run.faults = [
-        .init(at: recovery / 6 + run.phase(within: run.settings.heartbeat), .leaderCrash)
-      ]
+      let period = max(run.settings.heartbeat, run.settings.blockInterval)
+      run.faults = [.init(at: recovery / 6 + run.phase(within: period), fault)]
       // The gap starts with the first request after the crash, so one must follow at once.
       (run.load.lead, run.load.perSecondBeforeFault) = (
         0, 50 / Double(run.deployment.clients.count)

@@ -13,7 +13,6 @@ package struct FaultTrial: Sendable {
     package var stuck: SampleMean
     /// The operations that never finish.
     package var abandoned: SampleMean
-    package var duplicates: SampleMean
     /// The longest time from the crash until a stuck operation finished.
     package var duration: Nanoseconds
   }
@@ -82,7 +81,7 @@ package struct FaultTrial: Sendable {
       SampleMean(of: results.map(count)).scaled(by: scale)
     }
     return InterruptedWork(
-      stuck: mean(\.stuck), abandoned: mean(\.abandoned), duplicates: mean(\.duplicates),
+      stuck: mean(\.stuck), abandoned: mean(\.abandoned),
       duration: downtime + (results.map(\.recovery).max() ?? 0))
   }
 

@@ -10,7 +10,7 @@ package struct PauseTrial: Sendable {
   package struct Result: Sendable {
     /// In milliseconds; `nil` if no pause did harm.
     package var harmfulPause: SampleMean?
-    /// The time to detect a crash or to take over a lease, in milliseconds.
+    /// The time to take over a lease, in milliseconds.
     package var reaction: SampleMean
   }
 
@@ -18,10 +18,10 @@ package struct PauseTrial: Sendable {
 
   package init(_ run: ProtocolRun) { self.run = run }
 
-  /// The pause after which a failure detector suspects a healthy member.
+  /// The time until most members suspect a crashed one, in milliseconds.
   ///
   /// - Parameter limit: The time within which it detects a crash.
-  package func detection(within limit: Nanoseconds) -> Result {
+  package func detection(within limit: Nanoseconds) -> SampleMean {
     var run = run
     run.load.duration = limit + 2 * run.settings.interval
     let (interval, phases) = (run.settings.interval, Nanoseconds(12))
@@ -32,11 +32,21 @@ package struct PauseTrial: Sendable {
       run.faults = [.init(at: interval + offset - run.phase(within: interval), .leaderCrash)]
       return (run.figures()?.detectionTimes ?? []).map { Double($0) / 1e6 }.sorted()
     }.filter { !$0.isEmpty }
-    // A member checks its monitors ten times in an interval, so a suspicion can be that much sooner.
-    let check = Double(interval / 10) / 1e6
-    return Result(
-      harmfulPause: times.map { $0[0] }.min().map { SampleMean(max(0, $0 - check), margin: check) },
-      reaction: SampleMean(of: times.map { $0[$0.count / 2] }))
+    return SampleMean(of: times.map { $0[$0.count / 2] })
+  }
+
+  /// The pause after which a store replaces its leader, in milliseconds.
+  ///
+  /// - Parameter limit: The time within which it replaces a crashed leader, if it does.
+  package func failover(within limit: Nanoseconds) -> SampleMean? {
+    let times = (0..<8).compactMap { number -> Double? in
+      var run = run
+      run.seed = run.seed &* 1_000 &+ UInt64(number)
+      return (run.bench as? any ClientBench)?.timeToReplaceLeader(within: limit).map {
+        Double($0) / 1e6
+      }
+    }
+    return times.min().map { SampleMean($0, margin: SampleMean(of: times).margin) }
   }
 
   /// The pause after which the resource accepts a write from the former holder of a lease.
@@ -99,5 +109,22 @@ package struct PauseTrial: Sendable {
       MutualExclusion.Effect(holder: $0.value, token: UInt64($0.token))
     }
     return (takeover, MutualExclusion.staleEffects(effects).count)
+  }
+}
+
+extension ClientBench {
+  /// The time from the start of the first node's pause until another node leads.
+  fileprivate func timeToReplaceLeader(within limit: Nanoseconds) -> Nanoseconds? {
+    let start = run.load.warmUp + run.phase(within: run.settings.heartbeat)
+    var scenario = scenario
+    scenario.environment.faults = FaultSchedule([.init(at: start, .pause([.node(0)]))])
+    (scenario.duration, scenario.settling) = (start, 0)
+    scenario.clients.places = []
+    var simulator = scenario.run(seed: run.seed).simulator
+    simulator.reportsSteps = true
+    while simulator.next(until: start + limit) != nil {
+      if leader(in: simulator) ?? 0 != 0 { return simulator.now - start }
+    }
+    return nil
   }
 }

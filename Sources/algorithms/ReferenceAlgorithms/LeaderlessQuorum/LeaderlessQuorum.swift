@@ -246,6 +246,15 @@ extension LeaderlessQuorum {
         effects.send(.fetch(task: number, key: task.key), to: standIn)
       }
     }
+    guard order.count == settings.replicas,
+      let minimum = task.isWrite ? settings.minimumWrite : settings.minimumRead,
+      task.answers.count >= minimum
+    else { return }
+    guard task.isWrite else { return answer(number, &effects) }
+    for replica in silent { storeVersions(task.versions, of: task.key, for: replica, &effects) }
+    effects.sync()
+    effects.respond(.written, to: task.request)
+    end(number, &effects)
   }
 
   private mutating func stored(

@@ -13,6 +13,10 @@ extension LeaderlessQuorum {
     /// Whether sloppy quorums are enabled. If so, fallback nodes replace unresponsive replicas,
     /// count toward R and W, and hand off their hints later.
     package var isSloppy = false
+    /// PR and PW: the responses that a sloppy quorum needs if no fallback node is left. The
+    /// coordinator then substitutes for the other replicas. With `nil`, R and W apply.
+    package var minimumRead: Int?
+    package var minimumWrite: Int?
     /// When a read repairs stale replicas.
     package var repair = Repair.afterAnswer
     /// How concurrent versions are resolved.

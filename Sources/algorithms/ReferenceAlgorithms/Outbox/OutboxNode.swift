@@ -60,6 +60,8 @@ package enum OutboxNode: Process {
     package var deduplication = Deduplication.withEffect
     /// The retry interval of the relay and the broker.
     package var interval: Nanoseconds = 50_000_000
+    /// Whether the relay polls at multiples of `interval`. Otherwise, a new row starts the interval.
+    package var pollsOnSchedule = false
     /// The number of rows that the relay reads per poll.
     package var batch = 10
 
@@ -152,7 +154,7 @@ package enum OutboxNode: Process {
   ) {
     switch self {
     case .service(var node):
-      node.step(input, effects: &effects)
+      node.step(input, at: now, effects: &effects)
       self = .service(node)
     case .broker(var node):
       node.step(input, effects: &effects)

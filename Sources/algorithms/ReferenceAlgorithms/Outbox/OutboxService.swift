@@ -18,7 +18,12 @@ package struct OutboxService: Sendable {
     lastNumber = disk.rows.map(\.number).max() ?? 0
   }
 
-  mutating func step(_ input: Input<OutboxNode>, effects: inout Effects<OutboxNode>) {
+  /// Whether the relay would publish a row if it restarted now.
+  package var hasPendingRow: Bool { policy.publishing.hasOutbox && nextRow != nil }
+
+  mutating func step(
+    _ input: Input<OutboxNode>, at now: LocalTime, effects: inout Effects<OutboxNode>
+  ) {
     switch input {
     case .start: break
     case .request(let duration, let event):
@@ -34,9 +39,10 @@ package struct OutboxService: Sendable {
     case .message(.published(let event), _): handleAck(event, &effects)
     case .message: break
     }
-    if !isTicking && (!unacknowledged.isEmpty || policy.publishing.hasOutbox && nextRow != nil) {
+    if !isTicking && (!unacknowledged.isEmpty || hasPendingRow) {
       isTicking = true
-      effects.setTimer(.round, after: policy.interval)
+      let elapsed = policy.pollsOnSchedule ? now.nanoseconds % policy.interval : 0
+      effects.setTimer(.round, after: policy.interval - elapsed)
     }
   }
 

@@ -165,7 +165,8 @@ extension PrimaryBackup {
 
   /// Acknowledges the writes that have reached the required number of standbys.
   mutating func acknowledge(_ effects: inout Effects<Self>) {
-    let copied = others.map { matched[$0] }.sorted(by: >)
+    let copied = others.filter { !settings.nonVoters.contains($0) }.map { matched[$0] }.sorted(
+      by: >)
     func held(by count: Int) -> Int {
       let count = min(count, copied.count)
       return count == 0 ? matched[own] : min(copied[count - 1], matched[own])

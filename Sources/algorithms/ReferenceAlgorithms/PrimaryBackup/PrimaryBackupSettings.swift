@@ -4,6 +4,8 @@ extension PrimaryBackup {
     /// any, has this number as its ID.
     package var replicas: Int
     package var acknowledgement: Acknowledgement
+    /// The replicas that follow asynchronously, so that their acknowledgments do not count.
+    package var nonVoters: [NodeID] = []
     /// When a standby acknowledges an entry.
     package var standbys: StandbyDurability = .onDisk
     package var failover: Failover

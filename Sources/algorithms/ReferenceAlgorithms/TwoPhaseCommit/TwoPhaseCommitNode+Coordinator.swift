@@ -53,6 +53,7 @@ extension TwoPhaseCommitNode {
     let participants = transaction.branches.map(\.participant)
     let writers = transaction.branches.filter { $0.value != nil }.map(\.participant)
     collecting[id] = Collecting(participants: participants)
+    if !policy.logsDecision { remembered.insert(id) }
     for branch in transaction.branches {
       let peers = writers.filter { $0 != branch.participant }
       effects.send(.prepare(id, branch, peers: peers), to: branch.participant)
@@ -93,7 +94,7 @@ extension TwoPhaseCommitNode {
       effects.respond(.committed, to: id.request)
       return
     }
-    record(.committing(id, interested), &effects)
+    if policy.logsDecision { record(.committing(id, interested), &effects) }
     if policy.forcesDecision { effects.sync() }  // the commit point
     effects.respond(.committed, to: id.request)
     unacknowledged[id] = interested
@@ -114,7 +115,12 @@ extension TwoPhaseCommitNode {
     guard unacknowledged[id]?.isEmpty == true else { return }
     unacknowledged[id] = nil
     effects.cancelTimer(.acknowledgements(id))
-    record(.ended(id), &effects)
+    if policy.logsDecision { record(.ended(id), &effects) }
+  }
+
+  /// Whether this coordinator can ever tell a participant the outcome of a transaction.
+  package func canResolve(_ id: TransactionID) -> Bool {
+    policy.logsDecision || remembered.contains(id)
   }
 
   /// Responds to a participant's inquiry about the outcome. Under presumed abort, a transaction
@@ -122,7 +128,7 @@ extension TwoPhaseCommitNode {
   func answer(
     _ id: TransactionID, _ from: NodeID, _ effects: inout Effects<TwoPhaseCommitNode>
   ) {
-    if collecting[id] != nil { return }
+    guard collecting[id] == nil, canResolve(id) else { return }
     let outcome = unacknowledged[id] == nil ? TransactionOutcome.aborted : .committed
     if outcome == .committed && policy.forcesDecision { effects.sync() }
     effects.send(.decide(id, outcome), to: from)

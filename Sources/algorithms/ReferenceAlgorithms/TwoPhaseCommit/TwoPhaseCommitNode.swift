@@ -25,6 +25,9 @@ package struct TwoPhaseCommitNode: Process {
     package var forcesVote = true
     /// Whether the coordinator forces the commit record to disk before announcing it.
     package var forcesDecision = true
+    /// Whether the coordinator has a log. Without one, it cannot presume that a transaction from
+    /// before its restart has aborted, so the participants stay in doubt.
+    package var logsDecision = true
     /// What an in-doubt participant does after its timeout.
     package var inDoubt = InDoubt.cooperativeTermination
     /// How long a coordinator waits for votes.
@@ -126,6 +129,8 @@ package struct TwoPhaseCommitNode: Process {
   var collecting: [TransactionID: Collecting] = [:]
   /// The participants that have not acknowledged each commit.
   var unacknowledged: [TransactionID: [NodeID]] = [:]
+  /// The transactions that a coordinator without a log has prepared since its last start.
+  var remembered: Set<TransactionID> = []
   package internal(set) var locks: [Int: Lock] = [:]
 
   /// A transaction before its prepare phase.

@@ -187,7 +187,9 @@ struct ScenarioRun<W: Workload> {
     clients[client].open = PendingOperation(
       call: call, called: simulator.now, attempt: 0, request: -1)
     if simulator.now >= scenario.warmUp { timeline.call(at: simulator.now) }
-    ask(client)
+    let interval = scenario.clients.batchInterval
+    guard interval > 0 else { return ask(client) }
+    ask(client, after: interval - simulator.now % interval)
   }
 
   private mutating func ask(_ client: Int) {
@@ -227,10 +229,13 @@ struct ScenarioRun<W: Workload> {
   private mutating func retryLater(_ client: Int) {
     guard !isPastDeadline(client) else { return giveUp(client) }
     redirect(client, to: next(after: asked(client)))
+    ask(client, after: scenario.clients.retryDelay)
+  }
+
+  private mutating func ask(_ client: Int, after delay: Nanoseconds) {
     attempts += 1
     clients[client].open?.attempt = attempts
-    simulator.setAlarm(
-      tag(.again, client, attempts), at: later(simulator.now, scenario.clients.retryDelay))
+    simulator.setAlarm(tag(.again, client, attempts), at: later(simulator.now, delay))
   }
 
   private mutating func handleTimeout(_ client: Int) {

@@ -69,6 +69,8 @@ package struct Clients: Sendable {
   package var readers: [NodeID]?
   /// Maps each site whose clients run on a node to that node. Those clients contact no other node.
   package var ownNodes: [Topology.SiteID: NodeID] = [:]
+  /// If positive, a request waits for the next multiple of this interval, as for a ledger's block.
+  package var batchInterval: Nanoseconds = 0
   /// A period in which open-loop operations arrive at a different rate.
   package var burst: LoadBurst?
   /// How long after invocation a client abandons an operation, regardless of retries; if `nil`,

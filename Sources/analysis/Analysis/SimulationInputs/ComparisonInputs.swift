@@ -3,11 +3,16 @@ import SystemGraph
 import SystemModel
 
 extension StoreInputs {
-  /// The interval between blocks, if each block has a different proposer.
+  /// The interval between a ledger's blocks.
   package var blockInterval: InputDuration? {
-    node.scheme.tolerance == .byzantine
-      ? provided(.blockInterval, at: "stores.\(name).settings") : nil
+    provided(.blockInterval, at: "stores.\(name).settings")
   }
+
+  /// Whether the product's Byzantine protocol belongs to the PBFT family.
+  package var offersPBFT: Bool { node.provided.has(.offersPBFT) }
+
+  /// The region of the replicas that a commit waits for, if all others follow asynchronously.
+  package var votingRegion: String? { node.scheme.home }
 
   /// Whether the service keeps copies in other zones that the spec does not list.
   package var replicatesInternally: Bool {
@@ -132,5 +137,7 @@ package struct DataInputs: Sendable {
 }
 
 extension SimulationInputs {
+  /// The assumed lag of asynchronous replication.
+  package var lag: InputDuration { value(nil, at: "--set lag", else: .lag) }
   package var data: [DataInputs] { graph.data.map { DataInputs(node: $0, inputs: self) } }
 }

@@ -7,7 +7,7 @@ import SystemGraph
 public struct StoreInputs: Sendable {
   let node: StoreNode
   let inputs: SimulationInputs
-  private let access: Access
+  package let access: Access
 
   /// - Parameter access: An operation's access pattern. By default, the store's own settings apply.
   init(node: StoreNode, inputs: SimulationInputs, access: Access? = nil) {
@@ -204,9 +204,7 @@ public struct StoreInputs: Sendable {
   }
 
   /// The replication lag of an asynchronous standby.
-  public var lag: InputDuration {
-    inputs.value(nil, at: "--set lag", else: .lag)
-  }
+  public var lag: InputDuration { inputs.lag }
 
   /// Returns a setting's value in milliseconds, along with whether the value comes from the spec or
   /// is the product's default.

@@ -3,6 +3,7 @@ import Benchmarks
 /// The replicas that have a write when it is acknowledged.
 struct CommitShape: Equatable {
   let kind: ProtocolKind
+  /// The nodes whose acknowledgment counts.
   let nodes: Int
   let acknowledgments: Int
   /// Whether every acknowledged write is outside the first node's zone, and outside its region.
@@ -13,7 +14,9 @@ struct CommitShape: Equatable {
   let neighbors: Int
 
   init(_ built: BuiltRun) {
-    let (sites, settings) = (built.sites, built.run.settings)
+    let settings = built.run.settings
+    let sites = built.sites.enumerated().filter { !settings.nonVoters.contains($0.offset) }.map(
+      \.element)
     let count = sites.count
     let needed =
       switch built.run.kind {
@@ -29,7 +32,7 @@ struct CommitShape: Equatable {
     leavesRegion = min(needed, count) > sites.count { $0.region == sites[0].region }
   }
 
-  var hasPrimary: Bool { [.asynchronous, .semiSynchronous, .synchronous].contains(kind) }
+  var hasPrimary: Bool { kind.hasPrimary }
 
   /// Describes the commit, and says where its replicas are if that distinguishes it from `other`.
   func title(beside other: CommitShape) -> String {

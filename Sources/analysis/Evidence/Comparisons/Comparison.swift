@@ -13,12 +13,13 @@ package struct Comparison: Sendable {
     /// Infinite if the run has no value, as for an outage that lasts as long as its fault.
     package var value: Double
     package var unit: String
-    package var text: String
+    /// The value as a sentence gives it, without its interval.
+    var amount: String
     /// The simulation that produced the value; `nil` unless it ran a protocol.
     var trial: Trial?
     /// The total that a count is out of.
     var total: Int?
-    /// Half the width of the 95% confidence interval, if the value is a mean over faults.
+    /// Half the width of the 95% confidence interval, if the value varies with the seed.
     var margin: Double?
     /// Whether the value is the worst case of an input that the spec omits.
     var isUpperBound = false
@@ -110,7 +111,7 @@ package struct Comparison: Sendable {
       else { return nil }
       var text = "\(BenchmarkNumber.decimal(time.median)) ns"
       if result.sizes.count > 1 { text += " (\(time.name), \(measured.size) \(result.parameter))" }
-      return MeasuredValue(id: "cpu", value: time.median / 1e6, unit: "ms", text: text)
+      return MeasuredValue(id: "cpu", value: time.median / 1e6, unit: "ms", amount: text)
     }
     guard times.contains(where: { $0 != nil }) else { return self }
     var comparison = self
@@ -124,71 +125,4 @@ extension Comparison.Row {
   package var cells: [String] { figures.map { $0?.text ?? "–" } }
 
   var allFigures: [Comparison.MeasuredValue] { figures.compactMap(\.self) + details }
-}
-
-extension Comparison.MeasuredValue {
-  /// Returns `nil` if the trial has no value for the metric.
-  init?(_ metric: Metric, _ trial: Trial, _ results: TrialResults) {
-    let measured = MetricValue(metric, trial, results)
-    guard let value = measured.value else { return nil }
-    self.init(id: metric.id, value: value, unit: metric.unit, text: measured.text, trial: trial)
-  }
-
-  init(id: String, count: Int) {
-    self.init(id: id, value: Double(count), unit: "count", text: BenchmarkNumber.grouped(count))
-  }
-
-  /// A count for each fault.
-  init(id: String, _ mean: SampleMean, isUpperBound: Bool = false) {
-    self.init(
-      id: id, value: mean.value, unit: "count", text: "", margin: mean.margin,
-      isUpperBound: isUpperBound)
-    let hasInterval = !isUpperBound && mean.margin >= 0.05 * mean.value
-    text =
-      mean.value == 0
-      ? "0" : amount + (hasInterval ? " ± \(Self.rounded(mean.margin, digits: 1))" : "")
-    if hasInterval, mean.margin > mean.value {
-      text = "0 to \(Self.rounded(mean.value + mean.margin))"
-    }
-  }
-
-  init(id: String, share: SampleMean) {
-    self.init(
-      id: id, value: share.value, unit: "share", text: Self.rounded(100 * share.value) + "%",
-      margin: share.margin)
-  }
-
-  /// - Parameter otherwise: The text if there is no such time.
-  init(id: String, milliseconds time: SampleMean?, otherwise: String = "none") {
-    self.init(
-      id: id, value: time?.value ?? .infinity, unit: "ms",
-      text: time.map { MetricValue.time($0.value) } ?? otherwise, margin: time?.margin)
-  }
-
-  init(id: String, nanoseconds time: Int64?, otherwise: String = "none") {
-    self.init(
-      id: id, milliseconds: time.map { SampleMean(Double($0 / 1_000) / 1_000) },
-      otherwise: otherwise)
-    margin = nil
-  }
-
-  /// The value in a sentence, without its interval.
-  var amount: String {
-    unit == "count" ? (isUpperBound && value > 0 ? "up to " : "") + Self.rounded(value) : text
-  }
-
-  /// Rounds to significant digits.
-  static func rounded(_ value: Double, digits: Int = 2) -> String {
-    guard value >= 0.001 else { return value > 0 ? "under 0.001" : "0" }
-    var step = 1e-4
-    while min(value, 1e14) / step >= (digits == 1 ? 10 : 100) { step *= 10 }
-    return NumberText.fixed(
-      (min(value, 1e14) / step).rounded() * step, places: 4, keepsZeros: false, groupedFrom: 1000)
-  }
-
-  init(metadataBytes bytes: Int) {
-    self.init(
-      id: Metric.metadata.id, value: Double(bytes), unit: "B",
-      text: "\(BenchmarkNumber.grouped(bytes)) B")
-  }
 }

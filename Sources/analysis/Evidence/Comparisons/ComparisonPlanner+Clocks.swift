@@ -73,7 +73,15 @@ extension ComparisonPlanner {
         nodes: nodes, uncertainty: nanoseconds(min(skew ?? 60_000, 3.6e6) / 2),
         gap: nanoseconds(gap), seed: seed)
       let usesIDs = !isData && inputs.operation(name)?.orderingSource == .timeOrderedID
-      let rows = [ClockKind.wall, logical].enumerated().map { index, kind in
+      // A vector clock must do better than the much smaller hybrid clock.
+      let isVector = logical == .vector
+      let kinds: [ClockKind] = [.wall, logical] + (isVector ? [.hybrid] : [])
+      let lag = inputs.lag.milliseconds
+      let missed = (isVector ? kinds : []).map {
+        Comparison.MeasuredValue(
+          id: "harm:missed-dependency", share: trial.missedDependencies($0, lag: nanoseconds(lag)))
+      }
+      let rows = kinds.enumerated().map { index, kind in
         let (result, title) = (
           trial.run(kind), usesIDs && kind == .wall ? "time-ordered IDs" : kind.noun
         )
@@ -89,14 +97,23 @@ extension ComparisonPlanner {
             .init(id: "harm:reversed-dependent", share: result.reversedShare),
             .init(metadataBytes: result.metadataBytes),
             .init(id: "commit_wait", nanoseconds: wait, otherwise: "unbounded"),
-          ],
+          ] + (isVector ? [missed[index]] : []),
           work: .init(benchmark: kind.rawValue, operations: ["receive", "merge"], size: nodes),
           details: others.map {
             .init(id: $0, share: SampleMean(Double($1) / Double(ClockTrial.pairs)))
           })
       }
       var tradeOff = TradeOff(option: "a \(logical.noun)")
-      tradeOff.weigh(rows.compactMap { $0.figures[0] }, "the share of reversed pairs")
+      var remark = skew.map {
+        " Wall clocks suffice for writes more than \(MetricValue.time($0)) apart."
+      }
+      if isVector {
+        tradeOff.weigh(missed, "the share of reads that miss the first write")
+        remark =
+          " A hybrid clock also orders the writes, but does not tell a replica that one is missing."
+      } else {
+        tradeOff.weigh(rows.compactMap { $0.figures[0] }, "the share of reversed pairs")
+      }
       tradeOff.weigh(rows.compactMap { $0.figures[1] }, "the metadata")
       let bound =
         skew.map {
@@ -105,13 +122,16 @@ extension ComparisonPlanner {
       return Comparison(
         topic: .clock, subject: name, title: "The clocks of \(marked(name)) differ \(bound)",
         setup:
-          "In the simulation, a client reads a write, and then makes a second write \(MetricValue.time(gap)) later.",
+          "In the simulation, a client reads a write, and then makes a second write \(MetricValue.time(gap)) later."
+          + (isVector
+            ? " A replica with an assumed lag of \(BuiltRun.text(lag)) is read as soon as it shows the second write."
+            : ""),
         heading: "Clock",
-        columns: ["Pairs reversed", "Metadata per write", "Wait needed for causal order"],
+        columns: ["Pairs reversed", "Metadata per write", "Wait needed to order them"]
+          + (isVector ? ["Reads that miss the first write"] : []),
         rows: rows,
         conclusion: tradeOff.conclusion(standing)
-          + (skew.map { " Wall clocks suffice for writes more than \(MetricValue.time($0)) apart." }
-            ?? ""))
+          + (remark ?? ""))
     }
   }
 }

@@ -17,10 +17,14 @@ struct Column {
 
 /// What the comparisons of protocols share.
 extension ComparisonPlanner {
-  func faultTrial(_ built: BuiltRun) -> FaultTrial {
+  func seeded(_ built: BuiltRun) -> ProtocolRun {
     var run = built.run
     run.seed = seed
-    return FaultTrial(run, rate: built.rate, faults: depth.faults)
+    return run
+  }
+
+  func faultTrial(_ built: BuiltRun) -> FaultTrial {
+    FaultTrial(seeded(built), rate: built.rate, faults: depth.faults)
   }
 
   /// Roughly the events of each option's runs, with and without faults.
@@ -79,7 +83,7 @@ extension ComparisonPlanner {
       let (own, limit) = (figures[target.column][1], BuiltRun.text(target.milliseconds))
       return own.value <= target.milliseconds
         ? " (target: \(limit))"
-        : " (\(target.column == 1 ? "p99 \(own.text), " : "")above the target of \(limit))"
+        : " (\(target.column == 1 ? "p99 \(own.amount), " : "")above the target of \(limit))"
     }
     let origin = options[0].built.clientRegions.count > 1 ? " in \(marked(region))" : ""
     tradeOff.weigh(figures[0], "the median \(unit) latency\(origin)", remark: remark ?? "")

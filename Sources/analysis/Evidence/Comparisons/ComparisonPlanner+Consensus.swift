@@ -45,11 +45,17 @@ extension ComparisonPlanner {
         latency(of: options, from: region, writer.name, unit: "write", &tradeOff),
         Column("Messages", steady([.messages], of: options)[0]),
       ]
-      tradeOff.weigh(columns[2].figures, "the messages")
+      tradeOff.weigh(columns[2].figures, "the messages per write")
+      let blocks =
+        inputs.store(name)?.blockInterval.map {
+          " and a block every \(BuiltRun.text($0.milliseconds))"
+        } ?? ""
       let faults = Self.faults(on: options.map(\.built))
       return Comparison(
         topic: .consensus, subject: name, title: "The leader of \(marked(name)) crashes or lies",
-        setup: "Simulated without the CPU time of signatures.", heading: "Protocol and quorum",
+        setup:
+          "Each protocol runs with \(today.timeoutText)\(blocks). Signatures cost no CPU time.",
+        heading: "Protocol and quorum",
         columns: columns.map(\.title),
         rows: rows(options, standing, columns, timelines: crashes.map(\.timeline), faults: faults),
         conclusion: tradeOff.conclusion(standing), parameters: options.parameters,

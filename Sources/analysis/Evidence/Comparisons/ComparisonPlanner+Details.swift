@@ -41,7 +41,7 @@ extension ComparisonPlanner {
           let measured = MetricValue(metric, trial, results)
           return Comparison.MeasuredValue(
             id: metric.id, value: measured.value ?? .infinity, unit: metric.unit,
-            text: measured.text, trial: trial, total: measured.of)
+            amount: measured.text, trial: trial, total: measured.of)
         }
       }
   }

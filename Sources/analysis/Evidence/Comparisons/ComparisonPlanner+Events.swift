@@ -29,7 +29,11 @@ extension ComparisonPlanner {
     return PlannedComparison(
       subject: name, standing: standing, estimatedEvents: events(of: options)
     ) {
-      let trials = options.map { faultTrial($0.built) }
+      // A crash interrupts only the requests of one instance.
+      let instances = max(1, operation.instances)
+      let rate = direct.built.rate / Double(instances)
+      let trials = options.map { FaultTrial(seeded($0.built), rate: rate, faults: depth.faults) }
+      let timings = options.map { PublicationTrial(seeded($0.built)) }
       let crashes = trials.map { $0.interruptedWork(downtime: Self.downtime) }
       let outages = trials.map {
         $0.interruptedWork(downtime: Self.downtime, isolation: nanoseconds(1_000))
@@ -39,24 +43,24 @@ extension ComparisonPlanner {
         Column(
           "Lost after a 1 s broker outage",
           outages.map { .init(id: "lost_after_outage", $0.abandoned) }),
-        Column("Duplicates", crashes.map { .init(id: "duplicates_per_fault", $0.duplicates) }),
-        // By Little's law, the mean delay is the number of unpublished events divided by the rate.
+        Column(
+          "Duplicates",
+          timings.map {
+            .init(id: "duplicates_per_fault", $0.duplicateWindow.scaled(by: rate / 1_000))
+          }),
         Column(
           "Publication delay",
-          crashes.map {
-            .init(
-              id: "publication_delay", milliseconds: $0.stuck.scaled(by: 1_000 / direct.built.rate))
-          }),
+          timings.map { .init(id: "publication_delay", milliseconds: $0.delay) }),
       ]
       var tradeOff = TradeOff(option: "an outbox")
-      tradeOff.weigh(harm: columns[0].figures, "lost events per crash")
-      tradeOff.weigh(harm: columns[2].figures, "duplicates")
+      tradeOff.weigh(harm: columns[0].figures, "lost events", per: "crashes")
+      tradeOff.weigh(harm: columns[2].figures, "duplicates", per: "crashes")
       tradeOff.weigh(columns[3].figures, "the delay")
       let polling = MetricValue.time(Double(outbox.built.run.settings.pollingInterval) / 1e6)
       return Comparison(
-        topic: .publication, subject: name, title: "The service of \(marked(name)) crashes",
+        topic: .publication, subject: name, title: "An instance that runs \(marked(name)) crashes",
         setup:
-          "Simulated as one instance at \(direct.rate(of: "events")), with a relay assumed to poll every \(polling).",
+          "Simulated at \(direct.rate(of: "events")) on \(instances == 1 ? "one instance" : "\(instances) instances together"), with a relay assumed to poll every \(polling).",
         heading: "Publishing", columns: columns.map(\.title),
         rows: rows(
           options, standing, columns, timelines: zip(trials, crashes).map(Self.timeline), faults: []

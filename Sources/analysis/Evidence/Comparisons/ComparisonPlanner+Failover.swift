@@ -6,14 +6,15 @@ import SystemModel
 import TextFormatting
 
 extension ComparisonPlanner {
-  /// Compares two ways to commit, under the loss of the failure domain in which they differ.
+  /// Compares two commit protocols, under the loss of the failure domain in which they differ.
   func failover(
     of store: String, _ writer: String, _ options: [ProtocolOption], _ standing: Standing,
     assuming: String
   ) -> PlannedComparison? {
-    guard let region = options.clientRegions.first, let lag = inputs.store(store)?.lag else {
+    guard let region = options.clientRegions.first, let specified = inputs.store(store) else {
       return nil
     }
+    let lag = specified.lag
     let shapes = options.map { CommitShape($0.built) }
     let domain = LostDomain(shapes[0], shapes[1], at: options[0].built.sites[0])
     // The fault decides nothing if the first option commits outside the domain, and keeps its quorum.
@@ -25,24 +26,35 @@ extension ComparisonPlanner {
       subject: store, standing: standing, estimatedEvents: events(of: options)
     ) {
       let results = options.map {
-        lose(domain, of: $0.built, lag: lag.milliseconds, clients: region)
+        lose(domain, of: $0.built, in: specified, clients: region)
       }
-      let (lost, gaps) = (results.map(\.lost), results.map(\.gap))
+      let lost = results.map(\.lost)
+      var gaps = results.map(\.gap)
       var tradeOff = TradeOff(option: domain.remedy)
       var columns: [Column] = []
-      if lost.contains(where: { $0.value > 0 && $0.text != Self.unknown })
+      if results.contains(where: { $0.losesAllNodes || $0.lost.finiteValue ?? 0 > 0 })
         || gaps[0].value.isFinite == gaps[1].value.isFinite
       {
         columns.append(Column("Acknowledged writes lost", lost))
       }
-      if lost.allSatisfy(\.value.isFinite) { tradeOff.weigh(harm: lost, "lost writes") }
-      if lost[0].text == Self.everything, lost[1].value == 0 {
+      if lost.allSatisfy(\.value.isFinite) {
+        tradeOff.weigh(harm: lost, "lost writes", per: "failures")
+      }
+      if results[0].losesAllNodes, lost[1].value == 0 {
         tradeOff.benefits.append("keep every write")
       }
       if gaps.contains(where: \.value.isInfinite) {
+        // An election's timers are random, so one run does not give its time.
+        for index in gaps.indices where gaps[index].value.isFinite && shapes[index].algorithm != nil
+        {
+          let built = options[index].built
+          let failovers = faultTrial(built).failovers(
+            .nodeLoss([domain.target]), recovery: built.recovery)
+          gaps[index] = .init(id: "outage", milliseconds: failovers.gap)
+        }
         columns.append(Column("Writes resume after", gaps))
         if gaps[1].value.isFinite {
-          tradeOff.benefits.append("limit the outage to \(gaps[1].text)")
+          tradeOff.benefits.append("limit the outage to \(gaps[1].amount)")
         }
         if gaps[0].value.isFinite {
           tradeOff.costs.append("block writes until the lost node is replaced")
@@ -56,14 +68,14 @@ extension ComparisonPlanner {
       if !domain.isRegion, later.value.isFinite, later.value > 2 * median.figures[1].value + 5 {
         columns.append(Column("Median after failover", results.map(\.later)))
         tradeOff.costs.append(
-          "raise the median write latency to \(later.text) once it has failed over")
+          "raise the median write latency to \(later.amount) once it has failed over")
       }
       var remarks = ""
       let depends = lost[0].value.isFinite && lost[0].value > 0
       if depends {
         let more = Comparison.MeasuredValue.rounded(10 * lost[0].value)
         remarks =
-          " The loss grows with the lag: about \(more) at \(BuiltRun.text(10 * lag.milliseconds))."
+          " With a lag of \(BuiltRun.text(10 * lag.milliseconds)), about \(more) writes would be lost."
       }
       let faults = Self.faults(on: options.map(\.built))
       return Comparison(
@@ -79,14 +91,35 @@ extension ComparisonPlanner {
     }
   }
 
-  private static let (unknown, everything) = ("no quorum", "all since the last backup")
+  private struct Outcome {
+    var lost: Comparison.MeasuredValue
+    var losesAllNodes: Bool
+    var gap: Comparison.MeasuredValue
+    /// The median latency after the failover.
+    var later: Comparison.MeasuredValue
+    var timeline: RequestTimeline
+  }
 
-  private func lose(_ domain: LostDomain, of built: BuiltRun, lag: Double, clients region: String)
-    -> (
-      lost: Comparison.MeasuredValue, gap: Comparison.MeasuredValue,
-      later: Comparison.MeasuredValue, timeline: RequestTimeline
-    )
+  /// The writes that a store loses with all of its simulated nodes.
+  private static func totalLoss(of store: StoreInputs, _ domain: LostDomain, _ built: BuiltRun)
+    -> String
   {
+    let region = built.sites[0].region
+    let hasFollower =
+      domain.isRegion
+      ? store.holders.contains { $0.region != region }
+        && store.voters.allSatisfy { $0.region == region }
+      : store.holders.contains { !store.nodes.contains($0) }
+    if hasFollower { return "all that were not yet replicated" }
+    let backups = store.stated.backups?.value
+    if backups?.areTaken?.value == false { return "all" }
+    return backups?.pointInTime?.value == true
+      ? "all in the unarchived log" : "all since the last backup"
+  }
+
+  private func lose(
+    _ domain: LostDomain, of built: BuiltRun, in store: StoreInputs, clients region: String
+  ) -> Outcome {
     var built = built
     if domain.isRegion {
       built.run.settings = built.settingsAcrossRegions
@@ -94,40 +127,38 @@ extension ComparisonPlanner {
       built.run.settings.promotesAnyReachable = true
     }
     let (trial, shape) = (faultTrial(built), CommitShape(built))
-    let survivors = shape.nodes - built.run.deployment.nodes(in: domain.target).count
+    let survivors = built.sites.count - built.run.deployment.nodes(in: domain.target).count
     // Without a quorum, nothing decides which of the survivors' entries count.
     let isCountable = survivors >= (shape.hasPrimary ? 1 : shape.acknowledgments)
     let mean =
       isCountable
-      ? trial.lostWrites(with: domain.target, lag: nanoseconds(lag), recovery: built.recovery)
+      ? trial.lostWrites(
+        with: domain.target, lag: nanoseconds(store.lag.milliseconds), recovery: built.recovery)
       : SampleMean(0)
     var lost = Comparison.MeasuredValue(id: "lost_per_fault", mean)
     if !isCountable {
-      (lost.value, lost.text) = (.infinity, survivors == 0 ? Self.everything : Self.unknown)
+      lost.value = .infinity
+      lost.amount = survivors == 0 ? Self.totalLoss(of: store, domain, built) : "no quorum"
     }
     let outage = trial.outage(.nodeLoss([domain.target]), recovery: built.recovery, lost: mean)
     // The requests are too sparse to time a long outage more closely.
     let second = nanoseconds(1_000)
-    var later = LatencyHistogram()
-    for site in outage.sites where Place(site.name).region == region {
-      later.merge(site.during.latency)
-    }
-    return (
-      lost,
-      .init(
+    let later = Metric.latencies(of: outage.sites, in: region, \.during.latency)
+    return Outcome(
+      lost: lost, losesAllNodes: survivors == 0,
+      gap: .init(
         id: "outage", nanoseconds: outage.gap.map { $0 < 10 * second ? $0 : $0 / second * second },
         otherwise: "manual recovery"),
-      .init(id: "p50_after_failover", nanoseconds: later.quantile(0.5), otherwise: "no response"),
-      outage.timeline
-    )
+      later: .init(id: "p50_after_failover", milliseconds: later.median, otherwise: "no response"),
+      timeline: outage.timeline)
   }
 }
 
-/// The failure that sets two ways to commit apart.
+/// The failure that sets two commit protocols apart.
 private struct LostDomain {
   let target: Fault.Target
   let name: String
-  /// What the second way does differently.
+  /// What the second protocol does differently.
   let remedy: String
 
   var isRegion: Bool { if case .region = target { true } else { false } }
@@ -136,7 +167,7 @@ private struct LostDomain {
     if after.leavesRegion, !before.leavesRegion || !after.kind.isByzantine {
       (target, name, remedy) = (
         .region(site.region), "the region \(marked(site.region))",
-        before.leavesRegion ? "the new quorum" : "a commit in a second region"
+        before.leavesRegion ? "the new quorum" : "synchronous replication across regions"
       )
     } else if before.acknowledgments > 1, after.neighbors < before.neighbors {
       (target, name, remedy) = (

@@ -9,13 +9,7 @@ extension ComparisonPlanner {
   /// All-to-all heartbeats make a larger group slow to simulate.
   private static let simulatedMembers = 12
 
-  private func seeded(_ option: ProtocolOption) -> ProtocolRun {
-    var run = option.built.run
-    run.seed = seed
-    return run
-  }
-
-  /// Compares all-to-all heartbeats with the gossip that a detector uses.
+  /// Compares all-to-all heartbeats with the gossip that a detector uses, at equal detection time.
   func membership(_ name: String) -> PlannedComparison? {
     guard let detector = inputs.detection(name), [.swim, .gossip].contains(detector.method),
       !detector.places.isEmpty
@@ -37,17 +31,24 @@ extension ComparisonPlanner {
     return PlannedComparison(
       subject: name, standing: standing, estimatedEvents: events(of: options)
     ) {
+      var options = options
       let messages = steady([.messages], of: options)[0]
       // A member sends a heartbeat to every other one, whereas it probes only one.
       let growth = [Double(members - 1) / Double(simulated - 1), 1]
+      let gossiped = PauseTrial(seeded(gossip.built)).detection(within: gossip.built.recovery)
+      // On average, a crash occurs half an interval after a heartbeat.
+      let missed = Int((gossiped.value / max(1, detector.interval.milliseconds) + 0.5).rounded())
+      let tuned = RunTarget(.detection(name), .heartbeat, changes: [.init(.missed, missed)])
+      options[0] = ProtocolOption(all.builder, tuned)?.titled(options[0].title) ?? options[0]
+      // Each member judges by itself, so more members would only add events.
+      var few = seeded(options[0].built)
+      few.deployment.nodes = Array(few.deployment.nodes.prefix(4))
+      let direct = PauseTrial(few).detection(within: options[0].built.recovery)
       var columns = [
         Column(
           "Crash detected after",
-          options.map {
-            .init(
-              id: "reaction",
-              milliseconds: PauseTrial(seeded($0)).detection(within: $0.built.recovery).reaction)
-          }),
+          [direct, gossiped].map { .init(id: "reaction", milliseconds: $0) }
+        ),
         Column("Messages per member per second", messages),
       ]
       if members > simulated {
@@ -59,11 +60,10 @@ extension ComparisonPlanner {
       }
       var tradeOff = TradeOff(option: "gossip")
       tradeOff.weigh(columns[columns.count - 1].figures, "the messages of each member")
-      tradeOff.weigh(columns[0].figures, "the detection time")
       return Comparison(
         topic: .detection, subject: name, title: "A member that \(marked(name)) watches crashes",
         setup:
-          "Simulated with \(simulated) members and a period of \(BuiltRun.text(detector.interval.milliseconds)). Gossip takes longer in a larger group.",
+          "Simulated with \(simulated) members, a period of \(BuiltRun.text(detector.interval.milliseconds)) and about equal detection times. Gossip takes longer in a larger group.",
         heading: "Detector", columns: columns.map(\.title),
         rows: rows(options, standing, columns, faults: [.leaderPause, .leaderCrash]),
         conclusion: tradeOff.conclusion(standing), parameters: options.parameters)

@@ -73,10 +73,11 @@ extension ComparisonPlanner {
         }
         var connected = shares[shares.count - 1]
         connected.isUpperBound = stated == nil
-        connected.text = shares.map(\.text).uniqued().joined(separator: " to ")
+        connected.amount = shares.map(\.amount).uniqued().joined(separator: " to ")
         let result = trial.run(kind)
-        var apart = Comparison.MeasuredValue(id: "harm:lost-updates", count: result.lost)
-        apart.text += " of \(trial.updates)"
+        let apart = Comparison.MeasuredValue(
+          id: "harm:lost-updates", value: Double(result.lost), unit: "count",
+          amount: "\(result.lost) of \(trial.updates)")
         return Comparison.Row(
           title: kind.title, algorithm: kind.rawValue, isChosen: index == standing.chosen,
           isInUse: kind == Self.mergeKind(of: item) && !recommendations.isProposal,
@@ -85,7 +86,7 @@ extension ComparisonPlanner {
             benchmark: kind.rawValue, operations: ["merge", "merge state", "merge delta"],
             size: [.set, .map, .sequence].contains(kind) ? trial.updates : trial.replicas),
           details: kind == .boundedCounter
-            ? [.init(id: "harm:beyond-bound", count: result.excess)] : [])
+            ? [.init(id: "harm:beyond-bound", SampleMean(Double(result.excess)))] : [])
       }
       var tradeOff = TradeOff(
         option: merge == .map ? "merging updates of different fields" : "merging")
@@ -96,7 +97,8 @@ extension ComparisonPlanner {
         tradeOff.weigh(
           harm: lost.map { .init(id: "", SampleMean($0.value * daily)) }, "lost updates a day")
       } else if lost[0].value > 0, lost[1].value == 0 {
-        tradeOff.benefits.append("avoid losing \(lost[0].text) of all updates in normal operation")
+        tradeOff.benefits.append(
+          "avoid losing \(lost[0].amount) of all updates in normal operation")
       }
       tradeOff.weigh(
         rows.compactMap { $0.figures[2] }, "the metadata")

@@ -31,13 +31,22 @@ extension ComparisonPlanner {
       Set(today.built.sites.map(\.region)).count > 1, today.built.clientRegions.count > 1
     else { return nil }
     let (shape, hasLeaders) = (CommitShape(today.built), today.kind == .multiLeader)
-    let isAvailable = 2 * shape.acknowledgments <= shape.nodes
+    let needed = today.built.run.settings.minimumWriteQuorum ?? shape.acknowledgments
+    let isAvailable = 2 * needed <= shape.nodes
+    // The protocols cannot model a store whose behavior does not follow from its quorum.
+    if let behavior = operation.own(store).access.write.partitionBehavior,
+      isAvailable == (behavior == .refuses)
+    {
+      return nil
+    }
     let other =
       hasLeaders
       ? variant(of: today, .asynchronous)
       : variant(of: today, nil, .init(.writeQuorum, isAvailable ? shape.nodes / 2 + 1 : 1))
     guard let other, isAvailable || !isFix else { return nil }
-    let ap = (isAvailable ? today : other).titled("AP: the nearest region")
+    let ap = (isAvailable ? today : other).titled(
+      2 * shape.acknowledgments > shape.nodes && isAvailable
+        ? "AP: any reachable replica" : "AP: the nearest region")
     let cp = (isAvailable ? other : today).titled(
       hasLeaders ? "CP: one home region" : "CP: a majority")
     let standing: Standing =
@@ -46,11 +55,15 @@ extension ComparisonPlanner {
       : isAvailable
         ? .kept(for: met([.onPartition, .latency], by: name))
         : .sufficient(for: met([.onPartition], by: name))
+    let onlyInserts =
+      graph.operation(name).map { node in node.writes.allSatisfy { node.appends(to: $0) } } ?? false
     let options = (isFix ? [ap, cp] : [cp, ap]).map { option in
       var option = option
       (option.built.statedRate, option.built.run.settings.failover) = (
-        operation.ratePerSecond, .none
+        builder.rate(of: name), .none
       )
+      // An insert replaces no other write.
+      if !isFix, onlyInserts { option.built.run.settings.keepsSiblings = true }
       if !option.built.hasStatedKeys, !option.built.run.settings.keepsSiblings,
         !store.isOnlyAppended
       {
@@ -85,7 +98,7 @@ extension ComparisonPlanner {
       latency(of: options, from: options.clientRegions.last ?? "", name, unit: "write", &tradeOff))
     let isRange = !built.hasStatedKeys && results.contains { $0.overwritten.value > 0 }
     let remark =
-      " A write is overwritten only if both sides change the same record. For a better estimate, add \(marked("items")) or \(marked("hottest_key")) to the spec."
+      " A write is overwritten only if both sides replace the value of the same record. For a better estimate, add \(marked("items")) or \(marked("hottest_key")) to the spec."
     return Comparison(
       topic: .partition, subject: name,
       title: "A partition isolates \(marked(built.sites[0].region)) for a minute",

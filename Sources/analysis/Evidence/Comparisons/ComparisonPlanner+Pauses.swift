@@ -16,6 +16,11 @@ extension ComparisonPlanner {
       let fenced = ProtocolOption(
         builder, RunTarget(.coordination(name), .fencedLease), isSpecified: lock.isFenced)
     else { return nil }
+    // The protocol renews its lease, so it cannot model a run that outlasts an unrenewed one.
+    let durations = graph.operations.map(\.value).filter { $0.holds?.value == name }
+      .compactMap { $0.duration?.value.longest?.inMilliseconds }
+    guard lock.renewal.assumption == nil || durations.allSatisfy({ $0 < lock.term.milliseconds })
+    else { return nil }
     let options = [
       plain.titled("Without fencing"), fenced.titled("The resource rejects a stale holder"),
     ]
@@ -24,16 +29,23 @@ extension ComparisonPlanner {
     return PlannedComparison(
       subject: name, standing: standing, estimatedEvents: 40_000 + 500 * renewals
     ) {
-      let results = options.map { pauseTrial($0.built).lease() }
-      let columns =
-        Self.columns(results, reaction: "Takeover after a crash") + [
-          Column("Messages per write", steady([.messages], of: options)[0])
-        ]
+      let results = options.map { PauseTrial(seeded($0.built)).lease() }
+      let columns = [
+        Column(
+          "Pause needed for a stale write",
+          results.map {
+            .init(id: "harmful_pause", milliseconds: $0.harmfulPause, otherwise: "impossible")
+          }),
+        Column(
+          "Takeover after a crash", results.map { .init(id: "reaction", milliseconds: $0.reaction) }
+        ),
+        Column("Messages per write", steady([.messages], of: options)[0]),
+      ]
       let pauses = columns[0].figures
       var tradeOff = TradeOff(option: "fencing")
       if pauses[0].value.isFinite, pauses[1].value.isInfinite {
         tradeOff.benefits.append(
-          "prevent the stale write that a pause of \(pauses[0].text) can cause")
+          "prevent the stale write that a pause of \(pauses[0].amount) can cause")
       }
       tradeOff.weigh(columns[1].figures, "the takeover time")
       tradeOff.weigh(columns[2].figures, "the messages")
@@ -80,18 +92,6 @@ extension ComparisonPlanner {
       "Every \(BuiltRun.text(detector.interval.milliseconds)), \(limit)")
   }
 
-  /// The φ accrual detector that needs as long as a heartbeat detector to notice a crash.
-  private func accrual(equalTo option: ProtocolOption, _ result: PauseTrial.Result)
-    -> ProtocolOption
-  {
-    var phi = option.titled("φ accrual, tuned equally")
-    (phi.isSpecified, phi.built.run.kind) = (false, .phiAccrual)
-    (phi.built.run.settings.phiFit, phi.built.run.settings.acceptablePause) = (.akka, 0)
-    phi.built.run.settings.acceptablePause = nanoseconds(
-      result.reaction.value - detection(phi).reaction.value)
-    return phi
-  }
-
   private func detectors(_ name: String, _ given: [ProtocolOption], _ standing: Standing)
     -> PlannedComparison?
   {
@@ -103,14 +103,29 @@ extension ComparisonPlanner {
     let intervals = given.map { min($0.built.run.settings.missed, 1_000_000) + 15 }.reduce(0, +)
     return PlannedComparison(subject: name, standing: standing, estimatedEvents: 2_000 * intervals)
     {
-      var (options, results) = (given, given.map(detection))
+      let delay = given[0].built.run.settings.interval / 2
+      let trial = SuspicionTrial(delay: delay, seed: seed)
+      var options = given
       if hasChoice {
-        options.append(accrual(equalTo: given[standing.chosen], results[standing.chosen]))
-        results += options.suffix(1).map(detection)
+        var phi = given[standing.chosen].titled("φ accrual, tuned equally")
+        (phi.isSpecified, phi.built.run.kind) = (false, .phiAccrual)
+        phi.built.run.settings = trial.accrual(equalTo: phi.built.run.settings)
+        options.append(phi)
       }
-      let columns = Self.columns(results, reaction: "Crash detected after")
+      let results = options.map { trial.run($0.kind, $0.built.run.settings) }
+      let columns = [
+        Column(
+          "Pause taken for a crash",
+          results.map { .init(id: "harmful_pause", milliseconds: $0.harmfulPause) }),
+        Column(
+          "Crash detected after", results.map { .init(id: "reaction", milliseconds: $0.detection) }),
+        Column(
+          "Hourly false suspicions on such a link",
+          results.map { .init(id: "false_suspicions_per_hour", $0.falseSuspicions) }),
+      ]
       var tradeOff = TradeOff(option: given.count > 1 ? "the fix" : "φ accrual")
       tradeOff.weigh(columns[0].figures, "the tolerated pause", moreIsBetter: true)
+      tradeOff.weigh(harm: columns[2].figures, "false suspicions per hour")
       let limit = recoveryMilliseconds(watchedBy: name).map {
         " (\(marked("recovery_time")): \(BuiltRun.text($0)))"
       }
@@ -122,34 +137,15 @@ extension ComparisonPlanner {
       return Comparison(
         topic: .detection, subject: name,
         title: "A node that \(marked(name)) watches pauses or crashes",
-        setup: "A pause is harmful if it is taken for a crash. No heartbeat is lost.",
+        setup:
+          "The simulation assumes that \(MetricValue.percent(SuspicionTrial.congestedShare)) of the links lose \(MetricValue.percent(SuspicionTrial.loss)) of the heartbeats, and delay the rest by \(MetricValue.time(Double(delay) / 1e6)) on average.",
         heading: "Heartbeats", columns: columns.map(\.title), rows: all,
         conclusion: tradeOff.conclusion(standing) + statedPause,
         parameters: options[standing.chosen].built.parameters)
     }
   }
 
-  private func detection(_ option: ProtocolOption) -> PauseTrial.Result {
-    pauseTrial(option.built).detection(within: option.built.recovery)
-  }
-
-  private func pauseTrial(_ built: BuiltRun) -> PauseTrial {
-    var run = built.run
-    // Each member judges by itself, so more members would only add events.
-    (run.seed, run.deployment.nodes) = (seed, Array(run.deployment.nodes.prefix(4)))
-    return PauseTrial(run)
-  }
-
-  private static func columns(_ results: [PauseTrial.Result], reaction: String) -> [Column] {
-    [
-      Column(
-        "Shortest harmful pause",
-        results.map { .init(id: "harmful_pause", milliseconds: $0.harmfulPause) }),
-      Column(reaction, results.map { .init(id: "reaction", milliseconds: $0.reaction) }),
-    ]
-  }
-
-  private var statedPause: String {
+  var statedPause: String {
     inputs.pause.assumption == nil
       ? " The spec reports pauses of up to \(BuiltRun.text(inputs.pause.milliseconds))." : ""
   }

@@ -7,7 +7,8 @@ import TextFormatting
 
 /// The comparisons of how soon a store replaces its leader.
 extension ComparisonPlanner {
-  /// Compares a failover to a synchronous standby with an election, on the same nodes.
+  /// Compares a failover to a synchronous standby with an election, on the same nodes and with the
+  /// same timeout.
   func succession(in name: String) -> PlannedComparison? {
     guard keeps(.replication, of: name), let writer = writers(of: name).first,
       let today = option(builder, name, writer.name, isSpecified: true),
@@ -18,17 +19,19 @@ extension ComparisonPlanner {
     let local = places.filter { $0.region == places[0].region }
     // The replicas of other regions follow asynchronously, and take no part in either protocol.
     let group = CommitShape(today.built).leavesRegion ? places : local
+    var consensus = builder
+    (consensus.placement, consensus.electionTime) = (group, inputs.store(name)?.failover)
     let other =
       elects
-      ? variant(of: today, on: group, .synchronous, .init(.failover, Self.usualFailover))
-      : variant(of: today, on: group, .raft, .init(.electionTimeout, Self.usualElection))
+      ? variant(of: today, on: group, .synchronous, .init(.failover, max(1, Int(today.timeout))))
+      : ProtocolOption(consensus, RunTarget(today.target.subject, .raft))
     guard elects || today.kind == .synchronous, group.count > 2, let other else { return nil }
     let (primary, voters) = elects ? (other, today) : (today, other)
     let shape = CommitShape(voters.built)
     let options = [
-      primary.titled("A primary with a synchronous standby, \(Self.timeout(of: primary))"),
+      primary.titled("A primary with a synchronous standby, \(primary.timeoutText)"),
       voters.titled(
-        "\(shape.algorithm ?? ""), \(shape.acknowledgments) of \(shape.nodes), \(Self.timeout(of: voters))"
+        "\(shape.algorithm ?? ""), \(shape.acknowledgments) of \(shape.nodes), \(voters.timeoutText)"
       ),
     ]
     let result = met([.recoveryTime, .tolerateFaults, .survive], by: writer.name)
@@ -42,30 +45,19 @@ extension ComparisonPlanner {
     guard let writer = writers(of: name).first,
       let today = option(builder, name, writer.name, isSpecified: true),
       let chosen = option(fixed, name, writer.name), !today.kind.isLeaderless,
-      Self.timeout(of: today) != Self.timeout(of: chosen)
+      today.timeout != chosen.timeout
     else { return nil }
     return crashes(
-      of: name, writer.name, [today, chosen].map { $0.titled("With \(Self.timeout(of: $0))") },
+      of: name, writer.name, [today, chosen].map { $0.titled("With \($0.timeoutText)") },
       .fix, TradeOff(option: "the new timeout"), topic: .detection)
   }
 
-  private static let simpler = " A primary is enough here, and more databases provide it."
-
-  /// The timeouts of the option that the spec does not use, in milliseconds.
-  private static let (usualFailover, usualElection) = (30_000, 1_000)
-
-  /// The silence after which the leader is replaced, in milliseconds.
-  private static func silence(of option: ProtocolOption) -> Double {
-    let settings = option.built.run.settings
-    let hasPrimary = CommitShape(option.built).hasPrimary
-    // A stated election time is the middle of a narrow range.
-    let (low, high) = (settings.electionTimeout.lowerBound, settings.electionTimeout.upperBound)
-    let election = 2 * high < 3 * low ? (low + high) / 2 : low
-    return Double(hasPrimary ? settings.failoverTimeout : election) / 1e6
-  }
-
-  private static func timeout(of option: ProtocolOption) -> String {
-    "a timeout of \(BuiltRun.text(silence(of: option)))"
+  /// The outage during the longest pause of the leader, which only JSON has.
+  private func outageInPause(_ option: ProtocolOption) -> Comparison.MeasuredValue {
+    let outage = faultTrial(option.built).outage(
+      .leaderPause, lasting: nanoseconds(inputs.pause.milliseconds),
+      recovery: option.built.recovery, lost: SampleMean(0))
+    return .init(id: "outage_in_pause", nanoseconds: outage.gap)
   }
 
   private func crashes(
@@ -81,27 +73,32 @@ extension ComparisonPlanner {
       var columns = [
         Column("Writes resume after", crashes.map { .init(id: "failover", milliseconds: $0.gap) })
       ]
-      tradeOff.weigh(columns[0].figures, "the failover time")
+      var remark =
+        " The outage depends on the timeout, which is typically 30 s for a primary and a few seconds for consensus."
       if topic == .detection {
-        let pauses = options.map { option -> Comparison.MeasuredValue in
-          let trial = faultTrial(option.built)
-          let pause = nanoseconds(inputs.pause.milliseconds)
-          let outage = trial.outage(
-            .leaderPause, lasting: pause, recovery: option.built.recovery, lost: SampleMean(0))
-          return .init(id: "outage_in_pause", nanoseconds: outage.gap, otherwise: "manual recovery")
+        let pauses = options.map {
+          Comparison.MeasuredValue(
+            id: "harmful_pause",
+            milliseconds: PauseTrial(seeded($0.built)).failover(within: $0.built.recovery))
         }
-        columns.append(
-          Column("Outage if it pauses for \(BuiltRun.text(inputs.pause.milliseconds))", pauses))
-        tradeOff.weigh(pauses, "the outage in a pause")
+        columns.append(Column("Shortest pause that causes a failover", pauses))
+        tradeOff.weigh(pauses, "the tolerated pause", moreIsBetter: true)
+        tradeOff.weigh(columns[0].figures, "the outage after a crash")
+        remark = statedPause
       }
       columns.append(latency(of: options, from: region, writer, unit: "write", &tradeOff))
       let faults = Self.faults(on: options.map(\.built))
+      var rows = rows(
+        options, standing, columns, timelines: crashes.map(\.timeline), faults: faults)
+      for index in rows.indices where measuresDetails && topic == .detection {
+        rows[index].details.append(outageInPause(options[index]))
+      }
       return Comparison(
         topic: topic, subject: store, title: "The leader of \(marked(store)) crashes",
         setup: "Simulated at \(options[0].rate(of: "writes")).", heading: "Failover",
         columns: columns.map(\.title),
-        rows: rows(options, standing, columns, timelines: crashes.map(\.timeline), faults: faults),
-        conclusion: tradeOff.conclusion(standing) + (standing.chosen == 0 ? Self.simpler : ""),
+        rows: rows,
+        conclusion: tradeOff.conclusion(standing) + remark,
         parameters: options.parameters,
         partition: measuresDetails && faults.contains(.partition)
           ? options[1].built.partitionText : "")

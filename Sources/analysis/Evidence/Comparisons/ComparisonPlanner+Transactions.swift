@@ -43,7 +43,10 @@ extension ComparisonPlanner {
       let operation = inputs.operation(name),
       let region = [first, second].clientRegions.first
     else { return nil }
-    let options = [first, second]
+    // A coordinator without a log can get one, or give way to a saga.
+    let isLogAdded =
+      first.isSpecified && first.kind == .twoPhaseCommit && second.kind == .twoPhaseCommit
+    let options = [first, second, isLogAdded ? steps(builder, name, .saga) : nil].compactMap(\.self)
     return PlannedComparison(
       subject: name, standing: standing, estimatedEvents: events(of: options)
     ) {
@@ -55,24 +58,19 @@ extension ComparisonPlanner {
         if !built.hasStatedKeys { built.run.load.keys = 1 }
         return faultTrial(built)
       }
-      let hasLog = options.map(\.built.run.settings.persistsDecision)
-      let works = zip(trials, hasLog).map { trial, hasLog in
-        var work = trial.interruptedWork(downtime: Self.downtime)
-        if !hasLog { work.abandoned = work.stuck }
-        return work
-      }
+      let works = trials.map { $0.interruptedWork(downtime: Self.downtime) }
       let locks = options.map { $0.kind == .twoPhaseCommit }
       let states = zip(works, locks).map { work, locks in
         var time = Comparison.MeasuredValue(
           id: "stuck_for", nanoseconds: work.abandoned.value > 0 ? nil : work.duration)
-        time.text =
+        time.amount =
           time.value.isInfinite
-          ? "\(locks ? "in doubt" : "half done") until repaired"
-          : "\(locks ? "locked" : "half done") for \(time.text)"
+          ? "\(locks ? "in doubt" : "half done") until repaired by hand"
+          : locks ? "locked for \(time.amount)" : "half done until resumed automatically"
         return time
       }
       var columns = [
-        Column("Requests stuck", works.map { .init(id: "stuck_per_fault", $0.stuck) }),
+        Column("Requests interrupted", works.map { .init(id: "stuck_per_fault", $0.stuck) }),
         Column("Their state", states),
       ]
       var tradeOff = TradeOff(
@@ -80,36 +78,40 @@ extension ComparisonPlanner {
           ? locks[0] ? "a durable coordinator" : "two-phase commit"
           : first.kind == .stepAfterStep ? "recording each step" : "a saga")
       tradeOff.weigh(
-        harm: works.map { .init(id: "", $0.abandoned) }, "abandoned requests per crash")
+        harm: works.map { .init(id: "", $0.abandoned) }, "abandoned requests", per: "crashes")
       var remark = ""
-      if hasLog.contains(false) {
-        remark =
-          " Without a log, a restart cannot tell which participants may commit, so a person must."
-      } else if locks.contains(true) {
+      if locks.contains(true) {
         let isRange = !first.built.hasStatedKeys
-        let blocked = options.indices.map {
-          Comparison.MeasuredValue(
-            id: "blocked_per_fault",
-            locks[$0] ? trials[$0].blockedRequests(by: works[$0]) : SampleMean(0),
-            isUpperBound: isRange)
+        let blocked = options.indices.map { index -> Comparison.MeasuredValue in
+          guard !locks[index] || works[index].abandoned.value == 0 else {
+            return .init(
+              id: "blocked_per_fault", value: .infinity, unit: "count", amount: "unbounded")
+          }
+          let count = locks[index] ? trials[index].blockedRequests(by: works[index]) : SampleMean(0)
+          return .init(id: "blocked_per_fault", count, isUpperBound: isRange)
         }
         columns.append(Column("Others blocked", blocked))
-        tradeOff.weigh(harm: blocked, "blocked requests")
-        tradeOff.weigh(
-          harm: zip(works, locks).map { .init(id: "", $1 ? $0.abandoned : $0.stuck) },
-          "requests that others see half done")
-        if isRange {
+        if blocked.contains(where: \.value.isInfinite) {
           remark =
-            " Only requests for the same row are blocked. For a better estimate, add \(marked("hottest_key")) to the spec."
+            " Without a log, the rows stay locked until an operator commits or aborts each transaction."
+        } else {
+          tradeOff.weigh(harm: blocked, "blocked requests")
+          tradeOff.weigh(
+            harm: zip(works, locks).map { .init(id: "", $1 ? $0.abandoned : $0.stuck) },
+            "requests that others see half done")
+          if isRange {
+            remark =
+              " Only requests for the same row are blocked. For a better estimate, add \(marked("hottest_key")) to the spec."
+          }
         }
       }
       columns.append(latency(of: options, from: region, name, unit: "request", &tradeOff))
       let isPartial = operation.hasDuration || !RunBuilder.externalParticipants(operation).isEmpty
       return Comparison(
-        topic: .transaction, subject: name, title: "The coordinator of \(marked(name)) crashes",
+        topic: .transaction, subject: name, title: "The process that runs \(marked(name)) crashes",
         setup:
-          "Simulated with one coordinator at \(first.rate(of: "requests")), down for an assumed 5 s."
-          + (isPartial ? " The median excludes the steps' work and external calls." : ""),
+          "Simulated \(operation.stated.every == nil ? "" : "during a run, ")with one process at \(first.rate(of: "requests")), which is assumed to restart after 5 s."
+          + (isPartial ? " The latencies show only the overhead of coordination." : ""),
         heading: "Coordination", columns: columns.map(\.title),
         rows: rows(
           options, standing, columns, timelines: zip(trials, works).map(Self.timeline),

@@ -114,12 +114,25 @@ package struct ComparisonPlanner: Sendable {
     return report
   }
 
+  /// Runs the most important comparison of a topic, even if no step changes its decision.
+  package func comparison(of topic: ComparisonTopic, subject: String? = nil) -> Comparison? {
+    var planner = self
+    planner.runsAll = true
+    for candidate in planner.candidates where candidate.topic == topic {
+      guard let planned = candidate.plan(), subject == nil || subject == planned.subject,
+        planned.estimatedEvents <= ceiling
+      else { continue }
+      return planned.run()
+    }
+    return nil
+  }
+
   private typealias Candidate = (topic: ComparisonTopic, plan: () -> PlannedComparison?)
 
   /// The most subjects of one kind that are considered.
   private static let subjectLimit = 8
 
-  /// The ways out of conflicts, then the steps, then the mechanisms that stay.
+  /// The resolutions of conflicts, then the steps, then the mechanisms that stay.
   private var candidates: [Candidate] {
     var all: [Candidate] = []
     func add<Subject>(
@@ -149,6 +162,8 @@ package struct ComparisonPlanner: Sendable {
         add(topic, [Array(edit.keys.prefix(2))]) { changed(topic, at: $0) }
       }
     }
+    // A report with steps benchmarks only what they change.
+    guard runsAll || recommendations.steps.isEmpty else { return all }
     for (index, decision) in recommendations.decisions.enumerated() {
       // Any other decision is worth a table only if a stated requirement depends on it.
       let isLeading = recommendations.steps.isEmpty && (index == 0 || decision.isAboutMerging)

@@ -2,16 +2,13 @@ import Benchmarks
 
 /// One screen with the options of each decision, for plain `bench`.
 package enum DecisionSummary {
-  /// Summarizes the first comparison of each topic. The table fits 80 columns.
+  /// Summarizes one comparison of each topic. The table fits 80 columns.
   package static func table(_ comparisons: [Comparison]) -> BenchmarkTable {
-    let first = ComparisonTopic.allCases.compactMap { topic in
-      comparisons.first { $0.topic == topic }
-    }
-    let rows = first.flatMap { comparison in
+    let rows = comparisons.flatMap { comparison in
       let (labels, harm, cost) = layout(comparison.topic)
       return comparison.rows.enumerated().map { index, row -> [String] in
         func text(_ id: String) -> String {
-          row.allFigures.first { $0.id.hasPrefix(id) }?.amount ?? "–"
+          row.allFigures.first { $0.id.hasPrefix(id) }?.text.replacing(" ± ", with: "±") ?? "–"
         }
         let (name, condition) = option(row.algorithm, in: comparison.topic, figure: text)
         return [labels.dropFirst(index).first ?? "", name, text(harm), text(cost), condition]
@@ -20,25 +17,29 @@ package enum DecisionSummary {
     return BenchmarkTable(
       "Decisions in a sample system: 100 requests/s, 3 zones, 60 ms to a second region",
       columns: [
-        .init("decision (harm; cost)", isNumber: false), .init("option", isNumber: false),
+        .init("decision", isNumber: false), .init("option", isNumber: false),
         .init("harm"), .init("cost"), .init("wins if", isNumber: false),
       ],
       rows: rows,
-      notes: ["Counts are per fault. For your system, run: dsdesign bench --system FILE"])
+      notes: [
+        "Each decision names its harm and cost. Counts are per fault, ± a 95% interval.",
+        "For your own system, add --system FILE. For every algorithm, add --full.",
+      ])
   }
 
   /// A topic's two labels, and the IDs of the figures for its harm and its cost.
   private static func layout(_ topic: ComparisonTopic) -> ([String], harm: String, cost: String) {
     switch topic {
-    case .replication: (["Replication", " lost writes; latency"], "lost_per_fault", "p50@")
+    case .replication: (["Replication", " lost writes; p50"], "lost_per_fault", "p50@")
     case .consensus: (["Consensus", " failover; messages"], "failover", "messages")
-    case .partition: (["Partition of 1 min", " overwritten; refused"], "overwritten", "refused")
-    case .transaction: (["Transactions", " blocked; latency"], "blocked", "p50@")
+    case .partition: (["Partition of 1 min", " lost; refused"], "overwritten", "refused")
+    case .transaction: (["Transactions", " blocked; p50"], "blocked", "p50@")
     case .publication: (["Events", " lost events; delay"], "lost_per_fault", "publication_delay")
-    case .fencing: (["Lease", " harmful pause; msgs"], "harmful_pause", "messages")
+    case .fencing: (["Lease", " unsafe pause; msgs"], "harmful_pause", "messages")
     case .conflicts: (["Conflicts", " lost updates; size"], "lost_share", "metadata")
-    case .clock: (["Clocks", " reversed pairs; size"], "harm:reversed", "metadata")
-    case .detection: (["Failure detection", " harmful pause; delay"], "harmful_pause", "reaction")
+    case .clock: (["Clocks", " misordered; size"], "harm:reversed", "metadata")
+    case .detection:
+      (["Failure detection", " mistakes/h; delay"], "false_suspicions", "reaction")
     }
   }
 
@@ -52,22 +53,22 @@ package enum DecisionSummary {
     case (.consensus, .raft): ("Raft", "nodes only crash")
     case (.consensus, .multiPaxos): ("Paxos", "nodes only crash")
     case (.consensus, _): ("PBFT", "a node may lie")
-    case (.partition, _) where figure("overwritten") == "0": ("CP", "an invariant must hold")
-    case (.partition, _): ("AP", "both sides must answer")
-    case (.transaction, .twoPhaseCommit): ("2PC", "cold rows, fast restart")
-    case (.transaction, _): ("saga", "partial states may show")
-    case (.publication, .dualWrite): ("dual write", "events can be rebuilt")
+    case (.partition, _) where figure("overwritten") == "0": ("CP", "invariants must hold")
+    case (.partition, _): ("AP", "both sides must work")
+    case (.transaction, .twoPhaseCommit): ("2PC", "rows rarely contend")
+    case (.transaction, _): ("saga", "partial work is okay")
+    case (.publication, .dualWrite): ("dual write", "events may be lost")
     case (.publication, _): ("outbox", "no event may be lost")
-    case (.fencing, .lease): ("unfenced", "double work is harmless")
-    case (.fencing, _): ("fenced", "a stale write does harm")
+    case (.fencing, .lease): ("unfenced", "double work is okay")
+    case (.fencing, _): ("fenced", "stale writes do harm")
     case (.conflicts, _) where algorithm == MergeKind.register.rawValue:
-      ("LWW", "each key has one writer")
+      ("LWW", "one writer per key")
     case (.conflicts, _): ("CRDT", "writers share a key")
     case (.clock, _) where algorithm == ClockKind.wall.rawValue:
-      ("wall", "writes are \(figure("commit_wait")) apart")
+      ("wall", "writes \(figure("commit_wait")) apart")
     case (.clock, _): ("hybrid", "writes come closer")
-    case (.detection, .phiAccrual): ("φ accrual", "delays vary (not run)")
-    case (.detection, _): ("heartbeat", "pauses are under \(figure("harmful_pause"))")
+    case (.detection, .phiAccrual): ("φ accrual", "links differ")
+    case (.detection, _): ("heartbeat", "links are alike")
     }
   }
 }

@@ -34,6 +34,17 @@ struct ProtocolOption {
 
   var kind: ProtocolKind { built.run.kind }
 
+  /// The silence after which the leader is replaced, in milliseconds.
+  var timeout: Double {
+    let settings = built.run.settings
+    // A stated election time is the middle of a narrow range.
+    let (low, high) = (settings.electionTimeout.lowerBound, settings.electionTimeout.upperBound)
+    let election = 2 * high < 3 * low ? (low + high) / 2 : low
+    return Double(kind.hasPrimary ? settings.failoverTimeout : election) / 1e6
+  }
+
+  var timeoutText: String { "a timeout of \(BuiltRun.text(timeout))" }
+
   /// The load, such as `184 writes/s`.
   func rate(of noun: String) -> String {
     let number =

@@ -31,19 +31,25 @@ struct TradeOff {
   var costs: [String] = []
 
   /// Weighs a harm, if the two intervals do not overlap.
-  mutating func weigh(harm figures: [Comparison.MeasuredValue], _ noun: String) {
+  ///
+  /// - Parameter faults: The plural of the fault for which the harm is counted, if it is counted so.
+  mutating func weigh(
+    harm figures: [Comparison.MeasuredValue], _ noun: String, per faults: String? = nil
+  ) {
     let (before, after) = (figures[0], figures[1])
-    // A mean takes the plural.
-    let amounts = figures.map { $0.amount == "1" ? "1.0" : $0.amount }
-    // A small fraction of an event is hard to picture.
-    func phrase(_ index: Int) -> String {
-      figures[index].value < 0.1
-        ? "occasional \(noun) (\(amounts[index]) on average)" : "\(amounts[index]) \(noun)"
+    func phrase(_ figure: Comparison.MeasuredValue) -> String {
+      // A fraction of an event is hard to picture.
+      if let faults, figure.value < 0.5 {
+        return
+          "\(noun) (about one in \(Comparison.MeasuredValue.rounded((1 / figure.value).rounded())) \(faults))"
+      }
+      guard figure.value < 10, !figure.isUpperBound else { return "\(figure.amount) \(noun)" }
+      return "\(noun) (\(figure.amount) on average)"
     }
     if before.value > 0, after.value == 0 {
-      benefits.append("avoid \(phrase(0))")
+      benefits.append("avoid \(phrase(before))")
     } else if before.value == 0, after.value > 0 {
-      costs.append("cause \(phrase(1))")
+      costs.append("cause \(phrase(after))")
     } else {
       weigh(figures, "the \(noun)")
     }
@@ -67,7 +73,11 @@ struct TradeOff {
 
   func conclusion(_ standing: Standing) -> String {
     if case .sufficient(let result) = standing {
-      let condition = result?.conclusion.status == .metIf ? ", under its listed condition" : ""
+      // A reason has its names in backticks.
+      let parts = (result?.conclusion.reason ?? "").split(
+        separator: "`", omittingEmptySubsequences: false)
+      let reason = parts.enumerated().map { $0.isMultiple(of: 2) ? String($1) : marked(String($1)) }
+      let condition = result?.conclusion.status == .metIf ? " if \(reason.joined())" : ""
       let met = result?.conclusion.holds == true ? result : nil
       let start =
         met.map {
@@ -79,14 +89,13 @@ struct TradeOff {
         + (costs.isEmpty ? "." : ", but \(ValueText.joined(costs)).")
     }
     let price =
-      costs.isEmpty
-      ? "The simulation does not measure its overhead." : "It \(Self.present(costs))."
+      costs.isEmpty ? "" : " It \(Self.present(costs))."
     guard benefits.isEmpty else {
       return
-        "\(option.prefix(1).uppercased() + option.dropFirst()) \(Self.present(benefits)). \(price)"
+        "\(option.prefix(1).uppercased() + option.dropFirst()) \(Self.present(benefits)).\(price)"
     }
     let caveat = if case .fix = standing { ", which does not refute the finding" } else { "" }
-    return "These runs show no benefit of \(option)\(caveat). \(price)"
+    return "These runs show no benefit of \(option)\(caveat).\(price)"
   }
 
   private static func present(_ phrases: [String]) -> String {

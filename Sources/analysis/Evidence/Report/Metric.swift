@@ -110,11 +110,8 @@ package enum Metric: Sendable, Hashable {
     guard let result else { return nil }
     switch self {
     case .latency(let place, let percent):
-      var all = LatencyHistogram()
-      for region in result.regions where Self.covers(place, region.name) {
-        all.merge(region.latency)
-      }
-      return all.quantile(Double(percent) / 100).map(Self.milliseconds)
+      return Self.latencies(of: result.regions, in: place).quantile(Double(percent) / 100).map(
+        Self.milliseconds)
     case .unavailable:
       return result.isAlwaysAnswered ? 0 : result.medianUnavailable.map(Self.milliseconds)
     case .unavailableLongest: return result.unavailable.max().map(Self.milliseconds)
@@ -132,6 +129,16 @@ package enum Metric: Sendable, Hashable {
     case .noticedByAll: return Self.median(result.detections.compactMap(\.last))
     default: return nil
     }
+  }
+
+  /// The latencies of the clients in a region, or in a comma-separated list of locations.
+  static func latencies(
+    of sites: [ProtocolMetrics.SiteMetrics], in place: String,
+    _ phase: KeyPath<ProtocolMetrics.SiteMetrics, LatencyHistogram> = \.latency
+  ) -> LatencyHistogram {
+    var all = LatencyHistogram()
+    for site in sites where covers(place, site.name) { all.merge(site[keyPath: phase]) }
+    return all
   }
 
   /// Whether the clients called `name` are in one of the comma-separated `places`.
@@ -206,13 +213,15 @@ package struct MetricValue: Sendable, Hashable {
 
   /// Formats a duration, such as `0.42 ms`, `3.1 ms`, `76 ms` or `1.3 s`.
   static func time(_ milliseconds: Double) -> String {
-    if milliseconds >= 180_000 {
-      return NumberText.rounded(milliseconds / 60_000, scale: 1) + " min"
-    }
-    if milliseconds >= 999.5 { return NumberText.rounded(milliseconds / 1000, scale: 10) + " s" }
-    if milliseconds >= 10 { return NumberText.rounded(milliseconds, scale: 1) + " ms" }
-    if milliseconds >= 1 { return NumberText.rounded(milliseconds, scale: 10) + " ms" }
-    return NumberText.rounded(milliseconds, scale: 100) + " ms"
+    let (size, name) = timeUnit(milliseconds)
+    let isWhole = size == 60_000 || size == 1 && milliseconds >= 10
+    return NumberText.rounded(
+      milliseconds / size, scale: isWhole ? 1 : milliseconds >= 1 ? 10 : 100) + " " + name
+  }
+
+  /// The unit in which `time` formats a duration, and its size in milliseconds.
+  static func timeUnit(_ milliseconds: Double) -> (size: Double, name: String) {
+    milliseconds >= 180_000 ? (60_000, "min") : milliseconds >= 999.5 ? (1_000, "s") : (1, "ms")
   }
 
   static func percent(_ share: Double) -> String {

@@ -6,7 +6,7 @@ extension RunBuilder {
   /// Models the commit latency of a store that is simulated as a single node: its flush plus the
   /// median round trip to the replicas that it waits for. Any wait for the next block is excluded.
   func commit(of store: StoreInputs) -> DiskModel {
-    let copies = store.members(for: Self.protocolKind(of: store))
+    let copies = store.votersFirst(for: Self.protocolKind(of: store))
     let awaited: Int
     var atCopies = 0.0
     switch store.replication {

@@ -1,5 +1,6 @@
 import Analysis
 import Benchmarks
+import Budgets
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -8,6 +9,21 @@ import TextFormatting
 extension RunBuilder {
   /// The display name of the load before a fault.
   static let load = "writes per second before the leader fails"
+
+  /// An operation's stated rate, or else the one that the budgets derive from its callers and events.
+  /// A scheduled job has none, because its requests are not spread over its period.
+  func rate(of name: String) -> Double? {
+    guard let operation = graph.operation(name) else { return nil }
+    if let stated = operation.value.rate { return stated.value.perSecond }
+    return operation.period == nil ? rates[name].flatMap { $0.runs > 0 ? $0.runs : nil } : nil
+  }
+
+  /// The rate of all writes to a store, if that of any writer is known.
+  func writeRate(of store: StoreInputs) -> Double? {
+    let derived = (graph.store(store.name)?.writers ?? []).filter { $0.value.rate == nil }
+      .compactMap { rate(of: $0.name) }
+    return derived.isEmpty ? store.writesPerSecond : derived.reduce(store.writesPerSecond ?? 0, +)
+  }
 
   /// Uses the keys of the most contended item that an operation writes, if the spec gives them.
   func setKeys(of operation: String?, in store: String? = nil, _ built: inout BuiltRun) {

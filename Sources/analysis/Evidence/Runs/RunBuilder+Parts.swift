@@ -60,7 +60,7 @@ extension RunBuilder {
       run: ProtocolRun(kind, on: plan.site, settings: settings),
       pauseMilliseconds: inputs.pause.milliseconds)
     built.note("coordinator disk flush", inputs.flush)
-    built.statedRate = operation.ratePerSecond
+    built.statedRate = rate(of: name)
     built.run.load.keys = .max
     setKeys(of: name, &built)
     built.run.load.deadline = nanoseconds(operation.deadlineMilliseconds ?? 5_000)
@@ -118,7 +118,7 @@ extension RunBuilder {
       run: ProtocolRun(kind, on: plan.site), pauseMilliseconds: inputs.pause.milliseconds)
     built.note("disk flush", rows?.flushMedian ?? inputs.flush)
     built.run.settings.work = 5_000_000
-    built.statedRate = operation.ratePerSecond
+    built.statedRate = rate(of: name)
     return built
   }
 

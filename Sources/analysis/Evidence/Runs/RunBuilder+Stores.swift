@@ -5,6 +5,7 @@ import Knowledge
 import Quantities
 import ReferenceAlgorithms
 import Simulation
+import SystemGraph
 import SystemModel
 
 extension RunBuilder {
@@ -22,7 +23,7 @@ extension RunBuilder {
     let described = Self.protocolKind(of: store)
     let kind = wanted ?? described
     var plan = SiteBuilder(inputs)
-    let members = placement ?? store.members(for: kind, copies: copies)
+    let members = placement ?? store.votersFirst(for: kind, copies: copies)
     let least = min(least ?? 0, ProtocolKind.maxNodes)
     let places =
       placement ?? nodes(extended(members, to: least), of: store, for: kind, isAsked: wanted != nil)
@@ -44,6 +45,7 @@ extension RunBuilder {
       quorums(of: store, isDescribed: kind == described, nodes: places.count, &settings)
       if operation?.mergesWrites(in: store) == true { settings.keepsSiblings = true }
     }
+    if placement == nil, kind == described { setVoters(of: store, on: places, kind, &settings) }
     var built = BuiltRun(
       run: ProtocolRun(kind, on: plan.site, settings: settings),
       pauseMilliseconds: inputs.pause.milliseconds)
@@ -66,11 +68,27 @@ extension RunBuilder {
     }
     // The workload never resolves siblings, so they would pile up on a few keys.
     if settings.keepsSiblings { built.run.load.keys = max(built.run.load.keys, 200) }
-    built.statedRate = store.writesPerSecond ?? operation?.ratePerSecond
+    built.statedRate = writeRate(of: store) ?? operation?.ratePerSecond
     if let deadline = operation?.deadlineMilliseconds {
       built.run.load.deadline = nanoseconds(deadline)
     }
     return built
+  }
+
+  /// Takes from the analysis which replicas a request waits for, and which it can do without.
+  private func setVoters(
+    of store: StoreInputs, on places: [Place], _ kind: ProtocolKind,
+    _ settings: inout ProtocolSettings
+  ) {
+    if kind.hasPrimary, let region = store.votingRegion {
+      settings.nonVoters = places.indices.dropFirst().filter { places[$0].region != region }
+    }
+    func minimum(_ quorum: Access.Quorum) -> Int? {
+      let needed = max(1, quorum.least)
+      return kind == .leaderlessQuorum && needed < quorum.answers ? needed : nil
+    }
+    settings.minimumReadQuorum = minimum(store.access.read.quorum)
+    settings.minimumWriteQuorum = minimum(store.access.write.quorum)
   }
 
   /// Whether an operation writes to a store rather than only reading it. Publishing counts as a
@@ -88,7 +106,7 @@ extension RunBuilder {
     case _ where store.answersEarly: (store.writeQuorum ?? 1) > 1 ? .synchronous : .asynchronous
     case "raft", "zab": .raft
     case "paxos": .multiPaxos
-    case "bft": store.blockInterval == nil ? .pbft : .tendermint
+    case "bft": store.offersPBFT || store.blockInterval == nil ? .pbft : .tendermint
     case "quorum": .leaderlessQuorum
     case "sync": store.waitsForInSyncSet ? .semiSynchronous : .synchronous
     case "semi-sync": store.waitsForCopies ? .synchronous : .semiSynchronous
@@ -148,9 +166,7 @@ extension RunBuilder {
       settings.heartbeat = max(settings.heartbeat, span / 30)
     }
     settings.preVote = store.preVote.isOn
-    if kind == .tendermint {
-      settings.blockInterval = nanoseconds(store.blockInterval?.milliseconds ?? 0)
-    }
+    settings.blockInterval = nanoseconds(store.blockInterval?.milliseconds ?? 0)
     settings.successorRunsAlone = store.replacesStandby
     settings.promotesAnyReachable = store.failsOverAcrossRegions
     settings.failoverTimeout = max(1_000_000, nanoseconds(store.failover.milliseconds))
@@ -171,7 +187,7 @@ extension RunBuilder {
       settings.semiSynchronousTimeout = nanoseconds(store.replicaTimeoutMilliseconds ?? 10_000)
     }
     if kind == .asynchronous { settings.lag = nanoseconds(store.lag.milliseconds) }
-    if [.asynchronous, .semiSynchronous, .synchronous].contains(kind) {
+    if kind.hasPrimary {
       // Send a heartbeat every second, or more often if the failover timeout is short. If failover
       // is manual, heartbeats are infrequent.
       let silence = settings.failoverTimeout
@@ -193,12 +209,12 @@ extension RunBuilder {
   /// Returns how long the store is without a leader, if that time is known but the election timeout
   /// is not.
   private func statedElection(_ store: StoreInputs, _ kind: ProtocolKind) -> InputDuration? {
-    guard [.raft, .multiPaxos, .flexiblePaxos].contains(kind),
-      store.electionTimeout.assumption != nil
-    else { return nil }
+    guard Parameter.electionTimeout.applies(to: kind) else { return nil }
+    if let electionTime { return electionTime }
+    guard store.electionTimeout.assumption != nil else { return nil }
     // The election time of a small coordination store does not apply to a database that replaces
     // it, which would take longer.
-    guard store.isElected else {
+    guard store.isElected || Self.protocolKind(of: store).isByzantine else {
       return store.role == .coordination ? nil : store.consensusFailover
     }
     return store.usualFailover
@@ -237,7 +253,8 @@ extension RunBuilder {
     case .asynchronous, .semiSynchronous, .synchronous:
       built.note(Parameter.failover.words, store.failover)
       if kind == .asynchronous { built.note("asynchronous replication lag", store.lag) }
-    case .pbft, .hotStuff, .tendermint: built.note("election timeout", store.electionTimeout)
+    case .pbft, .hotStuff, .tendermint:
+      built.note("election timeout", statedElection(store, kind) ?? store.electionTimeout)
     case .multiLeader: built.note("replication interval between leaders", store.lag)
     case .leaderlessQuorum:
       let settings = built.run.settings

@@ -1,6 +1,7 @@
 import Algorithms
 import Analysis
 import Benchmarks
+import Budgets
 import Quantities
 import ReferenceAlgorithms
 import Simulation
@@ -16,8 +17,11 @@ import SystemModel
 package struct RunBuilder: Sendable {
   let inputs: SimulationInputs
   let graph: Graph
+  let rates: [String: OperationRate]
   /// The replicas of a store or the members of a group, in place of those in the spec.
   var placement: [Place]?
+  /// The time after which a consensus group replaces its leader, in place of the store's own.
+  var electionTime: InputDuration?
   /// Whether external services respond at once. Their variance would hide the cost of coordination.
   var omitsExternalTime = false
   /// Whether the coordinator of a two-phase commit keeps no log, whatever the spec says.
@@ -27,6 +31,7 @@ package struct RunBuilder: Sendable {
 
   package init(_ analysis: Analysis) {
     (inputs, graph) = (analysis.simulationInputs, analysis.facts.graph)
+    rates = analysis.budgets.rates
   }
 
   /// Builds the fault-free run for a target.
@@ -180,7 +185,8 @@ package struct BuiltRun: Sendable {
     let trip = 4 * run.longestRoundTrip
     switch run.kind {
     case .raft, .multiPaxos, .flexiblePaxos:
-      return 2 * settings.electionTimeout.upperBound + trip + 1_000_000_000
+      return 2 * (settings.electionTimeout.upperBound + settings.blockInterval) + trip
+        + 1_000_000_000
     case .asynchronous, .semiSynchronous, .synchronous:
       return settings.failoverTimeout + settings.failoverTimeout / 3 + trip + 2_000_000_000
     case .pbft, .hotStuff, .tendermint:
@@ -274,7 +280,7 @@ package struct BuiltRun: Sendable {
 extension Parameter {
   /// Whether the parameter affects the protocol.
   func applies(to kind: ProtocolKind) -> Bool {
-    let hasPrimary = [.asynchronous, .semiSynchronous, .synchronous].contains(kind)
+    let hasPrimary = kind.hasPrimary
     let votes = [.raft, .multiPaxos, .flexiblePaxos].contains(kind)
     return switch self {
     case .heartbeat: votes || hasPrimary

@@ -1,6 +1,7 @@
 import Algorithms
 import Analysis
 import Benchmarks
+import SystemGraph
 import SystemModel
 
 extension StoreInputs {
@@ -20,5 +21,19 @@ extension StoreInputs {
       if leaders.count > 1 { return leaders }
     }
     return (changed ?? copies).map(places(ofCopies:)) ?? all
+  }
+
+  /// The members, with the voters first. A consensus group is simulated without the other replicas.
+  func votersFirst(for kind: ProtocolKind, copies changed: Int? = nil) -> [Place] {
+    let all = members(for: kind, copies: changed)
+    guard let votingRegion, nodes.first?.region == votingRegion,
+      kind == RunBuilder.protocolKind(of: self), !kind.isLeaderless
+    else {
+      return all
+    }
+    let voters = ReplicaPlacement.sets(
+      of: changed ?? copies, on: nodes.filter { $0.region == votingRegion }, shares: [:], at: \.self
+    )[0]
+    return voters + (kind.hasPrimary ? all.filter { $0.region != votingRegion } : [])
   }
 }

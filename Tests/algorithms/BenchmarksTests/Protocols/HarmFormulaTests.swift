@@ -147,12 +147,13 @@ import Testing
   @Test(arguments: [(200.0, 3), (1_000, 5), (5_000, 2)], [1.0, 10])
   func `a detector tolerates a pause of one interval less than its timeout`(
     timer: (interval: Double, missed: Int), trip: Double
-  ) throws {
+  ) {
     var run = run(.heartbeat, nodes: 3, trip: trip)
     (run.settings.interval, run.settings.missed) = (Self.time(timer.interval), timer.missed)
     run.load.warmUp = 2 * run.settings.interval
-    let pause = try #require(
-      PauseTrial(run).detection(within: 7 * run.settings.interval).harmfulPause)
+    var pause = SuspicionTrial(delay: 0, seed: 1).run(.heartbeat, run.settings).harmfulPause
+    // A member checks its monitors ten times in an interval.
+    pause.margin = timer.interval / 10
     check(pause, Double(timer.missed - 1) * timer.interval)
     run.load.duration = 8 * run.settings.interval
     let suspicions = [-1.0, 3].map { margins in

@@ -14,6 +14,9 @@ struct Bench: ParsableCommand {
     commandName: "bench",
     abstract: "Benchmarks the reference algorithms on this machine and on a simulated topology.",
     discussion: """
+      Without arguments, bench prints one screen that compares the options of each decision in a \
+      sample system. --full adds the tables of every algorithm, which takes several minutes.
+
       There are two independent kinds of benchmark. Operation benchmarks measure an algorithm's \
       computation in wall-clock time on this machine, without network or disk I/O. They run in \
       rounds spread over the whole run, so the report can say how repeatable the results are. \
@@ -22,9 +25,8 @@ struct Bench: ParsableCommand {
       partition, and the load at saturation. Their results depend only on the seed.
 
       A name selects every benchmark that starts with it: 'bench raft', 'bench vector-clock \
-      or-set', 'bench primary-backup'. With no names and no --only, every algorithm runs, and each \
-      protocol only at its smallest size. That takes about a minute on two cores. --full adds the \
-      other sizes. The run ends with one screen that compares the options of each decision.
+      or-set', 'bench primary-backup'. Without names, --save, --baseline and --format json \
+      cover every algorithm, and each protocol at its smallest size.
 
       With --system and no names, bench runs every comparison that applies to that spec, \
       including those in its report. Text \
@@ -43,7 +45,7 @@ struct Bench: ParsableCommand {
 
   enum Format: String, CaseIterable, ExpressibleByArgument { case text, markdown, json }
 
-  @Argument(help: ArgumentHelp("The benchmarks to run. Defaults to all.", valueName: "algorithm"))
+  @Argument(help: ArgumentHelp("The benchmarks to run.", valueName: "algorithm"))
   var algorithms: [String] = []
 
   @Flag(help: "List the available benchmarks and exit.")
@@ -52,7 +54,7 @@ struct Bench: ParsableCommand {
   @Option(help: "Run only one kind of benchmark: operations or protocols.")
   var only: BenchKind?
 
-  @Flag(help: "Run every protocol at all sizes, as a name or --only does.")
+  @Flag(help: "Add the tables of every algorithm, at all sizes.")
   var full = false
 
   @Option(
@@ -104,13 +106,16 @@ struct Bench: ParsableCommand {
     if output.comparisons == nil {
       let plan = try plan(for: spec?.design)
       if format != .json { Terminal.stream(outlivingReader: save != nil) }
+      if selectsAll, spec == nil, format != .json {
+        printer.show([try summary()])
+        guard full || save != nil || baseline != nil else { return }
+      }
       if !chosen.operations.isEmpty {
         let operations = measure(chosen.operations, settings)
         printer.show(operations)
         output.operations = operations
       }
       if !chosen.protocols.isEmpty { output.protocols = simulate(chosen.protocols, plan, &printer) }
-      if selectsAll, spec == nil, format != .json { printer.show([try summary()]) }
     }
     if let save { try EditableFiles.writeGenerated([output.json(withComparison: false)], to: save) }
     if let comparisons = output.comparisons { printer.show(comparisons) }
@@ -183,8 +188,13 @@ struct Bench: ParsableCommand {
   private func summary() throws -> BenchmarkTable {
     let line = progress("comparing the options of each decision")
     defer { line.clear() }
-    return DecisionSummary.table(
-      try EvidenceSource.sample(seed: seed).comparisons(depth: evidence, all: true).comparisons)
+    let planner = try EvidenceSource.sample(seed: seed).planner(depth: evidence)
+    let topics = ComparisonTopic.allCases
+    let comparisons = topics.enumerated().compactMap { index, topic in
+      line.show(Double(index) / Double(topics.count))
+      return planner.comparison(of: topic)
+    }
+    return DecisionSummary.table(comparisons)
   }
 
   private func plan(for design: Analysis?) throws(DiagnosticError) -> ProtocolBenchmarks.Plan {

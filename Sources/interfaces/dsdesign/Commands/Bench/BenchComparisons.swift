@@ -17,7 +17,7 @@ struct BenchComparisons {
   var preamble: [String] {
     [
       "A * marks the recommended option. The figures are from reference algorithms, not products, "
-        + "with seed \(report.seed). Counts are means per fault, and ± is their 95% interval."
+        + "with seed \(report.seed). Counts are means per fault, and ± is the 95% confidence interval, if that exceeds 5%."
         + (report.machine.map { " CPU times are from \($0)." } ?? "")
     ]
   }
