@@ -138,7 +138,7 @@ extension ComparisonPlanner {
         topic: .detection, subject: name,
         title: "A node that \(marked(name)) watches pauses or crashes",
         setup:
-          "The simulation assumes that \(MetricValue.percent(SuspicionTrial.congestedShare)) of the links lose \(MetricValue.percent(SuspicionTrial.loss)) of the heartbeats, and delay the rest by \(MetricValue.time(Double(delay) / 1e6)) on average.",
+          "An assumed \(MetricValue.percent(SuspicionTrial.congestedShare)) of links lose \(MetricValue.percent(SuspicionTrial.loss)) of heartbeats, and delay the rest by \(MetricValue.time(Double(delay) / 1e6)) on average.",
         heading: "Heartbeats", columns: columns.map(\.title), rows: all,
         conclusion: tradeOff.conclusion(standing) + statedPause,
         parameters: options[standing.chosen].built.parameters)

@@ -74,7 +74,8 @@ extension ComparisonPlanner {
         Column("Writes resume after", crashes.map { .init(id: "failover", milliseconds: $0.gap) })
       ]
       var remark =
-        " The outage depends on the timeout, which is typically 30 s for a primary and a few seconds for consensus."
+        (standing.chosen == 0 ? " However, more databases support standbys." : "")
+        + " The outage depends on the timeout, which is typically 30 s for a primary and a few seconds for consensus."
       if topic == .detection {
         let pauses = options.map {
           Comparison.MeasuredValue(
@@ -95,7 +96,7 @@ extension ComparisonPlanner {
       }
       return Comparison(
         topic: topic, subject: store, title: "The leader of \(marked(store)) crashes",
-        setup: "Simulated at \(options[0].rate(of: "writes")).", heading: "Failover",
+        setup: "Simulated under a light load.", heading: "Failover",
         columns: columns.map(\.title),
         rows: rows,
         conclusion: tradeOff.conclusion(standing) + remark,
