@@ -192,6 +192,15 @@ import Testing
     #expect(built.rate == 700)
   }
 
+  @Test func `stores without a location are compared on request, but not in a report`() throws {
+    let source = try source(
+      Self.publication("dual-write").replacing(/, replicas: \[.*?\]/, with: ""))
+    let comparison = try #require(source.planner(depth: .quick).comparison(of: .publication))
+    #expect(comparison.rows.map { $0.figures[0]?.value == 0 } == [false, true])
+    #expect(comparison.setup.hasSuffix("assumed to be in one zone."))
+    #expect(source.comparisons(depth: .quick).comparisons.isEmpty)
+  }
+
   @Test func `a table gives every interval above 5%, and a sentence none`() {
     let values: [Comparison.MeasuredValue] = [
       .init(id: "", milliseconds: SampleMean(1_400, margin: 210)),

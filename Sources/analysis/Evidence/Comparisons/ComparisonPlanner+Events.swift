@@ -60,7 +60,8 @@ extension ComparisonPlanner {
       return Comparison(
         topic: .publication, subject: name, title: "An instance that runs \(marked(name)) crashes",
         setup:
-          "Simulated at \(direct.rate(of: "events")) on \(instances == 1 ? "one instance" : "\(instances) instances together"), with a relay assumed to poll every \(polling).",
+          "Simulated at \(direct.rate(of: "events")) on \(instances == 1 ? "one instance" : "\(instances) instances together"), with a relay assumed to poll every \(polling)."
+          + direct.placementNote,
         heading: "Publishing", columns: columns.map(\.title),
         rows: rows(
           options, standing, columns, timelines: zip(trials, crashes).map(Self.timeline), faults: []

@@ -111,7 +111,8 @@ extension ComparisonPlanner {
         topic: .transaction, subject: name, title: "The process that runs \(marked(name)) crashes",
         setup:
           "Simulated \(operation.stated.every == nil ? "" : "during a run, ")with one process at \(first.rate(of: "requests")), which is assumed to restart after 5 s."
-          + (isPartial ? " The latencies show only the overhead of coordination." : ""),
+          + (isPartial ? " The latencies show only the overhead of coordination." : "")
+          + first.placementNote,
         heading: "Coordination", columns: columns.map(\.title),
         rows: rows(
           options, standing, columns, timelines: zip(trials, works).map(Self.timeline),

@@ -66,13 +66,18 @@ package struct ComparisonPlanner: Sendable {
   package static let limit = 2
 
   let recommendations: Recommendations
-  let builder: RunBuilder
+  private(set) var builder: RunBuilder
   let depth: EvidenceDepth
   package var seed: UInt64
   /// Whether to run the simulations for `Comparison.Row.details` too.
   var measuresDetails = false
-  /// Whether to add the comparisons that a report leaves out.
-  var runsAll = false
+  /// Whether to add the comparisons that a report leaves out, including those on an assumed zone.
+  var runsAll = false {
+    didSet {
+      builder.assumedPlace =
+        runsAll ? inputs.zones(nearest: nil).first ?? Place(region: "local", zone: "a") : nil
+    }
+  }
 
   /// The most events that one comparison may need, whatever the budget. Short timers could otherwise
   /// take hours to simulate.
@@ -246,7 +251,8 @@ package struct ComparisonPlanner: Sendable {
     guard let patched = analysis.evaluating(editor, depth: .findings, fixing: []) else {
       return nil
     }
-    let fixed = RunBuilder(patched)
+    var fixed = RunBuilder(patched)
+    fixed.assumedPlace = builder.assumedPlace
     return switch topic {
     case .replication: changedReplication(of: path[1], in: fixed)
     case .transaction: changedTransaction(of: path[1], in: fixed)

@@ -45,6 +45,11 @@ struct ProtocolOption {
 
   var timeoutText: String { "a timeout of \(BuiltRun.text(timeout))" }
 
+  /// A sentence to append to the setup if a location is assumed.
+  var placementNote: String {
+    built.assumesPlace ? " Stores without a location are assumed to be in one zone." : ""
+  }
+
   /// The load, such as `184 writes/s`.
   func rate(of noun: String) -> String {
     let number =

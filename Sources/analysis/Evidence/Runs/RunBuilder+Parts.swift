@@ -8,7 +8,7 @@ import SystemModel
 extension RunBuilder {
   func stepsRun(_ name: String, _ wanted: ProtocolKind?) throws(RunError) -> BuiltRun {
     let operation = try operation(name)
-    let participants = operation.participants
+    var participants = operation.participants
     guard participants.count > 1 else {
       throw RunError("'\(name)' has only one participant, so there is nothing to coordinate")
     }
@@ -26,8 +26,12 @@ extension RunBuilder {
     var plan = SiteBuilder(inputs)
     let first = participants.compactMap(\.place).first
     let home = operation.clientRegions.first.flatMap { operation.entry(from: $0) } ?? first
-    guard let home else {
+    guard let home = home ?? assumedPlace else {
       throw RunError("'\(name)' has no service or store with a location")
+    }
+    let isUnplaced = first == nil && operation.servicePlaces.isEmpty
+    for index in participants.indices where isUnplaced && participants[index].latency == nil {
+      participants[index].place = home
     }
     plan.addNode(home)
     plan.disk = DiskModel(sync: inputs.typicalFlush)
@@ -61,6 +65,7 @@ extension RunBuilder {
       pauseMilliseconds: inputs.pause.milliseconds)
     built.note("coordinator disk flush", inputs.flush)
     built.statedRate = rate(of: name)
+    built.assumesPlace = isUnplaced
     built.run.load.keys = .max
     setKeys(of: name, &built)
     built.run.load.deadline = nanoseconds(operation.deadlineMilliseconds ?? 5_000)
@@ -92,18 +97,17 @@ extension RunBuilder {
     guard let publication = operation.publication else {
       throw RunError("'\(name)' does not publish an event to a store")
     }
-    let broker = try store(publication.store)
+    let broker = try store(publication.store, needsLocation: assumedPlace == nil)
     let described: [PublishingPattern?: ProtocolKind] = [
       .dualWrite: .dualWrite, .cdc: .changeCapture,
     ]
     let kind = wanted ?? described[publication.pattern] ?? .outbox
     let rows = operation.stores.compactMap { inputs.store($0) }.first { !$0.nodes.isEmpty }
-    guard let home = rows?.nodes.first ?? operation.servicePlaces.first,
-      let brokerPlace = broker.nodes.first
+    guard let home = rows?.nodes.first ?? operation.servicePlaces.first ?? assumedPlace
     else { throw RunError("'\(name)' does not write to a store with a location") }
     var plan = SiteBuilder(inputs)
     plan.addNode(home)
-    plan.addNode(brokerPlace)
+    plan.addNode(broker.nodes.first ?? home)
     plan.addNode(home)
     plan.disk = DiskModel(sync: inputs.typicalFlush)
 
@@ -117,6 +121,7 @@ extension RunBuilder {
     var built = BuiltRun(
       run: ProtocolRun(kind, on: plan.site), pauseMilliseconds: inputs.pause.milliseconds)
     built.note("disk flush", rows?.flushMedian ?? inputs.flush)
+    built.assumesPlace = broker.nodes.isEmpty || rows == nil && operation.servicePlaces.isEmpty
     built.run.settings.work = 5_000_000
     built.statedRate = rate(of: name)
     return built

@@ -22,6 +22,8 @@ package struct RunBuilder: Sendable {
   var placement: [Place]?
   /// The time after which a consensus group replaces its leader, in place of the store's own.
   var electionTime: InputDuration?
+  /// Where the stores of a transaction or an event run if the spec does not say.
+  var assumedPlace: Place?
   /// Whether external services respond at once. Their variance would hide the cost of coordination.
   var omitsExternalTime = false
   /// Whether the coordinator of a two-phase commit keeps no log, whatever the spec says.
@@ -104,6 +106,8 @@ package struct BuiltRun: Sendable {
   var statedRate: Double?
   /// Whether the keys of the load are those of the spec.
   var hasStatedKeys = false
+  /// Whether a store runs in a location that the spec does not give.
+  var assumesPlace = false
   /// How a standby in another region replaces the primary.
   var regionFailover = RegionFailover.ordinary
 
