@@ -22,12 +22,8 @@ struct GuaranteeChange: Hashable {
   var store: String?
 
   /// `before` and `after` as a reader sees them. JSON keeps the recorded values.
-  var beforeText: String { Self.text(before) }
-  var afterText: String { Self.text(after) }
-
-  private static func text(_ value: String) -> String {
-    value == "not shown" ? "not verified" : value
-  }
+  var beforeText: String
+  var afterText: String
 
   static let survives = "survives any loss of"
 
@@ -42,8 +38,8 @@ struct GuaranteeChange: Hashable {
   ) {
     operations = [operation]
     self.aspect = aspect
-    self.before = before
-    self.after = after
+    (self.before, beforeText) = (before, before)
+    (self.after, afterText) = (after, after)
     self.direction = direction
     self.note = note
   }
@@ -54,22 +50,25 @@ extension GuaranteeChange {
   /// compared as numbers.
   static func ofRequirements(from old: RecordedReport, to new: RecordedReport) -> [GuaranteeChange]
   {
-    func results(_ report: RecordedReport) -> [(key: [String], result: String, isEstimate: Bool)] {
-      (report.document["requirements"]?.items ?? []).map { entry in
-        (
-          ["path", "requirement"].map { entry[$0]?.text ?? "" },
-          entry["result"]?.text?.replacing("-", with: " ") ?? "", entry["basis"]?.text == "estimate"
-        )
+    typealias Status = ReportedRequirement.Status
+    func results(_ report: RecordedReport) -> [(key: [String], result: Status, isEstimate: Bool)] {
+      (report.document["requirements"]?.items ?? []).compactMap { entry in
+        let key = ["path", "requirement"].map { entry[$0]?.text ?? "" }
+        return entry["result"]?.text.flatMap(Status.init).map {
+          (key, $0, entry["basis"]?.text == "estimate")
+        }
       }
     }
-    func holds(_ result: String) -> Bool { !["not shown", "not met"].contains(result) }
+    func recorded(_ status: Status) -> String { status.rawValue.replacing("-", with: " ") }
     let before = Dictionary(results(old).map { ($0.key, $0.result) }) { first, _ in first }
     return results(new).compactMap { key, result, isEstimate in
       guard let was = before[key], was != result, !isEstimate else { return nil }
-      // A result that is only no longer shown fails no run.
+      // A result that is merely no longer verified fails no run.
       let direction: GuaranteeOrder? =
-        result == "not met" && holds(was) ? .weaker : !holds(was) && holds(result) ? .stronger : nil
-      return GuaranteeChange(key[0], "result", was, result, direction)
+        result == .notMet && was.holds ? .weaker : !was.holds && result.holds ? .stronger : nil
+      var change = GuaranteeChange(key[0], "result", recorded(was), recorded(result), direction)
+      (change.beforeText, change.afterText) = (was.label, result.label)
+      return change
     }
   }
 }
