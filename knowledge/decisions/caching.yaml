@@ -45,7 +45,7 @@ options:
       - if: store.readers.exists(o, o.requirements.staleness < store.cache.ttl)
         why: "{names(accept_less_than_ttl)} may read values that are older than the staleness bound allows."
   expiry:
-    title: TTL within the acceptable staleness
+    title: Expiry by TTL
     summary: Every entry in {store.name} expires after a TTL and is then reloaded. There is no other invalidation.
     excluded:
       - if: newest_needed

@@ -65,7 +65,7 @@ today:
     say: Transactional outbox
 options:
   dual-write:
-    title: Dual write (commit, then publish)
+    title: Dual write
     evidence: dual-write-crash
     flaw: true
     summary: >-
@@ -190,6 +190,7 @@ options:
         sources: [{cite: fowler04}]
     costs:
       - Events are delayed by up to the polling interval, and are sometimes delivered twice.
+      - The outbox table grows for as long as its relay or the broker is down.
     steps:
       - milestone: outbox
         do:

@@ -72,6 +72,52 @@
       - stores: {db: {product: postgresql, cells: 100, tenants: 20000}}
       - stores: {db: {product: postgresql, cells: 1, tenants: 12}}
 
+- id: noisy-neighbor-in-shared-database
+  title: "Noisy neighbor: unrelated services share one database"
+  category: shared-cluster-no-isolation
+  severity: low
+  for: store
+  let:
+    heavy: >-
+      store.readers.filter(o, known(o.service) && o.queries.exists(q, q.kind == 'aggregate' &&
+      q.stores.exists(s, s.name == store.name)) && (!known(o.reads_from) || o.reads_from == 'leader'))
+    noisy: distinct(heavy.map(o, o.service.name))
+    related: >-
+      store.operations.filter(o, known(o.service) && o.touches.exists(d, (d.readers + d.writers).exists(p,
+      known(p.service) && p.service.name in noisy))).map(o, o.service.name)
+    neighbors: >-
+      distinct(store.operations.filter(o, known(o.service) && !(o.service.name in related)).map(o, o.service.name))
+  when:
+    - store.role == 'source-of-truth' && size(heavy) > 0
+    - size(neighbors) > 0
+  message: >-
+    {names(noisy)} can slow down or stop {names(neighbors)}, although they share no data. The queries of {names(heavy)}
+    read many rows, and compete with every other client for the CPU, I/O and connections of {store.name}.
+  why: Services on one database instance share its capacity, its outages and its upgrades.
+  instead: >-
+    Give {names(noisy)} a statement timeout and a connection limit in {store.name}. For full isolation, move the data of
+    {names(noisy)} to a separate instance.
+  decision: whether isolating {names(noisy)} is worth another instance
+  record: stores; accepted_risks
+  points: [store.product]
+  sources: [{cite: awscell}]
+  milestone: isolation
+  examples:
+    caught:
+      - services: {shop: {}, stats: {}}
+        stores: {db: {product: postgresql}}
+        data: {orders: {store: db}, visits: {store: db}}
+        operations: {buy: {service: shop, writes: [orders]}, sum: {service: stats, reads: {visits: {query: aggregate}}}}
+    allowed:
+      - services: {shop: {}, stats: {}}
+        stores: {db: {product: postgresql}}
+        data: {orders: {store: db}, visits: {store: db}}
+        operations: {buy: {service: shop, writes: [orders]}, get: {service: stats, reads: [visits]}}
+      - services: {shop: {}, stats: {}}
+        stores: {db: {product: postgresql}}
+        data: {orders: {store: db}}
+        operations: {buy: {service: shop, writes: [orders]}, sum: {service: stats, reads: {orders: {query: aggregate}}}}
+
 - id: urgent-shares-with-bulk
   title: "Noisy neighbor: bulk work can starve latency-sensitive traffic"
   category: shared-cluster-no-isolation
