@@ -23,7 +23,7 @@ extension Handbook {
       # Accepting and suppressing findings
 
       \(suppression(of: "RULE"))
-      An accepted risk is still reported, but does not fail a run until its date has passed. A \
+      An accepted risk is still reported, but does not fail a run until its date has passed. A review approves it only if it has an `owner`. A \
       suppressed finding is only counted. `RULE` can also be a category, except in \
       `accepted_risks`. `--select RULE` reports only that rule. An unknown name in an option or in \
       `.dsdesign.yaml` is an error, and a comment that suppresses nothing is a warning.
@@ -33,7 +33,7 @@ extension Handbook {
 
   func suppression(of rule: String) -> String {
     """
-    - To accept one finding, add `{rule: \(rule), subject: NAME, because: REASON, until: YYYY-MM-DD}` \
+    - To accept one finding, add `{rule: \(rule), subject: NAME, owner: WHO, because: REASON, until: YYYY-MM-DD}` \
     to `accepted_risks` in the spec.
     - To suppress one finding, put `# dsdesign: ignore \(rule)` on its line or on the line above.
     - To turn the rule off, pass `--ignore \(rule)` or write `ignore: [\(rule)]` in `.dsdesign.yaml`.
