@@ -14,13 +14,11 @@ package struct ScoredDesign: Sendable {
   }
 
   /// The analysis of the user's spec, or `nil` for a proposal from a saved report.
-  let source: Analysis?
+  package let source: Analysis?
   package let analysis: Analysis
   package let score: Score
   package let isProposal: Bool
   package let requirements: [Requirement]
-  /// `nil` unless the design was proposed in this run.
-  package let verdict: ProposalVerdict?
 
   /// The design that a spec describes.
   package init(_ analysis: Analysis, isProposal: Bool = false) {
@@ -36,7 +34,6 @@ package struct ScoredDesign: Sendable {
     score = target.score
     self.source = source
     isProposal = target.isProposal
-    verdict = target.verdict
     requirements =
       Self.requirements(of: target.analysis, misses: target.score.misses)
       + target.missedUseNeeds.map {
@@ -96,7 +93,7 @@ package struct ScoredDesign: Sendable {
   }
 
   /// The monthly cost of the application's servers, or `nil` if the spec declares none.
-  var serverCost: Double? { score.cost.lines.first(where: \.name.isEmpty)?.dollars }
+  package var serverCost: Double? { score.cost.lines.first(where: \.name.isEmpty)?.dollars }
 
   /// The flaws and the other findings of high severity, as sentences.
   package var problems: [String] {

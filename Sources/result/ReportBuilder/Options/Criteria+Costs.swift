@@ -1,0 +1,137 @@
+import Analysis
+import Budgets
+import Design
+import Grouping
+import Markup
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// The load on each component, what the team must operate, and the price.
+extension Criteria {
+  /// More load is a cost, but decides nothing by itself. An overload is a finding.
+  var loads: [Criterion] {
+    let all = graphs.map(BudgetSheet.requestRates)
+    func text(_ rate: Estimate) -> String {
+      guard rate.high > 0 else { return "an unknown rate" }
+      let bound = !rate.missing.isEmpty ? "at least " : rate.isExact ? "" : "up to "
+      return bound + Unit.perSecond.text(rate.high)
+    }
+    let shared = components.map { name in
+      let code = MarkdownText.code(name)
+      let noun = graphs[0].service(name) == nil ? "requests" : "calls"
+      let least = all.map { $0[name]?.high ?? 0 }.min() ?? 0
+      let values = all.map { rates -> Criterion.Value in
+        guard let rate = rates[name] else {
+          return .init(cell: "none", sentence: "It sends no \(noun) to \(code).", harm: [:])
+        }
+        return .init(
+          cell: text(rate),
+          sentence: rate.high > least
+            ? "It raises the \(noun) to \(code) from \(Unit.perSecond.text(least)) to \(text(rate))."
+            : all.contains { $0[name] == nil }
+              ? "It sends \(noun) to \(code)."
+              : "It sends fewer \(noun) to \(code): \(text(rate)).",
+          harm: ["use": 1, "rate": rate.high], isDecisive: false)
+      }
+      return Criterion(
+        title: "\(English.capitalized(noun)) to \(code)", gain: "less load on \(code)",
+        values: values, tolerance: Self.estimateTolerance)
+    }
+    let own = all.map { rates -> Criterion.Value in
+      let texts = rates.filter { !components.contains($0.key) && $0.value.high > 0 }
+        .sorted { ($1.value.high, $0.key) < ($0.value.high, $1.key) }
+        .map { "\(text($1)) to \(MarkdownText.code($0))" }
+      return .init(cell: texts.isEmpty ? "–" : Phrasing.subjects(texts, limit: 3) { $0 })
+    }
+    return (shared + refills).filter(\.separates)
+      + [Criterion(title: "Requests to other components", gain: nil, values: own)]
+  }
+
+  /// A cache reloads each popular entry once per TTL, so that load is inversely proportional to the TTL.
+  private var refills: [Criterion] {
+    func lifetimes(_ name: String) -> [Double] {
+      graphs.compactMap { $0.store(name)?.value.cache?.value.timeToLive?.value }
+        .filter { $0 > .zero && $0 < .endless }.map(\.inSeconds)
+    }
+    let caches = components.filter { lifetimes($0).count == designs.count }
+    return caches.groups(by: lifetimes).map { alike in
+      let (all, subject) = (lifetimes(alike[0]), names(alike))
+      let longest = all.max() ?? 0
+      let values = all.map { ttl in
+        Criterion.Value(
+          cell: "every \(timeText(ttl))",
+          sentence: ttl == longest
+            ? "Entries in \(subject) expire only every \(timeText(ttl)), so the origin gets fewer requests."
+            : "Entries in \(subject) expire every \(timeText(ttl)) instead of every \(timeText(longest)), so the origin gets up to \(ValueText.decimal(longest / ttl)) times as many requests.",
+          harm: ["": 1 / ttl], isDecisive: false)
+      }
+      return Criterion(
+        title: "Reloads by \(subject)", gain: "less load on the origin", values: values,
+        tolerance: Self.estimateTolerance)
+    }
+  }
+
+  /// The stores, services and background mechanisms that only some designs have.
+  var operatingWork: Criterion {
+    let all = designs.map(parts)
+    let shared = Set(Self.common(all))
+    let (fewest, least) = (all.map(\.count).min(), designs.map(\.score.cost.operating).min())
+    let values = zip(designs, all).map { design, parts -> Criterion.Value in
+      let own = parts.filter { !shared.contains($0) }
+      let list = Phrasing.subjects(own, limit: 4) { $0 }
+      return .init(
+        cell: own.isEmpty ? "none" : list,
+        sentence: own.isEmpty
+          ? "It adds no part to operate."
+          : parts.count == fewest && design.score.cost.operating == least
+            ? "It takes less work to operate: \(list)." : "The team must operate \(list).",
+        harm: ["parts": Double(parts.count), "work": design.score.cost.operating])
+    }
+    return Criterion(
+      title: "Additional parts to operate", gain: "less to operate", goal: .simplicity,
+      values: values)
+  }
+
+  private func parts(of design: ScoredDesign) -> [String] {
+    let graph = design.analysis.facts.graph
+    let stores = design.stores.filter { graph.store($0.name)?.isInProcess == false }.map {
+      "\(MarkdownText.code($0.name)) (\(MarkdownText.inline($0.product)))"
+    }
+    let services = graph.services.filter { !$0.isExternal && !hasUnequalServers }.map {
+      "the service \(MarkdownText.code($0.name))"
+    }
+    let patterns = graph.operations.flatMap(\.publishes).map(\.via.value)
+    let relays = [(PublishingPattern.outbox, "an outbox relay"), (.cdc, "a CDC connector")]
+      .filter { patterns.contains($0.0) }.map(\.1)
+    let purged = graph.stores.filter {
+      [.beforeAck, .stream].contains($0.value.cache?.value.invalidation?.value)
+    }
+    let jobs = graph.operations.filter { $0.period != nil }.map {
+      "the job \(MarkdownText.code($0.name))"
+    }
+    return stores + services + relays + jobs
+      + (purged.isEmpty ? [] : ["the invalidation of \(names(purged.map(\.name)))"])
+  }
+
+  /// A difference in dollars a month below which the price decides nothing.
+  private static let negligibleDollars = 100.0
+
+  /// Whether only some designs have a price for their servers. Those prices are then left out.
+  var hasUnequalServers: Bool { Set(designs.map { $0.serverCost == nil }).count > 1 }
+
+  var price: Criterion {
+    let totals = designs.map { $0.score.cost.total - (hasUnequalServers ? $0.serverCost ?? 0 : 0) }
+    let lowest = totals.min() ?? 0
+    let values = totals.map { total in
+      let range = CostEstimate.rangeText(total)
+      let excess =
+        total > lowest ? ", about \(dollarText(total - lowest)) more than the cheapest" : ""
+      return Criterion.Value(
+        cell: range, sentence: "It costs \(range) a month\(excess).", harm: ["": total],
+        isDecisive: total > max(lowest * Self.estimateTolerance, lowest + Self.negligibleDollars))
+    }
+    return Criterion(
+      title: "Monthly cost", gain: "a lower price", goal: .cost, values: values, tolerance: 1.1)
+  }
+}

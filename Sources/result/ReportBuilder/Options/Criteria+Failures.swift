@@ -1,0 +1,238 @@
+import Analysis
+import Design
+import Grouping
+import Markup
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// What fails together, and what the loss of a node, a zone, a region or a link does.
+extension Criteria {
+  /// The operations that need one component.
+  private struct Outage: Hashable {
+    var failed: [String] = []
+    /// The operations whose work waits until the component returns.
+    var delayed: [String] = []
+    /// The operations that only need it in another design.
+    var spared: [String] = []
+
+    var all: [String] { failed + delayed }
+  }
+
+  /// The most stores and services of a design whose outages are compared.
+  static let componentLimit = 200
+
+  var comparesOutages: Bool {
+    graphs.allSatisfy { $0.stores.count + $0.services.count <= Self.componentLimit }
+  }
+
+  var isolation: [Criterion] {
+    guard comparesOutages else { return [] }
+    let all = analyses.map(outages)
+    // An operation that fares alike in all designs is left out.
+    func effects(_ name: String) -> [Outage] {
+      let own = all.map { $0[name] ?? Outage() }
+      let alike = Self.common(own.map(\.failed)) + Self.common(own.map(\.delayed))
+      let differing = Set(own.flatMap(\.all)).subtracting(alike)
+      return own.map {
+        Outage(
+          failed: $0.failed.filter(differing.contains),
+          delayed: $0.delayed.filter(differing.contains),
+          spared: differing.subtracting($0.all).sorted())
+      }
+    }
+    let shared = components.groups(by: effects).map { alike in
+      let subject = either(alike)
+      let values = effects(alike[0]).map { outage in
+        Criterion.Value(
+          cell: clause(outage), sentence: "If \(subject) is down, \(clause(outage)).",
+          harm: Dictionary(
+            uniqueKeysWithValues: outage.failed.map { ($0, 2) } + outage.delayed.map { ($0, 1) }))
+      }
+      return Criterion(
+        title: "\(subject) is down", gain: "less dependence on \(subject)", goal: .availability,
+        values: values)
+    }
+    return (shared + [blastRadius(all), ownOutages(all)]).filter(\.separates)
+  }
+
+  private func outages(in analysis: Analysis) -> [String: Outage] {
+    let compared = Set(operations)
+    var outages: [String: Outage] = [:]
+    for fault in analysis.faultMatrix.faults where fault.kind == .down {
+      let effects = analysis.faultMatrix.effects(of: fault).filter {
+        compared.contains($0.operation.name)
+      }
+      outages[fault.component.name] = Outage(
+        failed: effects.filter { $0.effect.state > .paused }.map(\.operation.name).sorted(),
+        delayed: effects.filter { $0.effect.state == .paused }.map(\.operation.name).sorted())
+    }
+    return outages
+  }
+
+  /// The services that share a store, and so its outages, its overloads and its upgrades.
+  private func blastRadius(_ all: [[String: Outage]]) -> Criterion {
+    let values = zip(graphs, all).map { graph, outages -> Criterion.Value in
+      let sharing = graph.stores.filter { $0.role != .broker }.map { store in
+        let affected = outages[store.name]?.all ?? []
+        return (store, unique(affected.compactMap { graph.operation($0)?.service?.name }))
+      }.filter { $1.count > 1 }
+      guard let (store, services) = sharing.max(by: { $0.1.count < $1.1.count }) else {
+        return .init(
+          cell: "none",
+          sentence:
+            "An outage, an overload or an upgrade of one database affects only one service.",
+          harm: [:])
+      }
+      let (name, users) = (MarkdownText.code(store.name), names(services))
+      return .init(
+        cell: "\(users), on \(name)",
+        sentence:
+          "\(users) depend on \(name). The load of one can slow down the others, and an outage or an upgrade of \(name) affects them all.",
+        harm: ["": Double(services.count)])
+    }
+    return Criterion(
+      title: "Services that fail together", gain: "better fault isolation", goal: .availability,
+      values: values)
+  }
+
+  /// The outages of the components that only some designs have. One that replaces another does no harm,
+  /// so the harm is the number of components that each operation needs.
+  private func ownOutages(_ all: [[String: Outage]]) -> Criterion {
+    let values = all.map { outages -> Criterion.Value in
+      let own = outages.filter { !components.contains($0.key) && !$0.value.all.isEmpty }
+      let needs = outages.values.flatMap(\.all).map { ($0, 1.0) }
+      let sentences = own.sorted { $0.key < $1.key }.groups(by: \.value).map {
+        "If \(either($0.map(\.key))) is down, \(clause($0[0].value))."
+      }
+      return .init(
+        cell: own.isEmpty ? "none" : names(own.keys.sorted()),
+        sentence: own.isEmpty ? nil : sentences.joined(separator: " "),
+        harm: own.isEmpty ? [:] : Dictionary(needs, uniquingKeysWith: +), isDecisive: false)
+    }
+    return Criterion(
+      title: "Other dependencies", gain: nil, goal: .availability,
+      values: values)
+  }
+
+  private func either(_ components: [String]) -> String {
+    components.count > 3
+      ? "one of \(names(components))"
+      : English.list(components.map(MarkdownText.code), lastSeparator: " or ")
+  }
+
+  private func clause(_ outage: Outage) -> String {
+    let parts = [(outage.failed, "fail"), (outage.delayed, "wait"), (outage.spared, "continue")]
+      .filter { !$0.0.isEmpty }.map {
+        "\(names($0)) \($1)\($0.count == 1 ? "s" : "")"
+      }
+    return parts.joined(separator: ", and ")
+  }
+
+  /// A dual write has the same finding in either order, but the order decides what a crash leaves behind.
+  var interruptedPublications: [Criterion] {
+    func times(_ name: String) -> [PublicationTime?] {
+      graphs.map { graph in
+        guard let operation = graph.operation(name), !operation.writes.isEmpty else { return nil }
+        return operation.publishes.first { $0.via.value == .dualWrite }.map {
+          $0.entry.value.when?.value ?? .afterCommit
+        }
+      }
+    }
+    return operations.groups(by: times).map { alike in
+      let values = times(alike[0]).map { time -> Criterion.Value in
+        guard let time else { return .init(cell: "–") }
+        let harm =
+          time == .beforeCommit
+          ? "a phantom event, for a change that never commits"
+          : "a lost event, for a committed change"
+        return .init(
+          cell: harm, sentence: "A crash in \(names(alike)) can cause \(harm).",
+          harm: [time.rawValue: 1])
+      }
+      return Criterion(
+        title: "A crash in \(names(alike))", gain: nil, goal: .correctness, values: values)
+    }.filter(\.separates)
+  }
+
+  // MARK: Nodes, zones, regions and links
+
+  private typealias Outcomes = [(operation: String, outcome: FailureOutcome)]
+
+  private static let failureNames: [(kind: FailureCase.Kind, name: String)] = [
+    (.node, "a node failure"), (.zone, "a zone outage"), (.region, "a region outage"),
+    (.link, "a network partition"),
+  ]
+
+  /// Whether some spec does not say where a store runs, so that the outcome of a failure is unknown.
+  var lacksLocations: Bool {
+    graphs.flatMap(\.stores).contains { !$0.isInProcess && $0.places.isEmpty }
+  }
+
+  /// Kinds of failure that have the same consequences share a criterion.
+  var failures: [Criterion] {
+    let all = Self.failureNames.map { (name: $0.name, outcomes: outcomes(of: $0.kind)) }
+    func criteria(_ noun: String, _ goal: Priority, _ value: (Outcomes) -> Criterion.Value)
+      -> [Criterion]
+    {
+      all.groups { $0.outcomes.map { value($0).cell } }.map { alike in
+        let failure = English.list(alike.map(\.name), lastSeparator: " or ")
+        let values = alike[0].outcomes.map { outcomes -> Criterion.Value in
+          var value = value(outcomes)
+          value.sentence = "In \(failure), \(value.cell)."
+          return value
+        }
+        return Criterion(
+          title: "\(English.capitalized(noun)) in \(failure)", gain: "less \(noun)", goal: goal,
+          values: values, tolerance: Self.estimateTolerance)
+      }.filter(\.separates)
+    }
+    return criteria("downtime", .availability, downtime) + criteria("data loss", .durability, loss)
+  }
+
+  /// For each design, the outcomes for the operations whose outcome is known in all designs.
+  private func outcomes(of kind: FailureCase.Kind) -> [Outcomes] {
+    var all = designs.map { _ in Outcomes() }
+    for name in operations {
+      let own = each(name) {
+        $0.numbers.operations[$1].losses.filter { $0.loss.kind == kind }.map(\.outcome)
+      }
+      guard !own.contains(where: \.isEmpty),
+        !own.joined().contains(where: { $0.isIncomplete || $0.state == .unknown })
+      else { continue }
+      for index in all.indices { all[index] += own[index].map { (name, $0) } }
+    }
+    return all
+  }
+
+  private func downtime(_ outcomes: Outcomes) -> Criterion.Value {
+    let seconds = Dictionary(
+      outcomes.map { ($0, $1.recovers ? $1.pauseSeconds : .infinity) }, uniquingKeysWith: max)
+    let stopped = operations.filter { seconds[$0] == .infinity }
+    let paused = operations.filter { seconds[$0].map { $0 > 0 && $0.isFinite } == true }
+    let longest = paused.compactMap { seconds[$0] }.max()
+    let parts = [
+      stopped.isEmpty ? nil : "\(names(stopped)) can be down until the repair",
+      longest.map { "\(names(paused)) can be down for about \(timeText(rounded($0)))" },
+    ].compactMap(\.self)
+    return .init(
+      cell: parts.isEmpty
+        ? "service continues for \(names(unique(outcomes.map(\.operation))))"
+        : parts.joined(separator: ", and "), harm: seconds)
+  }
+
+  private func loss(_ outcomes: Outcomes) -> Criterion.Value {
+    guard !outcomes.contains(where: \.outcome.isLossUnknown) else { return .init(cell: "unknown") }
+    let losing = outcomes.filter { $0.outcome.loses != nil }
+    guard let worst = losing.compactMap(\.outcome.loses).max() else {
+      let compared = names(unique(outcomes.map(\.operation)))
+      return .init(cell: "no write of \(compared) is lost", harm: [:])
+    }
+    let writers = names(unique(losing.filter { $0.outcome.loses == worst }.map(\.operation)))
+    return .init(
+      cell: worst == .everyCopy
+        ? "every replica that holds the writes of \(writers) can be lost"
+        : "the latest writes of \(writers) can be lost",
+      harm: Dictionary(losing.map { ($0, $1.loses == .everyCopy ? 2 : 1) }, uniquingKeysWith: max))
+  }
+}

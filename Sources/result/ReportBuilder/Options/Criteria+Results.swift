@@ -1,0 +1,160 @@
+import Analysis
+import Consistency
+import Design
+import Grouping
+import Knowledge
+import Markup
+import ReportModel
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+/// The results of the requirements, the findings, and the guarantees that no requirement covers.
+extension Criteria {
+  /// One criterion for each requirement that all designs state alike.
+  var requirements: [Criterion] {
+    func key(_ stated: StatedRequirement) -> [String] { stated.path + [stated.text] }
+    let all = analyses.map(\.requirements.stated)
+    let byKey = all.map { Dictionary(grouping: $0, by: key) }
+    return Self.common(all.map { $0.map(key) }).map { key in
+      let results = byKey.compactMap { $0[key]?.first }
+      let name = [RequirementTable.Row.analyzed(results[0]).reported].names
+      return Criterion(
+        title: name, gain: "a better result for \(MarkdownText.code(results[0].name))",
+        goal: results[0].kind.goal,
+        values: results.map { value(of: $0, named: name) }, findings: results.compactMap(\.finding))
+    }
+  }
+
+  private func value(of stated: StatedRequirement, named name: String) -> Criterion.Value {
+    let result = RequirementTable.Row.analyzed(stated).reported
+    return switch result.status {
+    case .notMet:
+      .init(
+        cell: "**not met**", sentence: "It does not meet \(name). \(result.reason)",
+        harm: ["not met": 1, "not verified": 1])
+    case .notShown, .toImplement:
+      .init(
+        cell: result.status.label, sentence: "\(name) is not verified. \(result.reason)",
+        harm: ["not verified": 1], isDecisive: false)
+    case .metIf:
+      .init(
+        cell: "met on a condition",
+        sentence: "It meets \(name) if \(MarkdownText.fragment(stated.reason)).", harm: [:])
+    case .met: .init(cell: "met", sentence: "It meets \(name).", harm: [:])
+    }
+  }
+
+  /// The criteria for the problems that only some designs have, and the first design's findings of
+  /// each problem that all have.
+  ///
+  /// - Parameter explained: The findings that the result of a requirement already stands for.
+  func problems(besides explained: [Finding]) -> (differing: [Criterion], shared: [[Finding]]) {
+    let open = analyses.map { $0.findings.filter { $0.rule.severity >= .medium } }
+    let byRule = open.map { Dictionary(grouping: $0, by: \.rule.id) }
+    let roots = zip(analyses, open).flatMap { analysis, findings in
+      Cause.all(of: findings, conflict: analysis.conflict(explaining:)) { _ in nil }.map(\.root)
+    }
+    let known = Set(operations + components + Self.common(graphs.map { $0.data.map(\.name) }))
+    var problems: (differing: [Criterion], shared: [[Finding]]) = (overloads, [])
+    for root in roots.groups(by: \.rule.id).map({ $0[0] }) {
+      let found = byRule.map { $0[root.rule.id] ?? [] }
+      let criterion = problem(like: root, found, comparing: known)
+      if !criterion.separates {
+        problems.shared.append(found[0])
+      } else if !found.joined().allSatisfy(explained.contains(identical:)) {
+        problems.differing.append(criterion)
+      }
+    }
+    return problems
+  }
+
+  /// - Parameter known: The subjects that all designs have. Any other subject may only have been renamed.
+  private func problem(like root: Finding, _ found: [[Finding]], comparing known: Set<String>)
+    -> Criterion
+  {
+    let title = MarkdownText.fragment(root.rule.title)
+    let values = zip(analyses, found).map { analysis, findings -> Criterion.Value in
+      guard let first = findings.first else {
+        return .init(cell: "not found", sentence: "It avoids *\(title)*.", harm: [:])
+      }
+      let subjects = unique(findings.map(\.subject.name))
+      var harm = ["": Double(Severity.allCases.count { $0 <= first.rule.severity })]
+      for name in subjects where known.contains(name) { harm[name] = 1 }
+      let weight = first.rule.severity.rawValue + (first.isPresumed ? ", to verify" : "")
+      return .init(
+        cell: "\(names(subjects)) (\(weight))",
+        sentence: Prose(analysis).statement(of: first), harm: harm,
+        isDecisive: !first.isPresumed && !first.isAccepted && first.rule.severity >= .high)
+    }
+    let category = analyses[0].knowledge.category(of: root.rule)
+    return Criterion(
+      title: title, gain: "less risk of *\(MarkdownText.fragment(root.label.problem))*",
+      goal: category?.flaw == .incorrect ? .correctness : category?.threatens.first?.goal,
+      values: values)
+  }
+
+  /// The stores whose load exceeds the planning figure of their product.
+  private var overloads: [Criterion] {
+    let values = designs.map { design -> Criterion.Value in
+      let text = design.score.flaws.first { $0.kind == .overloaded && !$0.isFinding }?.text
+      return .init(
+        cell: text ?? "not found", sentence: text, harm: text == nil ? [:] : ["": 1],
+        isDecisive: false)
+    }
+    return [Criterion(title: "Overloaded store", gain: "enough capacity", values: values)]
+      .filter(\.separates)
+  }
+
+  /// The consistency models that each operation gets. A model that nobody requires decides nothing.
+  var consistency: [Criterion] {
+    func provided(_ name: String) -> [[String]?] { each(name) { $0.operations[$1].provided } }
+    // The models of a read and of a write do not compare.
+    let comparable = operations.filter { name in
+      Set(graphs.map { $0.operation(name)?.writes.isEmpty }).count == 1
+    }
+    return comparable.groups(by: provided).map { alike in
+      let sets = provided(alike[0]).map { ids in
+        ids.map { ModelSet($0.compactMap { ConsistencyModel($0) }) }
+      }
+      let all = unique(sets.flatMap { $0?.models ?? [] })
+      let values = sets.map { set -> Criterion.Value in
+        guard let set else { return .init(cell: "unknown") }
+        let lacking = all.filter { !set.implies($0) }.map(\.id)
+        return .init(
+          cell: set.isEmpty ? "no guarantee" : set.models.map(\.id).joined(separator: ", "),
+          sentence: lacking.isEmpty
+            ? "It gives \(names(alike)) the strongest consistency of the options."
+            : "It does not guarantee \(names(lacking)) for \(names(alike)).",
+          harm: Dictionary(uniqueKeysWithValues: lacking.map { ($0, 1) }), isDecisive: false)
+      }
+      return Criterion(
+        title: "Consistency of \(names(alike))", gain: "stronger consistency", values: values)
+    }.filter(\.separates)
+  }
+
+  var latencies: [Criterion] {
+    operations.filter { graphs[0].operation($0)?.isRequest == true }.map { name in
+      let code = MarkdownText.code(name)
+      let values = each(name) { analysis, index -> Criterion.Value in
+        let numbers = analysis.numbers.operations[index]
+        guard let p99 = numbers.latency?.milliseconds(atQuantile: 0.99) else {
+          return .init(cell: "no estimate")
+        }
+        let text = (numbers.isLatencyBound ? "at least " : "") + NumberText.milliseconds(p99)
+        return .init(
+          cell: text, sentence: "The estimated p99 latency of \(code) is \(text).",
+          harm: ["": max(p99, Self.imperceptibleMilliseconds)],
+          isDecisive: !each(name) { $0.numbers.operations[$1].isLatencyBound }.contains(true))
+      }
+      return Criterion(
+        title: "p99 of \(code)", gain: "lower latency for \(code)", goal: .latency, values: values,
+        tolerance: Self.estimateTolerance)
+    }.filter(\.separates)
+  }
+
+  /// Two estimates are equal unless one exceeds the other by this factor.
+  static let estimateTolerance = 1.3
+  /// Latencies below this are equal, unless a requirement says otherwise.
+  private static let imperceptibleMilliseconds = 10.0
+}

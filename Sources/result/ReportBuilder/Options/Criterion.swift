@@ -1,0 +1,61 @@
+import Analysis
+import SystemModel
+
+/// One respect in which designs can differ, such as the result of a requirement or the price.
+struct Criterion {
+  /// What one design does in this respect.
+  struct Value {
+    let cell: String
+    /// The same as a sentence; `nil` if it is not worth listing as an advantage or a disadvantage.
+    var sentence: String?
+    /// Quantities of which less is better. A missing key is zero, and no key makes up for another.
+    /// The value is `nil` if the spec says too little to rank the design.
+    var harm: [String: Double]?
+    /// Whether the harm is serious and established. A lesser or unconfirmed harm keeps this design from
+    /// winning, but is no reason to prefer another.
+    var isDecisive = true
+  }
+
+  /// The heading of its row.
+  let title: String
+  /// What the better design has, such as "a lower price"; `nil` if only the costs are worth stating.
+  let gain: String?
+  /// The priority that it serves.
+  var goal: Priority?
+  /// One value for each design.
+  let values: [Value]
+  /// The factor by which two estimates may differ and still count as equal.
+  var tolerance = 1.0
+  /// The findings that explain its values.
+  var findings: [Finding] = []
+
+  var differs: Bool { values.contains { $0.cell != values[0].cell } }
+  /// Whether some design is worse than another.
+  var separates: Bool { values.indices.contains(where: isDisadvantage) }
+
+  /// Whether one design has more of some harm than another. This can hold in both directions.
+  func isWorse(_ one: Int, than other: Int) -> Bool {
+    guard let own = values[one].harm, let others = values[other].harm else { return false }
+    return own.contains { $0.value > others[$0.key, default: 0] * tolerance }
+  }
+
+  /// Whether this criterion is a reason to prefer one design to another.
+  func favors(_ one: Int, over other: Int) -> Bool {
+    values[other].isDecisive && isWorse(other, than: one) && !isWorse(one, than: other)
+  }
+
+  func isDisadvantage(of design: Int) -> Bool {
+    values.indices.contains { isWorse(design, than: $0) }
+  }
+
+  func isAdvantage(of design: Int) -> Bool {
+    !isDisadvantage(of: design) && values.indices.contains { isWorse($0, than: design) }
+  }
+}
+
+extension [Criterion] {
+  /// Pareto dominance: whether one design is better than another in something, and worse in nothing.
+  func dominates(_ one: Int, _ other: Int) -> Bool {
+    contains { $0.favors(one, over: other) } && !contains { $0.isWorse(one, than: other) }
+  }
+}

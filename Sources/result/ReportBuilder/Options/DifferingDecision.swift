@@ -1,0 +1,89 @@
+import Analysis
+import Evidence
+import Grouping
+import Knowledge
+import Markup
+import SystemGraph
+import TextFormatting
+
+/// A decision that the compared designs make differently, such as how an event is published.
+struct DifferingDecision {
+  /// The option that one design uses.
+  struct Use {
+    let decision: Decision
+    let option: DecisionOption
+    let title: String
+    /// What the option gives up, and the conditions under which to decide again, as sentences.
+    let costs: [String]
+    let revisit: [String]
+
+    init?(_ decision: Decision, in analysis: Analysis, prose: Prose) {
+      guard let current = decision.current else { return nil }
+      let bindings = analysis.facts.bindings(decision.subject)
+      let group = DecisionGroup(
+        topic: decision.topic, choice: current, current: current, decisions: [decision])
+      (self.decision, option) = (decision, group.option)
+      title = group.described(in: analysis, prose: prose) ?? MarkdownText.fragment(option.title)
+      costs = option.costs.map { prose.full($0, bindings) }
+      revisit = option.revisit.map { prose.full($0, bindings) }
+    }
+  }
+
+  let subjects: [String]
+  /// For each design, its option; `nil` if the spec does not say, or the question does not arise.
+  let uses: [Use?]
+  let topic: DecisionTopic
+
+  /// Subjects with the same options share one value.
+  static func all(in criteria: Criteria) -> [DifferingDecision] {
+    func key(_ decision: Decision) -> [String] { [decision.topic.id, decision.subject.path] }
+    let analyses = criteria.analyses
+    let all = analyses.map { analysis in
+      let prose = Prose(analysis)
+      // The consistency and the behavior in a partition have criteria of their own.
+      return analysis.decisions.filter { ![.consistency, .partition].contains($0.topic.decides) }
+        .compactMap { Use($0, in: analysis, prose: prose) }
+    }
+    let byKey = all.map { Dictionary(grouping: $0) { key($0.decision) } }
+    let everywhere = Set(
+      Criteria.common(all.map { $0.map { [$0.decision.topic.id, $0.option.id] } }))
+    let differing: [(decision: Decision, uses: [Use?])] = all.flatMap { $0.map(\.decision) }.groups(
+      by: key
+    ).map { alike in
+      (decision: alike[0], uses: byKey.map { $0[key(alike[0])]?.first })
+    }.filter { decision, uses in
+      let known = uses.compactMap(\.self)
+      // If only one spec answers the question, its option counts only if it is a pattern to build.
+      return unique(known.map(\.title)).count > 1
+        || known[0].option.recipe.phrase != nil && decision.subject.kind != .store
+          && !everywhere.contains([decision.topic.id, known[0].option.id])
+    }
+    return differing.groups { [$0.decision.topic.id] + $0.uses.map { $0?.title } }.map { alike in
+      DifferingDecision(
+        subjects: alike.map(\.decision.subject.name), uses: alike[0].uses,
+        topic: alike[0].decision.topic)
+    }
+  }
+
+  /// Each sound option has costs that the other sound options do not have, so none dominates another.
+  var criterion: Criterion {
+    let names = Phrasing.subjects(subjects, limit: 3, style: MarkdownText.code)
+    let values = uses.map { use in
+      Criterion.Value(
+        cell: use?.title ?? "–",
+        harm: use.flatMap { $0.decision.optionInUse == nil ? nil : [$0.option.id: 1] },
+        isDecisive: false)
+    }
+    let title = MarkdownText.fragment(topic.title)
+    return Criterion(title: "\(title): \(names)", gain: nil, values: values)
+  }
+
+  /// The request for a benchmark of one design's option against its main alternative.
+  func benchmark(of design: Int, in analysis: Analysis) -> Recommendations? {
+    uses[design].map {
+      Recommendations(
+        existing: analysis,
+        decisions: [.init(topic: topic.id, option: $0.option.id, subjects: subjects)])
+    }
+  }
+}
