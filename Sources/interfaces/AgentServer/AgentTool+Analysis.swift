@@ -84,8 +84,8 @@ extension AgentTool {
     purpose: """
       Shows how a change to the spec affects guarantees, findings, decisions and estimates. Use it \
       to check whether a fix resolves a finding, what it costs, and which other findings it \
-      exposes. It also shows both designs' requirements, latency, monthly cost and parts, and which \
-      one the designer's score prefers. A spec with only requirements stands for its proposal, so you \
+      exposes. It also shows how the designs differ in failures, load, operating work and price, and \
+      names the better one or the trade-off. A spec with only requirements stands for its proposal, so you \
       can rank your own design against it.
       """,
     parameters: [

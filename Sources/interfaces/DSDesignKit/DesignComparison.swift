@@ -5,7 +5,7 @@ import Markup
 import ReportDiff
 import ReportBuilder
 
-/// Two designs side by side, ranked by the score that the designer uses.
+/// Two designs side by side, and the better one if there is one.
 public struct DesignComparison: Sendable {
   /// One of the two designs.
   public enum Side: String, Sendable { case old, new }
@@ -44,12 +44,12 @@ public struct DesignComparison: Sendable {
   public var old: Summary { Summary(design: scores.old) }
   /// The second design.
   public var new: Summary { Summary(design: scores.new) }
-  /// The better design, or `nil` if the score prefers neither.
-  public var preferred: Side? { scores.preferred.map { $0 == .old ? .old : .new } }
+  /// The better design, or `nil` if the choice is a trade-off.
+  public var preferred: Side? { scores.reported.preferred.flatMap(Side.init) }
   /// The preference and its reason, as plain text.
-  public var verdict: String { MarkdownText.plain(scores.reported.verdict) }
+  public var verdict: String { MarkdownText.plain(scores.reported.options.verdict) }
   /// What makes the comparison unequal, such as different requirements, as plain text.
-  public var caveats: [String] { scores.reported.caveats.map(MarkdownText.plain) }
+  public var caveats: [String] { scores.reported.options.caveats.map(MarkdownText.plain) }
   /// The verdict, the table and the caveats, as `dsdesign diff` prints them.
   public var markdown: String { scores.reported.markdown() }
 }

@@ -69,7 +69,7 @@ package struct EvidenceSource {
 }
 
 extension ReportOptions.Evidence {
-  fileprivate var depth: EvidenceDepth? {
+  var depth: EvidenceDepth? {
     switch self {
     case .none: nil
     case .quick: .quick

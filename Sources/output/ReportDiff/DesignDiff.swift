@@ -6,7 +6,7 @@ import ReportModel
 package struct DesignDiff {
   package var oldName: String
   package var newName: String
-  /// The scores of the designs, or `nil` if one of them is known only from its saved report.
+  /// The designs side by side, or `nil` if one of them is known only from its saved report.
   package var comparison: ReportedComparison?
   /// Why a spec has no design to compare, as Markdown.
   package var obstacles: [String] = []
@@ -85,7 +85,7 @@ package struct DesignDiff {
       return !finding.isPresumed && before >= after
     }
     let remainders = Set(replacing.map(\.fingerprint)).union(
-      Self.explanations(in: new, ofMissesIn: old))
+      Self.explanations(in: new, ofUnmetIn: old))
     let fresh = missing.filter { !remainders.contains($0.fingerprint) }
     self.remainders = remainders
     weakening = Set(fresh.filter { !withNewRequirements.contains($0.subject) }.map(\.fingerprint))
@@ -96,15 +96,15 @@ package struct DesignDiff {
   }
 
   /// The findings that explain a requirement that the old design missed for the same reason.
-  private static func explanations(in new: RecordedReport, ofMissesIn old: RecordedReport)
+  private static func explanations(in new: RecordedReport, ofUnmetIn old: RecordedReport)
     -> [String]
   {
-    func misses(_ report: RecordedReport) -> [(key: [String?], finding: String?)] {
+    func unmet(_ report: RecordedReport) -> [(key: [String?], finding: String?)] {
       (report.document["requirements"]?.items ?? []).filter { $0["result"]?.text == "not-met" }.map
       { ([$0["path"]?.text, $0["reason"]?.text], $0["finding"]?.text) }
     }
-    let known = Set(misses(old).map(\.key))
-    return misses(new).filter { known.contains($0.key) }.compactMap(\.finding)
+    let known = Set(unmet(old).map(\.key))
+    return unmet(new).filter { known.contains($0.key) }.compactMap(\.finding)
   }
 
   /// Returns the highest severity among confirmed findings, keyed by subject and category.
@@ -141,7 +141,7 @@ package struct DesignDiff {
 
   package var isEmpty: Bool { listsNothing && comparison?.isChanged != true }
 
-  /// Whether nothing differs outside the comparison of the scores.
+  /// Whether nothing differs outside `comparison`.
   var listsNothing: Bool {
     added.isEmpty && removed.isEmpty && guarantees.isEmpty && decisions.isEmpty
       && findings.isEmpty && numbers.isEmpty && budgets.isEmpty

@@ -35,7 +35,7 @@ package struct DiffMarkdown {
     let comment =
       "### Design changes: \(MarkdownText.inline(diff.systemName))\n\n\(verdict)\n"
       + (lines.isEmpty ? "" : "\n") + lines.map { "- \($0)\n" }.joined() + obstacles
-      + (diff.comparison.map { "\n" + $0.markdown(limit: withTables ? 10 : 3) } ?? "")
+      + (diff.comparison.map { "\n" + $0.markdown(limit: withTables ? 40 : 10) } ?? "")
     guard withTables, !diff.listsNothing else { return comment }
     let whole = [40, 10, 2].lazy.map { rows in
       comment + "\n<details>\n<summary>All changes</summary>\n"

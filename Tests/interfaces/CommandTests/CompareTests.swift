@@ -38,9 +38,9 @@ import Testing
 
   @Test func `diff compares the proposals of specs and of their saved reports`() throws {
     let text = try run("diff small.yaml large.yaml").output
-    let row = try #require(text.split(separator: "\n").first { $0.hasPrefix("| Stores") })
+    let row = try #require(text.split(separator: "\n").first { $0.hasPrefix("| Additional parts") })
     #expect(Set(row.split(separator: "|")).count == 3)
-    #expect(text.contains("**The score prefers the old design.**"))
+    #expect(text.contains("**The old design is better.**"))
     #expect(text.contains("The specs differ in `operations.record.rate`,"))
 
     for name in ["small", "large"] { _ = try run("analyze \(name).yaml -o \(name).json") }
@@ -64,7 +64,7 @@ import Testing
     let spec = Self.requirements.replacing("class: telemetry", with: "class: blob, size: 900TB")
     _ = try folder.file("stuck.yaml", spec + "constraints: {budget: 100}")
     let text = try run("diff small.yaml stuck.yaml").output
-    #expect(text.contains("**The new spec has no design.**") && !text.contains("The score"))
+    #expect(text.contains("**The new spec has no design.**") && !text.contains("| criterion |"))
   }
 
   @Test func `names stay text in the table`() throws {
@@ -78,7 +78,7 @@ import Testing
     _ = try folder.file("old.yaml", spec)
     _ = try folder.file("new.yaml", spec.replacing("postgresql", with: "'<b>a|b</b>'"))
     let text = try run("diff old.yaml new.yaml").output
-    let row = try #require(text.split(separator: "\n").first { $0.hasPrefix("| Stores") })
+    let row = try #require(text.split(separator: "\n").first { $0.hasPrefix("| Additional parts") })
     #expect(row.contains(#"a\|b"#) && !row.contains(" <b>"))
   }
 

@@ -30,7 +30,7 @@ import Testing
     #expect(comparison.old.missed.isEmpty && !comparison.new.missed.isEmpty)
     #expect(comparison.new.dollarsPerMonth.lowerBound < comparison.old.dollarsPerMonth.lowerBound)
     #expect(comparison.old.p99Milliseconds["place"] != nil)
-    #expect(comparison.markdown.contains("| `survive` | met | **not met** for `place` |"))
+    #expect(comparison.markdown.contains("| `survive: zone` | met | **not met** |"))
     #expect(try own.compare(with: proposed).preferred == .new)
   }
 
@@ -60,13 +60,15 @@ import Testing
       bare.replacing("{reads:", with: "{service: app, reads:")
       + "services: {app: {runs_in: [eu/a, eu/b], instances: 2}}"
     let comparison = try analyze(whole).compare(with: analyze(bare))
-    #expect(comparison.preferred == nil && comparison.verdict.contains("Declare the services"))
+    #expect(
+      comparison.preferred == nil && comparison.caveats.joined().contains("declare the services"))
   }
 
   @Test func `designs that miss requirements under different priorities are not ranked`() throws {
     let comparison = try analyze(Self.singleNode + "priorities: [availability]")
       .compare(with: analyze(Self.singleNode + "priorities: [cost, latency]"))
-    #expect(comparison.preferred == nil && comparison.verdict.contains("priorities differ"))
+    #expect(
+      comparison.preferred == nil && comparison.caveats.joined().contains("priorities differ"))
   }
 
   @Test func `a required product is used and compared, and free text is kept`() throws {

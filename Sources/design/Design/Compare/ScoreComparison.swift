@@ -5,19 +5,9 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// Two designs side by side, and the one that the score prefers.
+/// Two scored designs.
 package struct ScoreComparison: Sendable {
   package enum Side: String, Sendable { case old, new }
-
-  package enum Ranking: Sendable {
-    case tie
-    /// The objection is the reason why the other design ranks lower.
-    case prefers(Side, objection: String)
-    /// Both designs miss a requirement, and their priorities differ.
-    case differentPriorities
-    /// One design is cheaper only because it omits its servers.
-    case omitsServers(Side)
-  }
 
   package let old: ScoredDesign
   package let new: ScoredDesign
@@ -37,48 +27,22 @@ package struct ScoreComparison: Sendable {
     self.isSameSpec = isSameSpec
   }
 
-  /// `nil` if neither design is better, or if they cannot be ranked.
-  package var preferred: Side? {
-    if case .prefers(let side, _) = ranking { side } else { nil }
-  }
-
-  /// The only design that declares its servers, with their monthly cost in dollars.
-  package var unequalServers: (side: Side, dollars: Double)? {
-    switch (old.serverCost, new.serverCost) {
-    case (let dollars?, nil): (.old, dollars)
-    case (nil, let dollars?): (.new, dollars)
-    default: nil
-    }
-  }
-
-  package var ranking: Ranking {
-    let flaws = [old, new].map { $0.score.levels.prefix(FindingCategory.Flaw.allCases.count) }
-    let goals = [old, new].map { PriorityOrder($0.analysis.description).goals }
-    let bothMiss = [old, new].allSatisfy { $0.score.misses.contains { $0.size > 0 } }
-    if flaws[0] == flaws[1], goals[0] != goals[1], bothMiss { return .differentPriorities }
+  /// The design that the designer would choose, and why the other ranks lower; `nil` for a tie.
+  package var ranking: (preferred: Side, objection: String)? {
+    for (side, winner, loser) in [(Side.new, new, old), (.old, old, new)]
     // The earlier of two equal scores ranks first, so a better one must win from second place.
-    func beats(_ one: ScoredDesign, _ other: ScoredDesign) -> Bool {
-      Score.ranking([other.score, one.score])[0] == 1
+    where Score.ranking([loser.score, winner.score])[0] == 1 {
+      return loser.score.objection(preferring: winner.score).map { (side, $0) }
     }
-    guard let side: Side = beats(new, old) ? .new : beats(old, new) ? .old : nil else {
-      return .tie
-    }
-    let (winner, loser) = side == .new ? (new, old) : (old, new)
-    guard let objection = loser.score.objection(preferring: winner.score) else { return .tie }
-    // A design must not win by leaving out its servers.
-    if winner.score.levels == loser.score.levels, winner.serverCost == nil,
-      let servers = loser.serverCost, winner.score.cost.burden >= loser.score.cost.burden,
-      winner.score.cost.ownership + servers >= loser.score.cost.ownership - 0.5
-    {
-      return .omitsServers(side)
-    }
-    return .prefers(side, objection: objection)
+    return nil
   }
+}
 
+extension ScoredDesign {
   /// The keys in which the specs ask for different things. A design with looser requirements or a
-  /// smaller load can have a better score without being better.
-  package var differingDemands: [String] {
-    guard !isSameSpec else { return [] }
+  /// smaller load can seem better without being so.
+  package func differingDemands(from new: ScoredDesign) -> [String] {
+    let old = self
     // A proposal also agrees with a spec that was copied from it.
     let before = old.demands
     let after = new.demands
@@ -88,7 +52,10 @@ package struct ScoreComparison: Sendable {
     // A design adds operations to its requirements, such as an outbox relay.
     func missing(_ one: ScoredDesign, _ other: ScoredDesign) -> [String] {
       guard let source = one.source, one.isProposal || !other.isProposal else { return [] }
-      return source.facts.graph.operations.map(\.name).filter(unshared.contains)
+      // An operation without a load or requirements of its own is only a part of the mechanism.
+      return source.facts.graph.operations.filter {
+        unshared.contains($0.name) && ($0.value.rate != nil || $0.value.requirements != nil)
+      }.map(\.name)
     }
     let keys = Set(before[0].keys).union(after[0].keys).filter { path in
       !(path[0] == "operations" && unshared.contains(path[1]))
@@ -97,13 +64,11 @@ package struct ScoreComparison: Sendable {
     return keys.map { $0.joined(separator: ".") }.sorted()
       + (missing(old, new) + missing(new, old)).map { "operations.\($0)" }
   }
-}
 
-extension ScoredDesign {
-  fileprivate var operationNames: [String] { analysis.facts.graph.operations.map(\.name) }
+  private var operationNames: [String] { analysis.facts.graph.operations.map(\.name) }
 
   /// The requirements and loads by path, for the user's spec and for its proposal if it has one.
-  fileprivate var demands: [[[String]: YAMLValue]] {
+  private var demands: [[[String]: YAMLValue]] {
     [source, isProposal ? analysis : nil].compactMap(\.self).map { analysis in
       guard let tree = SpecTree(analysis.facts.file) else { return [:] }
       var values: [[String]: YAMLValue] = [:]
@@ -111,7 +76,7 @@ extension ScoredDesign {
         guard case .map(let entries)? = value else { return values[path] = value }
         for entry in entries { add(entry.value, at: path + [entry.key]) }
       }
-      for key in ["requirements", "priorities", "constraints", "team"] {
+      for key in ["requirements", "constraints", "team"] {
         add(tree.rest[key], at: [key])
       }
       add(tree.rest["system", "scale"], at: ["system", "scale"])

@@ -15,8 +15,8 @@ struct Diff: ParsableCommand {
     discussion: """
       Each design is a spec (a file or a directory) or a JSON report from 'analyze'. A spec that has \
       only requirements stands for its proposal. Two specs are also shown side by side, with their \
-      requirements, latency, monthly cost and parts, and with the one that the designer's score \
-      prefers. A worse score alone does not change the exit code. The Markdown \
+      differences in requirements, failures, load, operating work and price, and with the better \
+      one or the trade-off. That comparison does not change the exit code. The Markdown \
       output is intended for a pull request comment. A guarantee is weaker if the new design is \
       lower in the partial order of consistency models, tolerates fewer failures, or has a new \
       finding for loss of acknowledged writes or split brain. Exit codes: 0 no guarantee got \

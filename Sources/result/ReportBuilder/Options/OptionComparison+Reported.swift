@@ -1,0 +1,168 @@
+import Analysis
+import Design
+import Grouping
+import Markup
+import ReportModel
+import SystemGraph
+import SystemModel
+import TextFormatting
+
+extension OptionComparison {
+  package var reported: ReportedOptions {
+    var options = ReportedOptions(options: names.indices.map(option))
+    options.rows = criteria.map { ($0.title, $0.values.map(\.cell)) }
+    (options.preferred, options.verdict) = (winner?.index, verdict.joined(separator: " "))
+    (options.drivers, options.consequences, options.caveats) = (drivers, consequences, caveats)
+    options.sharedProblems = sharedProblems.map { findings in
+      let subjects = source.names(unique(findings.map(\.subject.name)))
+      return (
+        "*\(MarkdownText.fragment(findings[0].rule.title))* in \(subjects)",
+        findings.map(\.fingerprint)
+      )
+    }
+    return options
+  }
+
+  private func option(_ index: Int) -> ReportedOptions.Option {
+    let spec = source.designs[index].source ?? source.analyses[index]
+    var option = ReportedOptions.Option(name: names[index], file: spec.facts.file.name)
+    option.summary = ContextParagraph(analysis: spec).purpose
+    option.rationale = AuthorStatement(spec.description).rationale
+    option.advantages = advantages(of: index).compactMap(\.values[index].sentence)
+    option.disadvantages = unique(
+      criteria.filter { $0.isDisadvantage(of: index) }.compactMap(\.values[index].sentence)
+        + decisions.flatMap { $0.uses[index]?.costs ?? [] })
+    return option
+  }
+
+  private func advantages(of index: Int) -> [Criterion] {
+    criteria.filter { $0.isAdvantage(of: index) && $0.gain != nil }
+  }
+
+  /// What one design has that is better than in another, as a list; `nil` if nothing is.
+  private func lead(of one: Int, over others: [Int]) -> String? {
+    let gains = criteria.filter { criterion in
+      others.contains { criterion.isWorse($0, than: one) && !criterion.isWorse(one, than: $0) }
+    }.compactMap(\.gain)
+    return gains.isEmpty ? nil : Phrasing.subjects(unique(gains), limit: 5) { $0 }
+  }
+
+  private func subject(_ index: Int) -> String { English.capitalized(names[index]) }
+
+  // MARK: Verdict
+
+  private var verdict: [String] {
+    guard let (best, reason) = winner else { return tradeOff }
+    let rest = names.indices.filter { $0 != best }
+    let gains = lead(of: best, over: rest) ?? ""
+    let main =
+      switch reason {
+      case .dominance:
+        "**\(subject(best)) is better.** It has \(gains), and is worse in nothing that dsdesign compares."
+      case .requirements: "**\(subject(best)) meets the requirements better.** It has \(gains)."
+      case .priority(let goal):
+        "**The priority `\(goal.rawValue)` favors \(names[best]).** It has \(gains)."
+      }
+    return [main] + leads(of: rest, over: best)
+  }
+
+  /// What some designs do better than another. Designs that lead in the same respects share a sentence.
+  private func leads(of designs: [Int], over other: Int) -> [String] {
+    designs.groups { lead(of: $0, over: [other]) }.compactMap { alike in
+      lead(of: alike[0], over: [other]).map {
+        "\(English.capitalized(Phrasing.joined(alike.map { names[$0] }))) \(alike.count == 1 ? "has" : "have") \($0)."
+      }
+    }
+  }
+
+  private var tradeOff: [String] {
+    guard criteria.contains(where: \.separates) || !decisions.isEmpty else {
+      return ["**Nothing that dsdesign compares separates the designs.**"]
+    }
+    let lacking = names.indices.filter { index in
+      names.indices.contains { requirements.dominates($0, index) }
+    }
+    let viable = names.indices.filter { !lacking.contains($0) }
+    var sentences = ["**The choice is a trade-off.**"]
+    if !lacking.isEmpty {
+      let (better, worse) = (viable.map { names[$0] }, lacking.map { names[$0] })
+      sentences.append(
+        "\(Phrasing.joined(worse)) \(worse.count == 1 ? "fails" : "fail") a requirement that another option meets, which leaves \(Phrasing.joined(better))."
+      )
+    }
+    return sentences
+      + viable.compactMap { index in
+        let cost =
+          decisions.lazy.compactMap { $0.uses[index]?.costs.first }.first
+          ?? option(index).disadvantages.first
+        return lead(of: index, over: viable).map { "\(subject(index)) has \($0)." }
+          ?? cost.map { "With \(names[index]), \(English.lowercasingFirst(Sentences.first($0)))" }
+      }
+  }
+
+  // MARK: Drivers, consequences and caveats
+
+  private var drivers: [String] {
+    func list(_ criteria: [Criterion]) -> String? {
+      criteria.isEmpty ? nil : Phrasing.subjects(criteria.map(\.title), limit: 6) { $0 }
+    }
+    let equal = requirements.filter { !$0.separates }
+    let met = equal.filter { $0.values[0].harm?.isEmpty == true }
+    let unmet = equal.filter { $0.values[0].harm?.isEmpty == false }
+    let unmeasured = priorities.filter(Self.unmeasured.contains).map(\.rawValue)
+    return [
+      list(requirements.filter(\.separates)).map {
+        "The options differ in whether they meet \($0)."
+      }
+        ?? "No stated requirement separates the options.",
+      list(met).map { "Every option meets \($0)." },
+      list(unmet).map { "No option is verified to meet \($0)." },
+      priorities.isEmpty
+        ? nil
+        : "The priorities are \(priorities.map { "`\($0.rawValue)`" }.joined(separator: ", then "))."
+          + (unmeasured.isEmpty ? "" : " dsdesign cannot measure \(source.names(unmeasured))."),
+    ].compactMap(\.self)
+  }
+
+  private var consequences: [String] {
+    let revisit = decisions.compactMap { $0.uses[0]?.revisit.first }.map {
+      "Revisit the choice if \(English.lowercasingFirst($0))"
+    }
+    return option(0).disadvantages + unique(revisit)
+  }
+
+  private var caveats: [String] {
+    let designs = source.designs
+    let keys = unique(designs.dropFirst().flatMap(designs[0].differingDemands))
+    return [
+      keys.isEmpty
+        ? nil
+        : "The specs differ in \(Phrasing.subjects(keys, limit: 5, style: MarkdownText.code)), so each design is analyzed with its own requirements and load.",
+      source.operations.isEmpty
+        ? "The specs have no operation name in common, so failures and latencies are not compared."
+        : nil,
+      source.lacksLocations
+        ? "Node, zone and region failures are compared only for stores that declare their `replicas`."
+        : nil,
+      hasConflictingPriorities ? "The `priorities` differ, so they decide nothing." : nil,
+      source.hasUnequalServers
+        ? "The prices leave out the application's servers. To include them, declare the `services` in every spec."
+        : nil,
+      source.comparesOutages
+        ? nil
+        : "Outages are not compared, because a design has more than \(Criteria.componentLimit) components.",
+    ].compactMap(\.self)
+  }
+}
+
+extension AuthorStatement {
+  init(_ spec: SystemDescription) {
+    let system = spec.system.value
+    func sentences(_ texts: [String]) -> [String] {
+      texts.map { MarkdownText.inline($0) }.filter { !$0.isEmpty }.map(MarkdownText.sentence)
+    }
+    self.init(
+      problem: sentences([system.problem?.value ?? ""]).first,
+      nonGoals: sentences(system.nonGoals.values), rationale: sentences(system.rationale.values))
+  }
+}

@@ -1,0 +1,91 @@
+import Analysis
+import Design
+import Evidence
+import SystemModel
+
+/// Compares designs for one problem, and says which is better. `review` and `diff` both print it.
+package struct OptionComparison {
+  /// Why one design is better than another. The strongest reason comes first.
+  enum Reason: Equatable {
+    /// It is better in something, and worse in nothing.
+    case dominance
+    /// It meets a stated requirement that the other does not, and every one that the other does.
+    case requirements
+    case priority(Priority)
+  }
+
+  let source: Criteria
+  /// The name of each design within a sentence.
+  let names: [String]
+  let decisions: [DifferingDecision]
+  /// One criterion for each requirement that all specs state, even if its results are equal.
+  let requirements: [Criterion]
+  /// The criteria in which the designs differ, with the most important first, and then the price.
+  let criteria: [Criterion]
+  let sharedProblems: [[Finding]]
+
+  package init(_ designs: [ScoredDesign], names: [String]) {
+    let source = Criteria(designs)
+    requirements = source.requirements
+    let problems = source.problems(besides: requirements.filter(\.separates).flatMap(\.findings))
+    (self.source, self.names, sharedProblems) = (source, names, problems.shared)
+    decisions = DifferingDecision.all(in: source)
+    let all: [[Criterion]] = [
+      requirements, decisions.map(\.criterion), problems.differing, source.interruptedPublications,
+      source.isolation,
+      source.failures, source.consistency, source.latencies, source.loads, [source.operatingWork],
+    ]
+    criteria = all.joined().filter { $0.differs || $0.separates } + [source.price]
+  }
+
+  /// The design that is better than each of the others, with the weakest of its reasons.
+  var winner: (index: Int, reason: Reason)? {
+    for index in names.indices {
+      let reasons = names.indices.filter { $0 != index }.compactMap { reason(for: index, over: $0) }
+      guard reasons.count == names.count - 1 else { continue }
+      let priority = reasons.first { ![.dominance, .requirements].contains($0) }
+      return (index, priority ?? (reasons.contains(.requirements) ? .requirements : .dominance))
+    }
+    return nil
+  }
+
+  private func reason(for one: Int, over other: Int) -> Reason? {
+    if criteria.dominates(one, other) { return .dominance }
+    if requirements.dominates(one, other) { return .requirements }
+    guard !requirements.dominates(other, one) else { return nil }
+    for goal in PriorityOrder(source.analyses[0].description).goals {
+      let own = criteria.filter { $0.goal == goal }
+      if priorities.contains(goal), own.dominates(one, other) { return .priority(goal) }
+      // A lower priority cannot decide while a higher one is unmeasured or points the other way.
+      if Self.unmeasured.contains(goal) || own.contains(where: { $0.isWorse(one, than: other) }) {
+        break
+      }
+    }
+    return nil
+  }
+
+  /// The priorities that no criterion serves.
+  static let unmeasured: [Priority] = [.maintainability, .timeToMarket]
+
+  /// The priorities of the first spec. The array is empty if another spec states different ones.
+  var priorities: [Priority] {
+    hasConflictingPriorities ? [] : source.analyses[0].description.priorities.values
+  }
+
+  var hasConflictingPriorities: Bool {
+    Set(source.analyses.map(\.description.priorities.values).filter { !$0.isEmpty }).count > 1
+  }
+
+  /// The benchmark of the first differing decision that has one, and the design on which it ran.
+  package func benchmark(depth: EvidenceDepth) -> (evidence: EvidenceReport, design: Int)? {
+    for decision in decisions {
+      for (index, analysis) in source.analyses.enumerated() {
+        guard let request = decision.benchmark(of: index, in: analysis) else { continue }
+        var evidence = EvidencePlanner(request, depth: depth).comparisons()
+        evidence.comparisons.removeAll { !$0.topic.decisions.contains(decision.topic.id) }
+        if !evidence.comparisons.isEmpty { return (evidence, index) }
+      }
+    }
+    return nil
+  }
+}
