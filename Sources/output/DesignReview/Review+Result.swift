@@ -23,8 +23,15 @@ extension Review {
     name = MarkdownText.inline(result.system.name)
     (file, counts) = (MarkdownText.code(result.system.sourceName), content.size)
     date = result.system.date.map { MarkdownText.inline($0) }
-    summary = SummarySection(result: result, gaps: gaps).summary
-    let sections = view(isForReview: true)
+    summary =
+      SummarySection(result: result, gaps: gaps, unanswered: checklist?.unanswered ?? 0).summary
+    let stated = content.author
+    author = stated.problem == nil && (stated.nonGoals + stated.rationale).isEmpty ? nil : stated
+    options = result.options.map { Options($0, of: result) }
+    var sections = view(isForReview: true)
+    if let first = result.plan.value.steps.first, result.options?.isShared(first) == true {
+      sections["summary"] = "Build the chosen option, with the changes in the steps below."
+    }
     (report, failures) = (sections.templateValue, sections["failures"]?.templateValue)
     var proposal = result.system.isProposal ? view(isForReview: false) : nil
     if !isImpossible { proposal?["targets"] = Self.targets(of: content) }

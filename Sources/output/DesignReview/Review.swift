@@ -21,6 +21,10 @@ package struct Review: Sendable {
   package let counts: String
   /// The date that accepted risks were checked against; `nil` if none was given.
   package let date: String?
+  /// The author's problem, non-goals and reasons; `nil` if the spec has none.
+  package let author: AuthorStatement?
+  /// The comparison with the alternatives; `nil` if the review is of one spec.
+  package let options: Options?
   /// A half-page summary for decision makers.
   package let summary: Summary
   package let context: ReviewContent.Context
@@ -160,6 +164,8 @@ extension Review {
     package let answered: [Item]
     /// The number of items that the team has answered with no or partly, and that have no owner.
     package var unownedGaps = 0
+    /// The number of items that neither the team nor the spec answers, or whose answer is stale.
+    package var unanswered = 0
     /// The items that need work.
     package var gaps: [Gap] = []
 
@@ -173,10 +179,8 @@ extension Review {
       }
     }
 
-    package init(state: String, items: [Item]) {
-      answered = items.filter { !$0.answer.hasPrefix("–") }
-      self.state = state
-      self.items = items
+    package init(state: String, items: [Item], answered: [Item] = []) {
+      (self.state, self.items, self.answered) = (state, items, answered)
     }
 
     package struct Item: Sendable {

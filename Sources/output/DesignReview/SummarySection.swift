@@ -7,6 +7,8 @@ import SystemModel
 struct SummarySection {
   let result: ReportResult
   let gaps: [Review.Checklist.Gap]
+  /// The number of checklist items without an answer.
+  let unanswered: Int
 
   private static let riskLimit = 3
 
@@ -28,7 +30,18 @@ struct SummarySection {
   /// The decision that is asked for, followed by the report's verdict.
   private var verdict: String {
     let work = gaps.isEmpty ? "" : " The checklist adds \(Phrasing.count(gaps.count, "step"))."
-    return "**\(decision).** \(result.verdict.value.headline.value.markdown(emphasis: ""))\(work)"
+    return "**\(decision).** \(reason)\(work)"
+  }
+
+  /// The report's headline, unless that is about a problem which the alternatives have too.
+  private var reason: String {
+    let steps = result.plan.value.steps.filter { $0.severity >= .medium }
+    guard let options = result.options, let first = steps.first, options.isShared(first) else {
+      return result.verdict.value.headline.value.markdown(emphasis: "")
+    }
+    return steps.first { !options.isShared($0) }.map {
+      "The chosen option has a problem of its own, besides the shared ones. \($0.impact ?? $0.headline)"
+    } ?? "The remaining problems are those that all options share."
   }
 
   private var decision: String {
@@ -62,7 +75,10 @@ struct SummarySection {
       + (unscheduled.isEmpty
         ? ""
         : " Set an owner and a future date for \(unscheduled.count == gaps.count ? "each" : ShortID.steps(unscheduled)).")
-    return content.conditions + [owners, gaps.isEmpty ? nil : work].compactMap(\.self)
+    let questions =
+      "Answer the \(Phrasing.count(unanswered, "open item")) of the failure checklist, with `dsdesign checklist`."
+    return content.conditions
+      + [owners, gaps.isEmpty ? nil : work, unanswered == 0 ? nil : questions].compactMap(\.self)
   }
 
   private var risks: [Review.Line] {
@@ -78,7 +94,7 @@ struct SummarySection {
     guard result.target.value?.isImpossible != true else { return "Decide what to relax." }
     let count = stepCount + gaps.count
     guard count == 0 else { return "Agree on a plan of \(Phrasing.count(count, "step"))." }
-    return result.verdict.value.isApproved && conditions.isEmpty
+    return result.verdict.value.isApproved && conditions.count == min(unanswered, 1)
       ? "The design needs no changes." : "Decide on what the verdict names."
   }
 }

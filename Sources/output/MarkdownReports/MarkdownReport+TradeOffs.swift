@@ -46,7 +46,7 @@ extension MarkdownReport {
   /// What each decision gives up, and when to make it again.
   private var costsOfDecisions: [String] {
     let recommendation = result.recommendation.value
-    let kept = recommendation.explainsDecisions ? recommendation.kept : []
+    let kept = recommendation.explainsDecisions || isForReview ? recommendation.kept : []
     let mechanisms = kept.filter { $0.aspect != .consistency && $0.option != "local-transaction" }
     let shown = (mechanisms.isEmpty || isFull ? kept : mechanisms).prefix(limit(4))
     return shown.filter { !$0.costs.isEmpty }.map { decision in

@@ -57,6 +57,8 @@ package struct ReportResult: Sendable {
   package let records: @Sendable () -> ReportedRecords
   /// The facts, estimates and derivations behind the result, by their keys in the JSON report.
   package let data: @Sendable (_ withFixes: Bool) -> [String: JSONSection]
+  /// The comparison with the alternatives to this design, if a review has any.
+  package var options: ReportedOptions?
 
   package init(
     system: ReportedSystem, detail: Detail, knowledge: KnowledgeBase, isCompared: Bool,

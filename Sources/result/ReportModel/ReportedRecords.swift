@@ -6,7 +6,6 @@ package struct ReportedRecords {
     package let subjects: [String]
     /// Whether the decision deserves a record. Another one gets a record only to replace an older one.
     package let isKey: Bool
-    package var isInUse = false
     /// Whether it is the user's own guidance, which the design does not follow.
     package var isOptional = false
     /// The contents of a record for some of the subjects.

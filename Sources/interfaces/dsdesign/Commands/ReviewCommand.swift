@@ -5,6 +5,7 @@ import CommandReports
 import DSDesignKit
 import DesignReview
 import Diagnostics
+import Evidence
 import HTMLPages
 import Knowledge
 import ReportBuilder
@@ -20,13 +21,21 @@ struct ReviewCommand: ParsableCommand {
       Prepares the report of 'analyze' for a meeting, in Markdown or HTML. It opens with the \
       decision, its conditions, the requirements and the accepted risks. It adds the target \
       topology, alternatives, rollbacks, the checklist's gaps and a sign-off. \
-      A spec without an architecture gets a review of its proposal. --adr-dir also maintains \
-      an architecture decision record (ADR) for each choice that is hard to reverse. See \
+      A spec without an architecture gets a review of its proposal. With further specs, the \
+      review first compares them as options, and takes the first as the author's choice. \
+      --adr-dir also maintains an architecture decision record (ADR) for that choice, or else \
+      for each choice that is hard to reverse. See \
       docs/templates.md for the variables available to custom templates.
       """)
 
   @Argument(help: "The spec file; '-' reads standard input.", completion: .specs)
   var file = Files.defaultSpecPath
+
+  @Argument(help: "The specs of the alternatives that were considered.", completion: .specs)
+  var alternatives: [String] = []
+
+  /// The most specs in one review. Each has a column in the table of options.
+  private static let specLimit = 20
 
   enum Format: String, CaseIterable, ExpressibleByArgument { case markdown, html }
 
@@ -85,11 +94,19 @@ struct ReviewCommand: ParsableCommand {
     let date = try ReportDate.date(dateOption.today)
     let options = AnalysisOptions(today: date, seed: seed)
     let result = try common.analyze(file, options: options, withChecklist: true)
+    let compared = try compare(result, options)
     var report = result.presented
     report.evidence = EvidenceSource(report).comparisons(evidence, timings: try timings.read())
+    // The comparison of the options already shows its benchmark.
+    report.evidence.comparisons.removeAll { own in
+      compared?.evidence?.benchmarks.contains {
+        $0.topics == own.topic.decisions && $0.subject == own.subject
+      } == true
+    }
     let checklist = Review.Checklist(
       try checklist(report.analysis, on: date), of: report, plan: ChecklistPlan(report))
-    let reviewed = report.result(detail == .full ? .full : .short)
+    var reviewed = report.result(detail == .full ? .full : .short)
+    reviewed.options = compared
     let text = try render(reviewed, checklist)
     if let output { try Files.checkWritable(output) }
     if let adrDir { try writeRecords(reviewed, to: adrDir) }
@@ -100,6 +117,21 @@ struct ReviewCommand: ParsableCommand {
     } else {
       Terminal.print(text)
     }
+  }
+
+  /// Returns `nil` if there are no alternatives.
+  private func compare(_ chosen: AnalysisResult, _ options: AnalysisOptions) throws
+    -> ReportedOptions?
+  {
+    let paths = [file] + alternatives
+    guard paths.count <= Self.specLimit else {
+      throw DiagnosticError("a review compares at most \(Self.specLimit) specs", file: "review")
+    }
+    // With a shell pattern, as in `review outbox.yaml *.yaml`, a spec can be named twice.
+    let distinct = paths.indices.filter { paths.firstIndex(of: paths[$0]) == $0 }.map { paths[$0] }
+    guard distinct.count > 1 else { return nil }
+    let others = try distinct.dropFirst().map { try common.analyze($0, options: options) }
+    return try chosen.options(others, at: distinct, evidence: evidence)
   }
 
   /// The format specified on the command line, or else the format implied by the output file's

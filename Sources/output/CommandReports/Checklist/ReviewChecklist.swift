@@ -13,9 +13,11 @@ extension Review.Checklist {
   package init(_ state: ChecklistState, of report: Report, plan: ChecklistPlan? = nil) {
     let isWalked = state.entries.contains { $0.given != nil }
     let ids = Self.ids(report)
+    let items = state.entries.map { Self.item($0, in: state, ids, plan) }
     self.init(
       state: isWalked ? ChecklistLabels.summary(state) : Self.shown(state, plan),
-      items: state.entries.map { Self.item($0, in: state, ids, plan) })
+      items: items, answered: zip(state.entries, items).filter { $0.0.answer != nil }.map(\.1))
+    unanswered = state.count(\.isOpen)
     let open = state.entries.filter { $0.isNegative || $0.isContradicted }
     unownedGaps = open.count { $0.given?.owner == nil }
     gaps = open.map { Self.gap($0, in: state, ids) }

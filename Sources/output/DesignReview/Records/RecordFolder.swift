@@ -5,7 +5,8 @@ import ReportModel
 import TextFormatting
 
 /// Reconciles a report's decisions with a folder of decision records, one file per decision.
-/// Only the decisions that are hard to reverse get a new record, but every record is maintained.
+/// A review of alternatives adds one record, for the choice between them. A review of one spec adds
+/// those of the decisions that are hard to reverse. Every existing record is maintained.
 ///
 /// A record covers one topic for a set of subjects, and stays active while the decision is
 /// unchanged. A proposed record is regenerated from the analysis; an accepted or rejected one is
@@ -44,6 +45,7 @@ package struct RecordFolder {
   /// run can complete its work.
   package func changes() -> [Change] {
     var folder = self
+    if let options = result.options { folder.cover(options) }
     for choice in decisions.choices { folder.cover(choice) }
     folder.retire()
     let changed = folder.records.compactMap { record -> Change? in
@@ -76,23 +78,49 @@ package struct RecordFolder {
     }
     // An outdated record needs a successor, however minor its topic is.
     rest = rest.filter { name in
-      choice.isKey || related.contains { records[$0].subjects.contains(name) }
+      choice.isKey && result.options == nil
+        || related.contains { records[$0].subjects.contains(name) }
     }
     guard !rest.isEmpty, !choice.isOptional else { return }
+    propose(topic: choice.topic, choice: choice.option, subjects: rest, body: body(rest))
+  }
+
+  /// The topic of a record that compares specs. Its subjects are the names of those specs.
+  private static let optionsTopic = "decision"
+
+  /// Refreshes or replaces the record that compares two of the same specs, or else adds one.
+  private mutating func cover(_ compared: ReportedOptions) {
+    let (files, body) = (compared.options.map(\.file), RecordText.text(of: compared, in: result))
+    let earlier = records.firstIndex {
+      $0.isActive && $0.topic == Self.optionsTopic && $0.subjects.count(where: files.contains) > 1
+    }
+    if let earlier, records[earlier].subjects[0] == files[0] {
+      if records[earlier].isProposed {
+        records[earlier].body = body
+        records[earlier].subjects = files
+      }
+      return
+    }
+    let choice = MarkdownText.plain(compared.options[0].name)
+    propose(topic: Self.optionsTopic, choice: choice, subjects: files, body: body)
+    if let earlier { records[earlier].status = "superseded by \(records[records.count - 1].name)" }
+  }
+
+  /// Adds a record. Only the team can change its status to accepted.
+  private mutating func propose(topic: String, choice: String, subjects: [String], body: String) {
     last += 1
     records.append(
       RecordFile(
-        number: last, topic: choice.topic, choice: choice.option, subjects: rest,
-        status: choice.isInUse ? "accepted" : "proposed",
-        date: result.system.date.map { VisibleText.line($0) },
-        body: body(rest)))
+        number: last, topic: topic, choice: choice, subjects: subjects, status: "proposed",
+        date: result.system.date.map { VisibleText.line($0) }, body: body))
   }
 
   /// Removes subjects from old records when their decision has changed or no longer applies.
   private mutating func retire() {
     let now = current
     let holders = self.holders
-    for index in records.indices where records[index].isActive {
+    for index in records.indices
+    where records[index].isActive && records[index].topic != Self.optionsTopic {
       let record = records[index]
       var moved: [(key: String, members: [String])] = []
       var left: [String] = []

@@ -29,24 +29,31 @@ struct DecisionRecords {
         all, shown: records.count + settled.count, "decision"))
   }
 
-  /// For an existing system, these are the alternatives to the decisions that its steps make.
+  /// For an existing system, these are the alternatives to the decisions that its steps make, and then to
+  /// the patterns that it already uses.
   private var alternatives: [ReviewContent.Alternative] {
     let numbering = builder.numbering
     // The records cite the sources, and the table does not.
     let sections = DecisionSections(report: builder.report, prose: prose, notes: Footnotes([:]))
+    func options(_ group: DecisionGroup) -> [ReviewContent.Decision.Option] {
+      sections.reasons(against: group, limit: 2).shown.map {
+        .init(title: $0.title, reason: $0.reason)
+      }
+    }
     let ofSteps = numbering.proposals.compactMap {
       group -> (step: Int, title: String, options: [ReviewContent.Decision.Option])? in
       let fixed = numbering.findings(fixedWith: group)
       let steps = numbering.indices { own in fixed.contains { $0.findings[0] === own.findings[0] } }
         .filter { $0 < builder.document.steps.count }
-      let options = sections.reasons(against: group, limit: 2).shown.map {
-        ReviewContent.Decision.Option(title: $0.title, reason: $0.reason)
-      }
-      return steps.first.map { ($0, "\(title(group)) (\(Phrasing.steps(steps)))", options) }
+      return steps.first.map { ($0, "\(title(group)) (\(Phrasing.steps(steps)))", options(group)) }
     }.sorted { $0.step < $1.step }
+    let kept = sections.unchanged.filter { group in
+      !builder.report.isProposal && builder.isRealChoice(group)
+        && builder.report.approach.explained.contains { $0.option === group.option }
+    }.map { (title($0), options($0)) }
     let all =
       designed.map { ($0.decision.title, $0.decision.options) }
-      + ofSteps.map { ($0.title, $0.options) }
+      + ofSteps.map { ($0.title, $0.options) } + kept
     return all.filter { !$0.1.isEmpty }.prefix(DesignDecisions.limits.upperBound).flatMap {
       title, options in
       options.prefix(2).map {

@@ -3,6 +3,8 @@ import Design
 import Knowledge
 import Markup
 import ReportModel
+import SystemGraph
+import SystemModel
 
 /// The decisions for a folder of records.
 extension ReviewBuilder {
@@ -24,7 +26,7 @@ extension ReviewBuilder {
       : numbering.records + numbering.settled
     // Changes come before the choices that stay.
     let lasting = Self.lastingTopics.flatMap { id in
-      groups.indices.filter { groups[$0].topic.id == id }
+      groups.indices.filter { groups[$0].topic.id == id && isRealChoice(groups[$0]) }
     }
     let ranked =
       lasting.filter { groups[$0].isProposed } + lasting.filter { !groups[$0].isProposed }
@@ -42,10 +44,25 @@ extension ReviewBuilder {
           guard report.isProposal, let design = self.design else { return content(of: part) }
           return content(of: design.decision(for: part))
         }
-        choice.isInUse = group.current == group.choice && !report.isProposal
         choice.isOptional = group.isOptional
         return choice
       }
+  }
+
+  /// Whether the plan or the spec's author makes a decision, as opposed to a default that nobody chose.
+  func isRealChoice(_ group: DecisionGroup) -> Bool {
+    guard group.current == group.choice else {
+      return group.changes(in: analysis) || !numbering.findings(fixedWith: group).isEmpty
+    }
+    let (graph, names) = (analysis.facts.graph, group.decisions.map(\.subject.name))
+    if group.topic.decides == .partition {
+      return names.contains { graph.operation($0)?.plan.requirements.onPartition != nil }
+    }
+    if group.topic.subject == .store {
+      // The first option of a topic is the simplest, and so is what a store has by default.
+      return group.choice > 0 && names.contains { graph.store($0)?.value.replicas.isEmpty == false }
+    }
+    return group.option.recipe.phrase != nil
   }
 
   private func choices(of design: DesignDecisions) -> [Choice] {

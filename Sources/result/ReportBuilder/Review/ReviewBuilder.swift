@@ -55,6 +55,7 @@ final class ReviewBuilder {
     // The arguments are in document order, because footnotes are listed in order of first use.
     return ReviewContent(
       size: analysis.sizeText, purpose: ContextParagraph(analysis: analysis).purpose,
+      author: AuthorStatement(analysis.description),
       conditions: summary.conditions, caveats: summary.caveats, missed: summary.missed,
       asks: records.proposals(limit: ReviewContent.askLimit), askCount: proposalCount,
       context: context.context, borderline: context.borderline, guarantees: guarantees,

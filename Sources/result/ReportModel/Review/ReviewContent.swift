@@ -15,6 +15,7 @@ package struct ReviewContent: Sendable {
   /// The size of the system: `5 operations, 4 stores and 2 regions`.
   package let size: String
   package let purpose: String?
+  package let author: AuthorStatement
   /// What must happen before the design is approved, apart from risks and the checklist.
   package let conditions: [String]
   /// The open questions and unchecked parts that could change the verdict.
@@ -44,7 +45,8 @@ package struct ReviewContent: Sendable {
   package let references: [String]
 
   package init(
-    size: String, purpose: String?, conditions: [String], caveats: String?, missed: String?,
+    size: String, purpose: String?, author: AuthorStatement, conditions: [String], caveats: String?,
+    missed: String?,
     asks: [Proposal], askCount: Int, context: Context, borderline: String?, guarantees: Guarantees,
     decisions: Decisions, survival: Survival?, failureModes: FailureModes, reasoning: [Reasoning],
     problemCount: Int, areGrouped: Bool, sagas: [Saga], migrations: [Migration],
@@ -56,7 +58,7 @@ package struct ReviewContent: Sendable {
     (self.survival, self.failureModes, self.reasoning) = (survival, failureModes, reasoning)
     (self.problemCount, self.areGrouped, self.sagas) = (problemCount, areGrouped, sagas)
     (self.migrations, self.questions, self.target) = (migrations, questions, target)
-    self.references = references
+    (self.references, self.author) = (references, author)
   }
 
   package struct Reasoning: Sendable {
