@@ -84,12 +84,22 @@ extension Criteria {
       let weight = first.rule.severity.rawValue + (first.isPresumed ? ", to verify" : "")
       return .init(
         cell: "\(names(subjects)) (\(weight))",
-        sentence: Prose(analysis).statement(of: first), harm: harm,
+        sentence: Sentences.split(Prose(analysis).full(first.message)).prefix(2).joined(
+          separator: " "), harm: harm,
         isDecisive: !first.isPresumed && !first.isAccepted && first.rule.severity >= .high)
+    }
+    // A design that has the same kind of problem under another rule has not avoided it.
+    let isAvoided = analyses.contains { analysis in
+      !analysis.findings.contains {
+        $0.rule.severity >= .medium
+          && ($0.rule.category == root.rule.category
+            || $0.broken != nil && $0.broken == root.broken)
+      }
     }
     let category = analyses[0].knowledge.category(of: root.rule)
     return Criterion(
-      title: title, gain: "less risk of *\(MarkdownText.fragment(root.label.problem))*",
+      title: title,
+      gain: isAvoided ? "less risk of *\(MarkdownText.fragment(root.label.problem))*" : nil,
       goal: category?.flaw == .incorrect ? .correctness : category?.threatens.first?.goal,
       values: values)
   }

@@ -54,7 +54,7 @@ extension OptionComparison {
   private var verdict: [String] {
     guard let (best, reason) = winner else { return tradeOff }
     let rest = names.indices.filter { $0 != best }
-    let gains = lead(of: best, over: rest) ?? ""
+    let gains = lead(of: best, over: rest) ?? "fewer findings"
     let main =
       switch reason {
       case .dominance:

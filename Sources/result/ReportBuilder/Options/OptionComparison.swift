@@ -81,9 +81,17 @@ package struct OptionComparison {
     for decision in decisions {
       for (index, analysis) in source.analyses.enumerated() {
         guard let request = decision.benchmark(of: index, in: analysis) else { continue }
-        var evidence = EvidencePlanner(request, depth: depth).comparisons()
-        evidence.comparisons.removeAll { !$0.topic.decisions.contains(decision.topic.id) }
-        if !evidence.comparisons.isEmpty { return (evidence, index) }
+        let planner = ComparisonPlanner(request, depth: depth)
+        for topic in ComparisonTopic.allCases where topic.decisions.contains(decision.topic.id) {
+          guard let comparison = planner.comparison(of: topic, subject: decision.subjects[0]) else {
+            continue
+          }
+          var evidence = EvidenceReport()
+          (evidence.comparisons, evidence.depth, evidence.seed) = (
+            [comparison], depth, planner.seed
+          )
+          return (evidence, index)
+        }
       }
     }
     return nil
