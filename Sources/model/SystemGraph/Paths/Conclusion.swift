@@ -26,8 +26,6 @@ package struct Conclusion: Sendable {
     case overloaded
     /// The miss is within the error of an estimate.
     case rough
-    /// It is missed only while a failover lasts.
-    case duringFailover
     /// A store can lose a write, which the findings about `data_loss` explain.
     case lostWrite
     /// It holds except for the writes that `data_loss` allows a failover to lose.
