@@ -111,7 +111,8 @@ options:
         say: Take the order from the position of each transaction in the ledger.
       - if: webhook
         say: Order its changes by the sender's version, and pass that version on with its events.
-      - if: numbered
+      - checklist: clocks-drift
+        if: numbered
         say: >-
           Number its changes from a counter that is incremented in the same transaction, one for each key that needs an
           order. Neither a clock nor a database sequence follows the order of commits.
@@ -264,7 +265,7 @@ options:
     phrase: a Lamport clock
     alternative: ["Wall clocks are simpler, but clock skew can order an effect before its cause."]
     edits: {ordering_by: lamport}
-    build: ["Order by a Lamport clock and the node ID."]
+    build: [{checklist: clocks-drift, say: "Order by a Lamport clock and the node ID."}]
     summary: >-
       Each {operation.name} event gets a counter higher than any seen before, and the node ID breaks ties. Causes are
       then ordered before their effects.
@@ -312,7 +313,7 @@ options:
     phrase: a hybrid logical clock
     alternative: ["Wall clocks are simpler, but clock skew can order an effect before its cause."]
     edits: {ordering_by: hlc}
-    build: ["Order by a hybrid logical clock, and not by the wall clock."]
+    build: [{checklist: clocks-drift, say: "Order by a hybrid logical clock, and not by the wall clock."}]
     summary: >-
       Each {operation.name} event gets a timestamp that is close to wall-clock time. It is never earlier than any
       timestamp that the node has seen. The node ID breaks ties.

@@ -204,7 +204,7 @@ options:
       - {if: is_union, strength: strong, why: "Entries are only appended, so no write overwrites another.", sources: [{cite: shapiro11}]}
       - {if: is_union, strength: moderate, why: The merge needs no clock., sources: [{cite: shapiro11}]}
     alternative: ["Last write wins would need a clock, and could discard an entry."]
-    build: ["Give each entry of $subject a globally unique ID, so that a retry or a repeated delivery changes nothing."]
+    build: [{checklist: message-duplicated, say: "Give each entry of $subject a globally unique ID, so that a retry or a repeated delivery changes nothing."}]
     test: &converges ["two replicas that get the same writes in a different order, some of them twice, hold the same data"]
     confirm: ["$subject is only appended to. If an entry can change, set `update` on that write."]
     costs: [Replicas can show concurrent entries in a different order until they have all of them.]
@@ -219,7 +219,10 @@ options:
       - {if: hybrid, say: "The timestamps come from a hybrid logical clock (HLC), so a write beats every write that it has seen."}
     alternative: ["A multi-value register keeps both values, but every reader must then merge them."]
     build:
-      - Stamp each write to $subject with a hybrid logical clock and the replica's ID, and keep the value with the higher stamp.
+      - checklist: clocks-drift
+        say: >-
+          Stamp each write to $subject with a hybrid logical clock and the replica's ID, and keep the value with the
+          higher stamp.
     test: *converges
     edits: {conflict: last-writer-wins, timestamps: hybrid}
     summary: >-
@@ -364,12 +367,15 @@ options:
       - >-
         **Grant.** One allocator holds the unassigned part of each amount of $subject. It leases each location a share, large
         enough for that location's recent demand during a partition. A location spends only its own share.
-      - >-
-        **Refill.** A location asks for more when half of its share is spent. The allocator subtracts the grant before it
-        responds, and the location adds it once, by the ID of the grant. Make the grants smaller as the amount runs out.
-      - >-
-        **Reclaim.** When a lease ends and the allocator is reachable, the location subtracts its unspent share and returns it.
-        Never reassign the share of an unreachable location, because it may have been spent.
+      - checklist: network-splits
+        say: >-
+          **Refill.** A location asks for more when half of its share is spent. The allocator subtracts the grant before
+          it responds, and the location adds it once, by the ID of the grant. Make the grants smaller as the amount runs
+          out.
+      - checklist: [network-splits, clocks-drift]
+        say: >-
+          **Reclaim.** When a lease ends and the allocator is reachable, the location subtracts its unspent share and
+          returns it. Never reassign the share of an unreachable location, because it may have been spent.
       - if: excess
         say: >-
           **Limit the overspend.** A value that $readers reads can be $age old. If that read authorizes spending, up to $excess

@@ -52,7 +52,7 @@ options:
   drop:
     title: Log and skip
     edits: {consumes: {"*": {dead_letter: true}}}
-    build: ["Move an event that keeps failing to a dead-letter queue, and raise an alert."]
+    build: [{checklist: poison-message, say: "Move an event that keeps failing to a dead-letter queue, and raise an alert."}]
     summary: A failing message is logged, counted and skipped.
     excluded:
       - if:
@@ -91,7 +91,7 @@ options:
   set-aside:
     title: Dead-letter queue
     edits: {consumes: {"*": {dead_letter: true}}}
-    build: ["Move an event that keeps failing to a dead-letter queue, and raise an alert."]
+    build: [{checklist: poison-message, say: "Move an event that keeps failing to a dead-letter queue, and raise an alert."}]
     met: operation.consumes.all(c, c.is_set_aside)
     summary: >-
       A message that fails because of its content goes to a dead-letter queue. An operator is alerted and can replay it.
@@ -163,7 +163,7 @@ options:
   park-the-key:
     title: Per-key parking (ordered dead-lettering)
     edits: {consumes: {"*": {dead_letter: true}}}
-    build: ["Move an event that keeps failing to a dead-letter queue, and raise an alert. Pause later events for the same entity only if they depend on the failed one."]
+    build: [{checklist: poison-message, say: "Move an event that keeps failing to a dead-letter queue, and raise an alert. Pause later events for the same entity only if they depend on the failed one."}]
     summary: >-
       The failing message and all later messages with the same key are dead-lettered in order. Other keys continue to be
       processed.

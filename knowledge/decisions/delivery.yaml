@@ -108,7 +108,7 @@ options:
   at-least-once-idempotent:
     title: At least once with idempotent processing
     edits: {idempotent: true}
-    build: ["Make a repeated event change nothing, by writing absolute values or by storing its ID, and acknowledge afterward."]
+    build: [{checklist: message-duplicated, say: "Make a repeated event change nothing, by writing absolute values or by storing its ID, and acknowledge afterward."}]
     met: operation.idempotent && size(operation.external_calls) == 0 && operation.consumes.all(c, !known(c.delivery) && c.comes_again)
     summary: >-
       Each message is acknowledged after it is processed. Processing it twice has the same result as processing it once.
@@ -217,7 +217,7 @@ options:
   at-least-once-with-inbox:
     title: At least once with an inbox table
     edits: {idempotency_key: event-id}
-    build: ["Store the event's ID with the write, so that a repeated event changes nothing, and acknowledge afterward."]
+    build: [{checklist: message-duplicated, say: "Store the event's ID with the write, so that a repeated event changes nothing, and acknowledge afterward."}]
     summary:
       - if: size(operation.external_calls) > 0 && is_a_saga
         say: The message ID is used as the saga ID. A duplicate finds the existing saga and does not start another.
@@ -391,7 +391,7 @@ options:
   broker-transaction:
     title: Broker transaction
     edits: {idempotency_key: event-id}
-    build: ["Acknowledge the event in the transaction that handles it, so that a repeat cannot happen."]
+    build: [{checklist: message-duplicated, say: "Acknowledge the event in the transaction that handles it, so that a repeat cannot happen."}]
     summary: The input offset and the results are committed atomically within the broker.
     excluded:
       - if:

@@ -17,21 +17,26 @@
           say: >-
             At peak, about $concurrent calls to $subject are in progress: $rate × about $mean. Give them a pool of their
             own, so that a slow $subject cannot block other work.
-        - if: quota
+        - checklist: [retry-storm, metastable-failure, overload]
+          if: quota
           say: Keep $callers below the quota of $quota at $subject, with a token bucket that all instances share.
         - if: [requests, background]
           say: Reserve the share of $requests, and give $background only the rest, so that a backlog cannot block requests.
-        - if: burst
+        - checklist: [thundering-herd, overload]
+          if: burst
           say: A burst of $burst from $bursting takes $drain at $share$workers.
-        - if: [burst, others]
+        - checklist: [thundering-herd, overload]
+          if: [burst, others]
           say: Run the burst on workers of its own, and let $others take the quota first.
-        - if: cap
+        - checklist: overload
+          if: cap
           say: >-
             $subject stands for $count destinations. Allow at most $cap calls in progress to each, and take work only for
             destinations with a free slot. Otherwise one slow or busy destination delays all the others.
         - if: each
           say: Keep the calls to each destination below $each.
-        - if: substitute
+        - checklist: [message-lost, message-duplicated]
+          if: substitute
           say: >-
             Use $substitute only for work that $subject has rejected or never received, unless a duplicate is harmless.
             After a timeout, both could do the work. Store which provider has each call.
@@ -47,7 +52,8 @@
       summary: Each call times out at half again the callee's slowest declared response.
       rewrite: call-timeout
       build:
-        - Time out calls to $callees after $timeout.
+        - checklist: node-slow
+          say: Time out calls to $callees after $timeout.
         - {if: unknown, say: "That is a usual default, because the spec gives no `latency` for $unknown."}
 
 - topic: repeated-requests
@@ -82,13 +88,13 @@
       summary: The sender's event ID is stored with the write.
       supported: [{if: size(operation.called_by) > 0, strength: strong, why: A sender repeats a webhook until it is acknowledged.}]
       edits: {idempotency_key: event-id}
-      build: ["Verify the sender's signature, and store its event ID with the write, so that a repeat changes nothing."]
+      build: [{checklist: message-duplicated, say: "Verify the sender's signature, and store its event ID with the write, so that a repeat changes nothing."}]
     period-key:
       title: Idempotent job
       summary: Each run's effects are keyed by its period.
       supported: [{if: known(operation.every), strength: strong, why: A scheduler can start a run twice.}]
       edits: {idempotency_key: period}
-      build: ["Store the scheduled time of the run with its writes, under a unique key, so that a second run changes nothing."]
+      build: [{checklist: message-duplicated, say: "Store the scheduled time of the run with its writes, under a unique key, so that a second run changes nothing."}]
     request-key:
       title: Idempotency key
       summary: The client's request ID is stored with the write.
@@ -97,4 +103,4 @@
           strength: moderate
           why: A client that gets no response sends the request again.
       edits: {idempotency_key: request-id}
-      build: ["Store the client's request ID with the write, under a unique key, and return the first result for a repeat."]
+      build: [{checklist: message-duplicated, say: "Store the client's request ID with the write, under a unique key, and return the first result for a repeat."}]

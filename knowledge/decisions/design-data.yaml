@@ -94,7 +94,8 @@
           say: $subject must work through outages of up to $outage.
         - $subject must work while disconnected.
       build:
-        - Work on a local copy in $store.
+        - checklist: network-splits
+          say: Work on a local copy in $store.
         - if: objects
           say: Keep the objects of $objects as files, and only their names in $store. The latency estimate excludes the transfer of those files.
         - if: owner
@@ -104,7 +105,8 @@
           say: >-
             The server must check permissions and rules again when it receives a change. Until then, only the device or site
             that made the change can see it, and values that the server computes stay out of date.
-        - if: syncs
+        - checklist: message-lost
+          if: syncs
           say: >-
             Commit each change with an entry in a local outbox. Each device or site has one outbox and one sequence counter.
             Send the entries in batches, in that order. Tag each entry with its origin and its sequence number.
@@ -121,11 +123,13 @@
           say: >-
             Record each delete as a tombstone, and keep the tombstones and the log for $tombstones, which outlasts the longest outage.
             A device or site that has been away for longer must download everything again before it uploads.
-        - if: shares
+        - checklist: network-splits
+          if: shares
           say: Give each location a share of $shares, and refill it while the location is connected. A location rejects requests when its share runs out.
       confirm: [{if: assumed, say: "$assumed is a device or a site, because its link can be down for an hour or more. Set its `kind`."}]
       caveats:
-        - if: syncs
+        - checklist: data-loss
+          if: syncs
           say: An unsent change exists only where it was made, and is lost if that device or site is lost.
 
 - topic: copies-of-services
@@ -144,7 +148,8 @@
       problem: [{if: ratio, say: "$subject stays within the quota of $callee only at a hit ratio of $ratio or more."}]
       build:
         - Serve $copy if it is younger than $lifetime. Only on a miss, call $callee and store the response with the time of the call.
-        - Coalesce the misses of one key across all instances.
+        - checklist: thundering-herd
+          say: Coalesce the misses of one key across all instances.
       confirm: [{if: ratio, say: "The hit ratio of $copy reaches $ratio. Measure it with real keys."}]
 
 - topic: hot-writes
@@ -194,16 +199,20 @@
       build:
         - >-
           **Count in memory.** Each of the $instances instances adds to a map from key to delta, and responds at once.
-        - >-
-          **Flush every $interval,** which is at most half of the $loss that may be lost. Swap the map for an empty one,
-          and add its deltas to $items in one transaction, in key order, with one multi-row upsert. Flush at shutdown too.
-        - >-
-          A flush has at most about $rows rows, and only those that changed. The busiest row gets one update for each
-          flush: $flushes in all.
-        - >-
-          Run one flush at a time in each process. If a flush rolls back, merge its deltas into the map again. If its
-          outcome is unknown, drop them, because repeating it could count them twice.
-      caveats: [A crash loses up to $interval of one instance's increments.]
+        - checklist: [all-restart, data-loss]
+          say: >-
+            **Flush every $interval,** which is at most half of the $loss that may be lost. Swap the map for an empty
+            one, and add its deltas to $items in one transaction, in key order, with one multi-row upsert. Flush at
+            shutdown too.
+        - checklist: hot-key
+          say: >-
+            A flush has at most about $rows rows, and only those that changed. The busiest row gets one update for each
+            flush: $flushes in all.
+        - checklist: message-duplicated
+          say: >-
+            Run one flush at a time in each process. If a flush rolls back, merge its deltas into the map again. If its
+            outcome is unknown, drop them, because repeating it could count them twice.
+      caveats: [{checklist: data-loss, say: "A crash loses up to $interval of one instance's increments."}]
     batched-counter:
       title: Batched increments
       test: [a batch that is delivered twice is counted once]
@@ -229,9 +238,10 @@
       page: sharding
       problem: [$subject sends $hot to one row of $item.]
       build:
-        - >-
-          Give each busy counter of $item $slots rows, so that $hot becomes at most $limit for each. Increment one at
-          random, and sum them to read.
+        - checklist: hot-key
+          say: >-
+            Give each busy counter of $item $slots rows, so that $hot becomes at most $limit for each. Increment one at
+            random, and sum them to read.
     group-commit:
       title: Group commit
       test: ["one key takes the peak load, and each request gets its own result"]
@@ -243,9 +253,10 @@
       page: single-writer-engine
       problem: ["$subject sends $hot to one row, which cannot be split."]
       build:
-        - >-
-          Route the requests for one key to one process. It collects them for $wait, about $size for the busiest key,
-          and applies them in order in one transaction that locks the row: $commits instead of $hot.
+        - checklist: hot-key
+          say: >-
+            Route the requests for one key to one process. It collects them for $wait, about $size for the busiest key,
+            and applies them in order in one transaction that locks the row: $commits instead of $hot.
         - Respond to each request after the commit. The row lock keeps the result correct if two processes overlap.
 
 - topic: ingestion
@@ -277,21 +288,25 @@
       build:
         - >-
           **Append** the events to the log, and respond once its replicas have them. Do not write $items in the request.
-        - if: key
+        - checklist: hot-key
+          if: key
           say: Partition by $key. Add a random suffix for a key that outgrows one partition.
         - "**Load** with $loader, in batches of up to $size events or $wait. Acknowledge the batch after the insert."
-        - if: id
+        - checklist: message-duplicated
+          if: id
           say: >-
             **Deduplicate** by $id before each insert, within the batch and against the stored rows. This covers both a
             sender's retry and a replay of the log. Each partition has one loader, so two cannot race.
         - if: [window, ids]
           say: A window of $window holds about $ids IDs, so look them up in the table's sort order instead of in memory.
-        - if: approximate
+        - checklist: message-duplicated
+          if: approximate
           say: >-
             Store each row with its partition and position in the log. When a loader takes over a partition, it reads the
             highest stored position and skips up to it, so that a replayed batch adds nothing.
       caveats:
-        - if: approximate
+        - checklist: message-duplicated
+          if: approximate
           say: A sender's retry can store an event of $subject twice. Set `exactly_once` if that matters.
 
 - topic: rank-queries
@@ -324,10 +339,12 @@
         - if: members
           say: $subject ranks $members members, and an index has to count the rows above each.
       build:
-        - >-
-          Keep $set as a sorted set, which finds a rank or a range in logarithmic time. Rebuild it from $item if it is
-          lost.
-        - Write the absolute score instead of an increment, so that a repeated event does no harm.
+        - checklist: data-loss
+          say: >-
+            Keep $set as a sorted set, which finds a rank or a range in logarithmic time. Rebuild it from $item if it is
+            lost.
+        - checklist: message-duplicated
+          say: Write the absolute score instead of an increment, so that a repeated event does no harm.
         - if: [members, size]
           say: $members members take about $size, at 100 bytes each.
 
@@ -442,9 +459,10 @@
         - Keep partial aggregates of $item in $rollup, and have $subject combine them.
         - if: fields
           say: Key them by $fields, with time in buckets.
-        - >-
-          Every $interval, recompute the buckets that have changed and overwrite them, so that a repeated run does no
-          harm. Reach back far enough to include late rows.
+        - checklist: message-duplicated
+          say: >-
+            Every $interval, recompute the buckets that have changed and overwrite them, so that a repeated run does no
+            harm. Reach back far enough to include late rows.
 
 - topic: feeds
   for: operation
@@ -472,14 +490,16 @@
       page: feed-fan-out
       problem: ["$subject multiplies each write by $count, to $rows."]
       build:
-        - if: feeds
+        - checklist: message-duplicated
+          if: feeds
           say: >-
             Add the entry's ID to each follower's list in $feeds: $rate × $count = $rows. Adding it twice changes
             nothing.
         - Cap each list at a few hundred IDs, and skip inactive followers. Rebuild a missing list when it is read.
-        - >-
-          Do not fan out an author with more than about $celebrity followers. Merge those entries in when a feed is
-          read.
+        - checklist: hot-key
+          say: >-
+            Do not fan out an author with more than about $celebrity followers. Merge those entries in when a feed is
+            read.
 
 - topic: pushes
   for: operation
@@ -744,6 +764,10 @@
       page: crdt-sequences
       problem: ["Several people edit $subject at once, and no edit may be lost or rejected."]
       build:
-        - Store each edit as an operation of a sequence CRDT, such as Yjs or Automerge. Append it under its client's ID and counter, so that a repeat changes nothing.
+        - checklist: message-duplicated
+          say: >-
+            Store each edit as an operation of a sequence CRDT, such as Yjs or Automerge. Append it under its client's
+            ID and counter, so that a repeat changes nothing.
         - That suits text and lists. For any other field, keep both values of a conflict until a person chooses.
-        - Load a document from its last snapshot and the operations since then, and compact it in the background.
+        - checklist: all-restart
+          say: Load a document from its last snapshot and the operations since then, and compact it in the background.

@@ -48,17 +48,22 @@
         - >-
           In the transaction of its writes, insert a row into $table for each call, with its parameters. Derive the row's
           ID from $identity, and from the callee.
-        - if: keyed
+        - checklist: [message-duplicated, node-slow]
+          if: keyed
           say: >-
             A job claims each row for $age, and calls outside any transaction, with a timeout of $timeout. The idempotency
             key is $prefix followed by the row's ID.
-        - if: repeats
+        - checklist: node-slow
+          if: repeats
           say: A job claims each row for $age, and calls outside any transaction, with a timeout of $timeout.
-        - if: repeatable
+        - checklist: [message-lost, retry-storm, thundering-herd]
+          if: repeatable
           say: It records the outcome. After a timeout or an outage, it tries again, with exponential backoff and jitter.
-        - if: once
+        - checklist: node-slow
+          if: once
           say: A job marks each row as taken, commits, and then calls once, with a timeout of $timeout.
-        - if: once
+        - checklist: message-duplicated
+          if: once
           say: >-
             It records the outcome. A row that is still taken after $age has an unknown outcome, and is not repeated,
             because $keyless cannot detect a duplicate.
@@ -69,9 +74,9 @@
             Retry for at most $span, because the keys of $forgetful last only $window. Then look up the
             outcome, or leave it to a person.
         - &stated-limit {if: limited, say: "Give up after $span, as `retries` says, and alert."}
-        - &duplicates {if: repeats, say: "$callee can receive duplicate or out-of-order requests."}
-        - &own-keys {if: [keyed, own], say: "$own must store each key with its effect, and return the first result for a repeat."}
-        - &events {if: events, say: Add $events to the outbox in the transaction of the change that it announces.}
+        - &duplicates {checklist: message-duplicated, if: repeats, say: "$callee can receive duplicate or out-of-order requests."}
+        - &own-keys {checklist: message-duplicated, if: [keyed, own], say: "$own must store each key with its effect, and return the first result for a repeat."}
+        - &events {checklist: message-lost, if: events, say: Add $events to the outbox in the transaction of the change that it announces.}
       decide:
         - Whether a call is still wanted if its data changes before the job gets to it.
         - &duplicate-or-loss
@@ -92,13 +97,16 @@
       problem: ["A former leader of $subject can still call $callee after a new one has."]
       premise: ["This assumes that each run supersedes the earlier ones. If every call must arrive, give $subject an item to `write`."]
       build:
-        - >-
-          Keep $lock in a database row, with its holder, its expiry by the database's clock, and a token that each takeover
-          increments. Grant it for $lease, and renew it after a third of that.
-        - >-
-          In each run, read the current data, check that the lease outlasts the timeout of $timeout, and call $callee with
-          an absolute value, the token and the number of the run.
-        - After a timeout or a takeover, do not send an earlier decision again. The next run computes a new one.
+        - checklist: clocks-drift
+          say: >-
+            Keep $lock in a database row, with its holder, its expiry by the database's clock, and a token that each
+            takeover increments. Grant it for $lease, and renew it after a third of that.
+        - checklist: [node-slow, clocks-drift]
+          say: >-
+            In each run, read the current data, check that the lease outlasts the timeout of $timeout, and call $callee
+            with an absolute value, the token and the number of the run.
+        - checklist: message-lost
+          say: After a timeout or a takeover, do not send an earlier decision again. The next run computes a new one.
       decide:
         - >-
           Whether $callee can reject a lower token or run number. If not, a paused leader can apply one old decision until the
@@ -127,9 +135,10 @@
         - >-
           Give $callee three calls: prepare, commit and abort. Prepare makes the change under locks, and stores it durably
           without committing. Derive the transaction's ID from $identity.
-        - >-
-          Ask all participants to prepare, with a timeout of $timeout. If all agree, commit the decision to $table before
-          you tell any of them. Otherwise abort.
+        - checklist: node-slow
+          say: >-
+            Ask all participants to prepare, with a timeout of $timeout. If all agree, commit the decision to $table
+            before you tell any of them. Otherwise abort.
         - >-
           Every $interval, a job repeats each logged decision until all have acknowledged it. It aborts a transaction that
           has been prepared for $age without a decision, by logging the abort first.
@@ -154,10 +163,11 @@
         - &pending
           if: pending
           say: Respond with `pending` and the row's ID, by which the client asks for the outcome. A worker claims the row, and does the rest.
-        - >-
-          Make the calls outside any transaction, with a timeout of $timeout. Give each call and each compensation a key of
-          its own: $prefix, the step's name and the row's ID. Record each result, and let a call wait only for those that it
-          depends on.
+        - checklist: node-slow
+          say: >-
+            Make the calls outside any transaction, with a timeout of $timeout. Give each call and each compensation a
+            key of its own: $prefix, the step's name and the row's ID. Record each result, and let a call wait only for
+            those that it depends on.
         - if: unordered
           say: >-
             Make the calls that can be undone first. If one is rejected, undo the earlier ones in reverse order. After the
@@ -166,14 +176,16 @@
           say: >-
             Call $order. If a call is rejected, undo the earlier ones in reverse order. $final cannot be undone, so once it
             has succeeded, only go forward.
-        - >-
-          A timeout is not a rejection, so never compensate a call whose outcome is unknown. Every $interval, a job resumes
-          the rows that have not moved for $age, with backoff. It retries failed compensations too.
+        - checklist: [message-lost, retry-storm]
+          say: >-
+            A timeout is not a rejection, so never compensate a call whose outcome is unknown. Every $interval, a job
+            resumes the rows that have not moved for $age, with backoff. It retries failed compensations too.
       rules:
         - {if: [reversible, unordered], say: The spec says that $reversible can be undone.}
         - {if: [final, unordered], say: $final cannot be undone.}
         - {if: optional, say: "$optional is `optional`, so call it last, and undo nothing if it fails."}
-        - if: keyless
+        - checklist: message-lost
+          if: keyless
           say: >-
             $keyless takes no key, so record that the call is about to be made, and do not repeat it after a timeout. Send
             it again only if that call can no longer arrive and a current lookup finds nothing. Otherwise a person decides.
@@ -208,10 +220,11 @@
       covers: *partial-work
       premise: [*if-it-changes]
       build:
-        - {if: keyed, say: "Call $callee with a timeout of $timeout. The idempotency key is $prefix followed by $identity."}
-        - {if: repeats, say: Call $callee with a timeout of $timeout.}
-        - {if: once, say: "Call $callee once, with a timeout of $timeout, because it cannot detect a duplicate."}
-        - After a timeout, respond that the outcome is unknown, and not that the request failed.
+        - {checklist: [message-duplicated, node-slow], if: keyed, say: "Call $callee with a timeout of $timeout. The idempotency key is $prefix followed by $identity."}
+        - {checklist: node-slow, if: repeats, say: Call $callee with a timeout of $timeout.}
+        - {checklist: [message-duplicated, node-slow], if: once, say: "Call $callee once, with a timeout of $timeout, because it cannot detect a duplicate."}
+        - checklist: message-lost
+          say: After a timeout, respond that the outcome is unknown, and not that the request failed.
       rules: [*duplicates, *own-keys]
       decide: ["What the client does about an unknown outcome, since nothing else finishes the request."]
     keyed-call:
@@ -226,14 +239,16 @@
       build:
         - if: writes
           say: Before the call, commit any preparatory writes with the event's ID, so that a redelivered event does not repeat them.
-        - if: keyed
+        - checklist: [message-duplicated, node-slow]
+          if: keyed
           say: >-
             Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by the
             ID of the business object, such as an order. An event's own ID changes if the event is created again.
-        - {if: repeats, say: "Call $callee outside any transaction, with a timeout of $timeout."}
+        - {checklist: node-slow, if: repeats, say: "Call $callee outside any transaction, with a timeout of $timeout."}
         - {if: writes, say: "Commit the other writes in the same way, and then acknowledge the event."}
         - {if: writeless, say: Acknowledge the event only after the call has succeeded or been definitely rejected.}
-        - After a timeout or an outage, leave the event for a later attempt, with exponential backoff and jitter.
+        - checklist: [message-lost, retry-storm, thundering-herd]
+          say: After a timeout or an outage, leave the event for a later attempt, with exponential backoff and jitter.
       rules: [*key-window, *stated-limit, *duplicates, *own-keys, *tested, *events]
       decide:
         - Whether the call is still wanted if the event is old, and what happens if $callee rejects it.
@@ -257,20 +272,24 @@
         - A crash or a timeout can leave $subject without knowing whether its call to $callee took effect.
       premise: [*if-it-changes]
       build:
-        - &record-intent >-
-          Before the call, save its parameters in a new row of $table. Derive the row's ID from $identity. A duplicate
-          then finds that row, and makes no call.
+        - &record-intent
+          checklist: message-duplicated
+          say: >-
+            Before the call, save its parameters in a new row of $table. Derive the row's ID from $identity. A duplicate
+            then finds that row, and makes no call.
         - &reserve {if: reserved, say: "If the operation claims anything in $reserved, reserve it in the same transaction, and release it if the call is rejected."}
         - *pending
-        - if: keyed
+        - checklist: [message-duplicated, node-slow]
+          if: keyed
           say: >-
             Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by the
             row's ID.
-        - {if: repeats, say: "Call $callee outside any transaction, with a timeout of $timeout."}
+        - {checklist: node-slow, if: repeats, say: "Call $callee outside any transaction, with a timeout of $timeout."}
         - &record-outcome In one transaction, record the outcome unless the row already has one. On success, make the remaining writes.
-        - >-
-          A timeout, throttling or an outage is not a rejection. Every $interval, a job retries each attempt that has been
-          open for $age, and records its outcome. Use exponential backoff with jitter.
+        - checklist: [retry-storm, thundering-herd]
+          say: >-
+            A timeout, throttling or an outage is not a rejection. Every $interval, a job retries each attempt that has
+            been open for $age, and records its outcome. Use exponential backoff with jitter.
       rules:
         - if: [window, lookup]
           say: Retry for at most $span, because $callee keeps its keys for only $window. Then ask it for the outcome.
@@ -329,16 +348,19 @@
         - *record-intent
         - *reserve
         - *pending
-        - >-
-          Call $callee only if this run inserted or claimed the row. Call outside any transaction, with a timeout of $timeout and no
-          automatic retries. Send the row's ID as your reference.
+        - checklist: [node-slow, retry-storm]
+          say: >-
+            Call $callee only if this run inserted or claimed the row. Call outside any transaction, with a timeout of
+            $timeout and no automatic retries. Send the row's ID as your reference.
         - *record-outcome
-        - if: lookup
+        - checklist: message-lost
+          if: lookup
           say: >-
             A timeout is not a rejection. Every $interval, a job asks $callee about the attempts that have been open for
             $age. If it finds nothing, it claims the row and sends the call again, but only if the call is still wanted, the
             earlier one can no longer arrive, and the lookup is current. Otherwise it alerts, and a person decides.
-        - if: manual
+        - checklist: message-lost
+          if: manual
           say: >-
             A timeout is not a rejection. Every $interval, a job marks the attempts that have been open for $age as
             unknown, and alerts.
@@ -396,14 +418,19 @@
       covers: [half-done-operation-forgotten, people-repeat-the-effect]
       parameters: *resumed
       build:
-        - >-
-          Insert a row into $table before the first call, and derive its ID from $identity, so that a repeated request finds
-          it. Record each step there, in the transaction of the step's writes.
+        - checklist: message-duplicated
+          say: >-
+            Insert a row into $table before the first call, and derive its ID from $identity, so that a repeated request
+            finds it. Record each step there, in the transaction of the step's writes.
         - >-
           Give each call a key from the row's ID and the step's name. If the callee takes no key, or its `idempotency_window` has
           passed, look up the outcome or ask a person instead of repeating the call.
-        - Every $interval, a job resumes the rows that have not moved for $age.
-        - Compensate only after a definite rejection, never after a timeout. Once a call that cannot be undone has succeeded, only go forward.
+        - checklist: message-lost
+          say: Every $interval, a job resumes the rows that have not moved for $age.
+        - checklist: message-lost
+          say: >-
+            Compensate only after a definite rejection, never after a timeout. Once a call that cannot be undone has
+            succeeded, only go forward.
 
 - topic: objects
   for: operation
@@ -426,7 +453,8 @@
         - if: unstated
           say: "These steps assume that the operation creates an object. If it deletes one, set `update: delete` on that write."
       build:
-        - if: adds
+        - checklist: message-duplicated
+          if: adds
           say: >-
             Insert a row into $table under the client's request ID, so that a repeated request finds it and adds nothing.
             Give the object a new key that contains the row's ID, so that nothing overwrites it.
@@ -471,7 +499,8 @@
         - >-
           In one transaction in the first store, make its writes and insert a row into $table. Derive the row's ID from
           $identity.
-        - Make the writes in each other store together with that ID, so that a repeat changes nothing.
+        - checklist: message-duplicated
+          say: Make the writes in each other store together with that ID, so that a repeat changes nothing.
         - >-
           Close the row. Every $interval, a job repeats the other stores' writes for the rows that have been open for $age.
         - {if: changes, say: "If another store rejects its writes, the job undoes those in the first store."}
@@ -562,9 +591,10 @@
       covers: [no-stuck-state, legal-transition]
       problem: ["$subject runs for long enough to be interrupted, repeated or canceled."]
       build:
-        - >-
-          Claim the row of $tracked with one conditional write, if it is waiting or its lease has expired. Set its working state,
-          a lease of $lease and a new token, and count the attempt.
+        - checklist: clocks-drift
+          say: >-
+            Claim the row of $tracked with one conditional write, if it is waiting or its lease has expired. Set its
+            working state, a lease of $lease and a new token, and count the attempt.
         - Work outside any transaction, and renew the lease. Store each output under a name that contains the token.
         - >-
           Finish with one write that requires the working state and the token, and then acknowledge the event. If no row matches,
@@ -586,7 +616,7 @@
       summary: A miss that finds no quota is answered without a call.
       page: caching
       covers: [cold-cache-overloads-service]
-      build: ["While the copy is cold, the misses exceed the quota of $subject. Answer the excess at once instead of queueing it."]
+      build: [{checklist: overload, say: "While the copy is cold, the misses exceed the quota of $subject. Answer the excess at once instead of queueing it."}]
       decide: ["Whether such a request gets an older copy or an error."]
 
 - topic: periods
@@ -624,7 +654,8 @@
       page: due-time-index
       build:
         - In the transaction of $earlier, store a due time that is $wait ahead.
-        - Test that time with the database's clock in the transaction of $subject, and mark it as used there.
+        - checklist: clocks-drift
+          say: Test that time with the database's clock in the transaction of $subject, and mark it as used there.
         - >-
           If time alone starts $subject, index the unused due times, and have a job take the due ones with
           `FOR UPDATE SKIP LOCKED`.
@@ -675,8 +706,9 @@
       page: crdt
       covers: [conflict-unresolved, invariant-not-mergeable, lww-lost-update]
       build:
-        - {if: appended, say: "Entries only accumulate, as a grow-only set. Each has the ID and the sequence number of its device or site, so no clock is needed."}
-        - if: deltas
+        - {checklist: clocks-drift, if: appended, say: "Entries only accumulate, as a grow-only set. Each has the ID and the sequence number of its device or site, so no clock is needed."}
+        - checklist: clocks-drift
+          if: deltas
           say: >-
             Send each change as an amount with a unique ID, and never as a new total. The server applies each ID once. Amounts add
             up in any order, so they need no clock.
@@ -688,13 +720,15 @@
           say: >-
             Use an observed-remove map with a version vector for each field. If both sides changed a field, keep both values until a
             person chooses.
-        - if: merged-counter
+        - checklist: clocks-drift
+          if: merged-counter
           say: Use a PN-counter. Each location counts its own additions and subtractions, and a merge keeps the larger counts, without a clock.
-        - {if: merged-sequence, say: "Use a library's sequence CRDT, whose logical clock orders the edits."}
+        - {checklist: clocks-drift, if: merged-sequence, say: "Use a library's sequence CRDT, whose logical clock orders the edits."}
         - {if: merged-graph, say: "Use a tree CRDT that applies moves in the order of their Lamport timestamps, and skips one that would form a cycle."}
         - if: merged-register
           say: Use a multi-value register with version vectors. If both sides changed a row, keep both values until a person chooses.
-        - if: latest
+        - checklist: clocks-drift
+          if: latest
           say: >-
             Use a last-writer-wins register for each field, with a hybrid logical clock that every download advances, and the
             location's ID to break ties. The server refuses a timestamp far in its future.
@@ -702,7 +736,8 @@
         - {if: resolved, say: "Detect concurrent changes with version vectors, and pass both to your merge function."}
         - {if: unmerged, say: "Detect concurrent changes with version vectors, and keep both until a rule combines them."}
       rules:
-        - if: latest
+        - checklist: [clocks-drift, data-loss]
+          if: latest
           say: An edit beats every edit that it has seen. Between concurrent offline edits, clock skew still decides, and one is lost silently.
         - if: escrow
           say: A location spends only its own share of $subject. To move a share, the sender subtracts it before the receiver adds it. Do not reassign the share of a lost location until you know what it has spent.

@@ -144,9 +144,11 @@
       rewrite: projection
       page: outbox
       build: &projection
-        - Update $copies in $consumer, from committed events. A repeated or late event must change nothing.
+        - checklist: message-duplicated
+          say: Update $copies in $consumer, from committed events. A repeated or late event must change nothing.
         - {if: batch, say: "Write up to $batch events in one batch. The size of the store depends on that."}
-        - if: job
+        - checklist: message-lost
+          if: job
           say: $job compares the old and the new copy every hour, and repairs differences.
 
 - topic: unwritten-copies
@@ -169,9 +171,11 @@
       rewrite: scheduled-refresh
       page: rollups
       build:
-        - >-
-          Recompute the rows of $subject whose sources have changed, and overwrite them, so that a repeated run does no
-          harm. Reach back far enough to include late rows. The interval of $interval is at most half of the staleness bound.
+        - checklist: message-duplicated
+          say: >-
+            Recompute the rows of $subject whose sources have changed, and overwrite them, so that a repeated run does
+            no harm. Reach back far enough to include late rows. The interval of $interval is at most half of the
+            staleness bound.
     feed-copy:
       title: Projection
       test: [a repeated or late event does not change the copy]
@@ -201,9 +205,10 @@
         - >-
           Keep one count for each region and key. A request adds only to its own region's count, with an
           atomic increment, and reads the sum of all counts.
-        - >-
-          Every $interval, $job sends the changed counts to the other regions. A receiver keeps the larger of the old and
-          the new count, so a repeated or late message changes nothing.
+        - checklist: message-duplicated
+          say: >-
+            Every $interval, $job sends the changed counts to the other regions. A receiver keeps the larger of the old
+            and the new count, so a repeated or late message changes nothing.
         - >-
           A sum lacks what the other regions counted in the last $interval or so. In a partition, each region sees only
           its own new counts, so a limit on the sum can be exceeded up to $count times.
@@ -224,14 +229,16 @@
       rewrite: events-in-table
       page: outbox
       build: &transport
-        - if: [tabled, tables]
+        - checklist: message-lost
+          if: [tabled, tables]
           say: >-
             Insert $tabled into an outbox table in $tables, in the transaction that causes the event, with one row for
             each consumer.
         - if: quick
           say: >-
             Have $quick lock the oldest rows that no one else holds, and delete each in the transaction that handles it.
-        - if: slow
+        - checklist: [clocks-drift, retry-storm]
+          if: slow
           say: >-
             Hold no transaction during the work of $slow. Claim a row with a conditional write that sets a lease of $lease,
             and commit. Renew the lease
@@ -243,7 +250,8 @@
             order for each key, and delete the row only after that.
         - if: [brokered, broker]
           say: Send $brokered through $broker. Give events that must stay in order the same key. They share one partition, which limits their rate.
-        - if: [resent, broker]
+        - checklist: [message-lost, data-loss]
+          if: [resent, broker]
           say: Keep the sent rows of the outbox for 7 days, so that you can send them again if $broker loses them.
       caveats: &reordering
         - if: reordered
@@ -374,7 +382,8 @@
       page: caching
       problem: [$subject reads $items at $rate.]
       build:
-        - if: expiring
+        - checklist: thundering-herd
+          if: expiring
           say: >-
             Read $items through $cache with a TTL of $ttl, plus jitter. That is at most half of the staleness bound, so
             writes need not invalidate it.
@@ -386,9 +395,10 @@
           say: Alert if that feed lags by half of the $bound bound. A TTL of $ttl limits the damage of a missed change.
         - if: near
           say: In $near, serve a miss from the local replica, with a read that may be stale.
-        - >-
-          At an assumed hit ratio of $ratio, $misses reach the store. Coalesce the misses of one key, and shed load while the
-          cache is cold.
+        - checklist: [all-restart, metastable-failure, thundering-herd, overload]
+          say: >-
+            At an assumed hit ratio of $ratio, $misses reach the store. Coalesce the misses of one key, and shed load
+            while the cache is cold.
       caveats:
         - if: sparse
           say: >-
@@ -412,14 +422,18 @@
       page: local-copies
       problem: ["$subject reads $items at $rate, and all of that data fits in one process."]
       build:
-        - >-
-          Load all of $items into each process before it reports ready. Then poll for newer versions at least every
-          $ttl. Reads then never leave the process.
+        - checklist: all-restart
+          say: >-
+            Load all of $items into each process before it reports ready. Then poll for newer versions at least every
+            $ttl. Reads then never leave the process.
         - if: response
           say: >-
             Each response has about $response, which is $bandwidth at peak. Send the version of the data as an `ETag`, and
             respond with `304 Not Modified` if the client has that version. The price does not include this traffic.
-        - If the store is unreachable, the copy ages. Decide whether a request fails once the copy is older than its `staleness`.
+        - checklist: network-splits
+          say: >-
+            If the store is unreachable, the copy ages. Decide whether a request fails once the copy is older than its
+            `staleness`.
     cdn:
       title: CDN
       phrase: a CDN
@@ -467,7 +481,7 @@
       title: Regional failover
       summary: An operator fences the old primary and promotes another region.
       rewrite: regional-failover
-      build: ["After a region outage, an operator stops the writers in the old region, and moves the writes to $region. Rehearse this every quarter."]
+      build: [{checklist: correlated-failure, say: "After a region outage, an operator stops the writers in the old region, and moves the writes to $region. Rehearse this every quarter."}]
 
 - topic: servers
   for: system
@@ -501,13 +515,16 @@
         - >-
           **Sequence** each command in the log, and acknowledge it once a majority of the nodes has it. The log is the
           source of truth, and its term fences a former leader.
-        - >-
-          **Apply** the log on one thread, in memory, without locks, I/O or clocks: the time and any random number come
-          with the command. The followers apply it too, so that one can take over as soon as it is elected.
-        - Keep each client's last request number in the state, so that a repeated command returns its first result.
-        - >-
-          **Snapshot** on a follower every $interval, which is $commands commands at peak. A cold start then takes about
-          $restart.
+        - checklist: [clocks-drift, hot-key]
+          say: >-
+            **Apply** the log on one thread, in memory, without locks, I/O or clocks: the time and any random number
+            come with the command. The followers apply it too, so that one can take over as soon as it is elected.
+        - checklist: message-duplicated
+          say: Keep each client's last request number in the state, so that a repeated command returns its first result.
+        - checklist: all-restart
+          say: >-
+            **Snapshot** on a follower every $interval, which is $commands commands at peak. A cold start then takes
+            about $restart.
         - >-
           **Publish** the outputs in log order, with their sequence numbers. Queries read copies that follow those
           outputs.
@@ -537,12 +554,15 @@
             backups. A block is final with $quorum votes, which is more than two thirds.
         - if: nodes
           say: Run the $validators validators with separate keys and operators. A block is final with $quorum votes, which is more than two thirds.
-        - >-
-          A party signs each transaction, with a nonce, and submits it through its own validator. After a timeout, it submits the same
-          bytes again; the nonce keeps them from applying twice, and finds the first result.
-        - >-
-          Every validator checks the signature, and whether that party may make the change. The rules must be deterministic, without
-          local clocks or calls, and run in block order. Changing the rules or the members takes $quorum signatures.
+        - checklist: [message-lost, message-duplicated]
+          say: >-
+            A party signs each transaction, with a nonce, and submits it through its own validator. After a timeout, it
+            submits the same bytes again; the nonce keeps them from applying twice, and finds the first result.
+        - checklist: clocks-drift
+          say: >-
+            Every validator checks the signature, and whether that party may make the change. The rules must be
+            deterministic, without local clocks or calls, and run in block order. Changing the rules or the members
+            takes $quorum signatures.
         - if: sources
           say: >-
             Only the submitter sees the response of $sources. Put it into the transaction with that service's signature, which every
@@ -654,7 +674,8 @@
       rewrite: time-partitions
       page: cold-tier
       build:
-        - if: [size, lifetime]
+        - checklist: something-expires
+          if: [size, lifetime]
           say: >-
             Partition $subject by $period, at about $size each, and drop each partition after $lifetime instead of
             deleting rows. If the store cannot partition a table, keep one table for each $period.
@@ -675,4 +696,4 @@
       title: Purge
       summary: The store or a job deletes the rows that have expired.
       edits: {pruned: true}
-      build: ["Delete expired rows with the store's TTL or, if it has none, with a job that works in small batches. Test the expiry on each read too."]
+      build: [{checklist: something-expires, say: "Delete expired rows with the store's TTL or, if it has none, with a job that works in small batches. Test the expiry on each read too."}]

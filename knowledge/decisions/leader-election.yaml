@@ -233,9 +233,10 @@ options:
       - {if: lease, say: "Its expiry is the failure detector, so a successor takes over within $lease of a crash."}
     alternative: ["A coordination store grants leases too, but is one more cluster to run. Without fencing, a paused holder can still write."]
     build:
-      - >-
-        Keep $subject in one row, with its holder, its expiry by the database's clock, and a fencing token that each takeover
-        increments. Acquire and renew it with a conditional update.
+      - checklist: clocks-drift
+        say: >-
+          Keep $subject in one row, with its holder, its expiry by the database's clock, and a fencing token that each
+          takeover increments. Acquire and renew it with a conditional update.
       - Check the token in the transaction of each write. A holder that fails to renew exits.
     test: &fenced ["a holder that you pause for longer than the lease has its next write rejected"]
     summary: >-
@@ -421,7 +422,10 @@ options:
     parameters: *fenced-lease
     alternative: ["A row in a database saves that cluster, but fences only the writes to that database."]
     build:
-      - Acquire $subject as a lease, and use the revision of the grant as its fencing token. A holder that fails to renew exits.
+      - checklist: clocks-drift
+        say: >-
+          Acquire $subject as a lease, and use the revision of the grant as its fencing token. A holder that fails to
+          renew exits.
       - Send the token with each write. The receiver keeps the highest token that it has seen, and rejects a lower one.
     test: *fenced
     evidence: lease-pause

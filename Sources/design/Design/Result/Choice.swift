@@ -33,6 +33,8 @@ extension TargetDesign {
     package var caveats: [String] = []
     /// What it takes for granted although the spec does not say it.
     package var assumptions: [String] = []
+    /// The steps, rules and caveats that answer items of the checklist, with the IDs of those items.
+    package var checklist: [(text: String, items: [String])] = []
     /// The fix, if the choice closes a finding.
     package var fix: SpecFix?
 
@@ -66,6 +68,9 @@ extension TargetDesign.Choice {
       phrase: recipe.phrase, problem: texts.fill(recipe.problem).first,
       recipe: texts.fill(recipe.build), caveats: texts.fill(recipe.caveats),
       assumptions: texts.fill(recipe.confirm), isAboutFigures: topic.use?.stage == .workload)
+    for line in recipe.build + recipe.rules + recipe.caveats where !line.checklist.isEmpty {
+      checklist += texts.fill([line]).map { ($0, line.checklist) }
+    }
     test = texts.fill(recipe.test).first
     if recipe.page != nil, !topic.isCustom {
       summary = BoundText(option.summary, about: subject, in: facts).text

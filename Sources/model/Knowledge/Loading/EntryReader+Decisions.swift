@@ -132,9 +132,12 @@ extension EntryReader {
         guard node.pairs != nil else {
           return text(node, key).map { Recipe.Line(conditions: [], text: $0) }
         }
-        let line = self.fields(node, of: "a line", known: ["if", "say"], required: ["if", "say"])
+        let line = self.fields(
+          node, of: "a line", known: ["if", "say", "checklist"], required: ["say"])
         return text(line["say"], "say").map {
-          Recipe.Line(conditions: words(line["if"], "if"), text: $0)
+          Recipe.Line(
+            conditions: words(line["if"], "if"), text: $0,
+            checklist: words(line["checklist"], "checklist"))
         }
       }
     }

@@ -26,6 +26,8 @@ package struct Recipe: Sendable {
   package struct Line: Sendable {
     package let conditions: [String]
     package let text: String
+    /// The IDs of the checklist items that it answers.
+    package var checklist: [String] = []
   }
 
   /// Keys to set on the subject, unless the spec has them. The key `*` stands for every entry.

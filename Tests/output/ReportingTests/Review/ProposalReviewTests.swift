@@ -134,8 +134,9 @@ import Testing
     #expect(summary.recommendation.contains("Set an owner") == (owner == nil))
   }
 
-  @Test func `every item with terms is on the checklist`() {
-    #expect(Set(ChecklistPlan.terms.keys).isSubset(of: checklist.entries.map(\.id)))
+  @Test func `every item that a pattern answers is on the checklist`() {
+    let lines = report.analysis.knowledge.topics.flatMap(\.options).flatMap(\.recipe.lines)
+    #expect(Set(lines.flatMap(\.checklist)).isSubset(of: checklist.entries.map(\.id)))
   }
 
   @Test func `a custom template can include a partial`() throws {
