@@ -8,7 +8,9 @@ oldest: "2.2"
 voters: {least: "3", advised: "5, or 4 for the Byzantine orderer"}
 failover_takes: 5 to 10 s
 capabilities:
-  leader: {has: true, called: leader, sources: [{cite: fabric-ord}]}
+  leader:
+    - {when: "store.settings['orderer'] == 'BFT'", has: true, called: SmartBFT leader, sources: [{cite: fabric-bft}]}
+    - {has: true, called: leader, sources: [{cite: fabric-ord}]}
   row_locks: {has: false, sources: [{cite: fabric-rwset}, {cite: fabric-shim}]}
   unique_constraints: {has: false, sources: [{cite: fabric-shim}]}
   conditional_writes:

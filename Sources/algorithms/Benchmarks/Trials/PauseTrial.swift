@@ -18,23 +18,6 @@ package struct PauseTrial: Sendable {
 
   package init(_ run: ProtocolRun) { self.run = run }
 
-  /// The time until most members suspect a crashed one, in milliseconds.
-  ///
-  /// - Parameter limit: The time within which it detects a crash.
-  package func detection(within limit: Nanoseconds) -> SampleMean {
-    var run = run
-    run.load.duration = limit + 2 * run.settings.interval
-    let (interval, phases) = (run.settings.interval, Nanoseconds(12))
-    let times = (0..<phases).map { phase -> [Double] in
-      run.seed &+= 1
-      // The first crash is just after a heartbeat, and the last just before the next one.
-      let offset = 1 + (interval - 2) / (phases - 1) * phase
-      run.faults = [.init(at: interval + offset - run.phase(within: interval), .leaderCrash)]
-      return (run.figures()?.detectionTimes ?? []).map { Double($0) / 1e6 }.sorted()
-    }.filter { !$0.isEmpty }
-    return SampleMean(of: times.map { $0[$0.count / 2] })
-  }
-
   /// The pause after which a store replaces its leader, in milliseconds.
   ///
   /// - Parameter limit: The time within which it replaces a crashed leader, if it does.

@@ -1,5 +1,6 @@
 import Analysis
 import Benchmarks
+import Knowledge
 import Simulation
 import SystemGraph
 import SystemModel
@@ -50,9 +51,13 @@ extension ComparisonPlanner {
         inputs.store(name)?.blockInterval.map {
           " and a block every \(BuiltRun.text($0.milliseconds))"
         } ?? ""
+      let leader = graph.store(name)?.capability(.leader).flatMap {
+        $0.isOffered == true ? $0.name : nil
+      }
       let faults = Self.faults(on: options.map(\.built))
       return Comparison(
-        topic: .consensus, subject: name, title: "The leader of \(marked(name)) crashes or lies",
+        topic: .consensus, subject: name,
+        title: "The \(leader ?? "leader") of \(marked(name)) crashes or lies",
         setup:
           "Each protocol runs with \(today.timeoutText)\(blocks). Signatures cost no CPU time.",
         heading: "Protocol and quorum",

@@ -44,10 +44,10 @@ extension ComparisonPlanner {
         tradeOff.benefits.append("keep every write")
       }
       if gaps.contains(where: \.value.isInfinite) {
-        // An election's timers are random, so one run does not give its time.
-        for index in gaps.indices where gaps[index].value.isFinite && shapes[index].algorithm != nil
-        {
-          let built = options[index].built
+        // One run shows whether writes resume, but gives no interval for the time.
+        for index in gaps.indices
+        where gaps[index].value.isFinite && !shapes[index].kind.isLeaderless {
+          let built = domain.configuring(options[index].built)
           let failovers = faultTrial(built).failovers(
             .nodeLoss([domain.target]), recovery: built.recovery)
           gaps[index] = .init(id: "outage", milliseconds: failovers.gap)
@@ -120,12 +120,7 @@ extension ComparisonPlanner {
   private func lose(
     _ domain: LostDomain, of built: BuiltRun, in store: StoreInputs, clients region: String
   ) -> Outcome {
-    var built = built
-    if domain.isRegion {
-      built.run.settings = built.settingsAcrossRegions
-      // A regional failover cannot wait for the standbys of the lost region.
-      built.run.settings.promotesAnyReachable = true
-    }
+    let built = domain.configuring(built)
     let (trial, shape) = (faultTrial(built), CommitShape(built))
     let survivors = built.sites.count - built.run.deployment.nodes(in: domain.target).count
     // Without a quorum, nothing decides which of the survivors' entries count.
@@ -141,13 +136,11 @@ extension ComparisonPlanner {
       lost.amount = survivors == 0 ? Self.totalLoss(of: store, domain, built) : "no quorum"
     }
     let outage = trial.outage(.nodeLoss([domain.target]), recovery: built.recovery, lost: mean)
-    // The requests are too sparse to time a long outage more closely.
-    let second = nanoseconds(1_000)
     let later = Metric.latencies(of: outage.sites, in: region, \.during.latency)
     return Outcome(
       lost: lost, losesAllNodes: survivors == 0,
       gap: .init(
-        id: "outage", nanoseconds: outage.gap.map { $0 < 10 * second ? $0 : $0 / second * second },
+        id: "outage", nanoseconds: outage.gap,
         otherwise: "manual recovery"),
       later: .init(id: "p50_after_failover", milliseconds: later.median, otherwise: "no response"),
       timeline: outage.timeline)
@@ -162,6 +155,16 @@ private struct LostDomain {
   let remedy: String
 
   var isRegion: Bool { if case .region = target { true } else { false } }
+
+  /// The run with the failover policy that applies to this failure.
+  func configuring(_ built: BuiltRun) -> BuiltRun {
+    guard isRegion else { return built }
+    var built = built
+    built.run.settings = built.settingsAcrossRegions
+    // A regional failover cannot wait for the standbys of the lost region.
+    built.run.settings.promotesAnyReachable = true
+    return built
+  }
 
   init(_ before: CommitShape, _ after: CommitShape, at site: Simulation.Topology.SimulatedSite) {
     if after.leavesRegion, !before.leavesRegion || !after.kind.isByzantine {

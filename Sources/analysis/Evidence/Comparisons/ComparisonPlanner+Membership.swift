@@ -35,20 +35,20 @@ extension ComparisonPlanner {
       let messages = steady([.messages], of: options)[0]
       // A member sends a heartbeat to every other one, whereas it probes only one.
       let growth = [Double(members - 1) / Double(simulated - 1), 1]
-      let gossiped = PauseTrial(seeded(gossip.built)).detection(within: gossip.built.recovery)
+      let (delay, limit) = (gossip.built.run.settings.interval / 2, gossip.built.recovery)
+      let gossiped = MembershipTrial(seeded(gossip.built), delay: delay, within: limit)
       // On average, a crash occurs half an interval after a heartbeat.
-      let missed = Int((gossiped.value / max(1, detector.interval.milliseconds) + 0.5).rounded())
+      let missed = Int(
+        (gossiped.detection.value / max(1, detector.interval.milliseconds) + 0.5).rounded())
       let tuned = RunTarget(.detection(name), .heartbeat, changes: [.init(.missed, missed)])
       options[0] = ProtocolOption(all.builder, tuned)?.titled(options[0].title) ?? options[0]
       // Each member judges by itself, so more members would only add events.
       var few = seeded(options[0].built)
       few.deployment.nodes = Array(few.deployment.nodes.prefix(4))
-      let direct = PauseTrial(few).detection(within: options[0].built.recovery)
+      let trials = [MembershipTrial(few, delay: delay, within: limit), gossiped]
       var columns = [
         Column(
-          "Crash detected after",
-          [direct, gossiped].map { .init(id: "reaction", milliseconds: $0) }
-        ),
+          "Crash detected after", trials.map { .init(id: "reaction", milliseconds: $0.detection) }),
         Column("Messages per member per second", messages),
       ]
       if members > simulated {
@@ -60,10 +60,18 @@ extension ComparisonPlanner {
       }
       var tradeOff = TradeOff(option: "gossip")
       tradeOff.weigh(columns[columns.count - 1].figures, "the messages of each member")
+      let mistakes = trials.map {
+        Comparison.MeasuredValue(id: "falsely_suspected", share: $0.falseSuspicions)
+      }
+      columns.append(
+        Column("Healthy peers taken for dead in \(MetricValue.time(Double(limit) / 1e6))", mistakes)
+      )
+      tradeOff.weigh(mistakes, "the share of healthy peers taken for dead")
       return Comparison(
         topic: .detection, subject: name, title: "A member that \(marked(name)) watches crashes",
         setup:
-          "Simulated with \(simulated) members, a period of \(BuiltRun.text(detector.interval.milliseconds)) and about equal detection times. Gossip takes longer in a larger group.",
+          "Simulated with \(simulated) members, a period of \(BuiltRun.text(detector.interval.milliseconds)) and about equal detection times. Gossip takes longer in a larger group. "
+          + Self.congestion(delay: delay),
         heading: "Detector", columns: columns.map(\.title),
         rows: rows(options, standing, columns, faults: [.leaderPause, .leaderCrash]),
         conclusion: tradeOff.conclusion(standing), parameters: options.parameters)

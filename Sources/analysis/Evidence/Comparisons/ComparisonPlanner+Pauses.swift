@@ -138,11 +138,16 @@ extension ComparisonPlanner {
         topic: .detection, subject: name,
         title: "A node that \(marked(name)) watches pauses or crashes",
         setup:
-          "An assumed \(MetricValue.percent(SuspicionTrial.congestedShare)) of links lose \(MetricValue.percent(SuspicionTrial.loss)) of heartbeats, and delay the rest by \(MetricValue.time(Double(delay) / 1e6)) on average.",
+          Self.congestion(delay: delay),
         heading: "Heartbeats", columns: columns.map(\.title), rows: all,
         conclusion: tradeOff.conclusion(standing) + statedPause,
         parameters: options[standing.chosen].built.parameters)
     }
+  }
+
+  /// The network on which detectors are compared, as a sentence.
+  static func congestion(delay: Int64) -> String {
+    "An assumed \(MetricValue.percent(SuspicionTrial.congestedShare)) of links lose \(MetricValue.percent(SuspicionTrial.loss)) of messages, and delay the rest by \(MetricValue.time(Double(delay) / 1e6)) on average."
   }
 
   var statedPause: String {

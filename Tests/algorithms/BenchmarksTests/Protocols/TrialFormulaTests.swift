@@ -38,6 +38,16 @@ import Testing
     #expect(adaptive.falseSuspicions.value < fixed.falseSuspicions.value / 2)
   }
 
+  @Test func `in a group, only a short timeout errs, and only on the congested links`() {
+    let trials = [2, 12].map { missed in
+      var run = run(.heartbeat, nodes: 5)
+      run.settings.missed = missed
+      return MembershipTrial(run, delay: 500_000_000, within: 30_000_000_000)
+    }
+    #expect((0.1...SuspicionTrial.congestedShare).contains(trials[0].falseSuspicions.value))
+    #expect(trials[1].falseSuspicions.value == 0 && abs(trials[1].detection.value - 11_500) < 400)
+  }
+
   @Test(arguments: UInt64(1)...3)
   func
     `a relay delays an event by half its interval, and risks a duplicate until the broker answers`(

@@ -1,0 +1,49 @@
+import Quantities
+import ReferenceAlgorithms
+import Simulation
+
+/// Crashes a member of a group in which some links are congested, as in ``SuspicionTrial``.
+package struct MembershipTrial: Sendable {
+  /// The time until most members suspect the crashed one, in milliseconds.
+  package let detection: SampleMean
+  /// The share of the pairs of members in which one has suspected the other wrongly during a run.
+  package let falseSuspicions: SampleMean
+
+  /// - Parameters:
+  ///   - delay: The mean of the exponentially distributed delay on a congested link.
+  ///   - limit: The time for which each run continues after the crash.
+  package init(_ run: ProtocolRun, delay: Nanoseconds, within limit: Nanoseconds) {
+    var run = run
+    run.deployment = Self.congested(run.deployment, delay: delay)
+    run.load.duration = limit + run.settings.interval
+    run.faults = [.init(at: 0, .leaderCrash)]
+    let runs = (0..<8).compactMap { number in
+      var run = run
+      run.seed = run.seed &* 1_000 &+ UInt64(number)
+      return run.figures()
+    }
+    let times = runs.map { $0.detectionTimes.sorted() }.filter { !$0.isEmpty }
+    let members = Double(run.deployment.nodes.count)
+    detection = SampleMean(of: times.map { Double($0[$0.count / 2]) / 1e6 })
+    falseSuspicions = SampleMean(of: runs.map { $0.count(of: .falseSuspicions) })
+      .scaled(by: 1 / (members * (members - 1)))
+  }
+
+  /// Gives each member its own site, so that single links can be congested.
+  private static func congested(_ site: ProtocolDeployment, delay: Nanoseconds)
+    -> ProtocolDeployment
+  {
+    var paths = site.nodes.map { from in site.nodes.map { site.path(from, $0) } }
+    let links = paths.indices.flatMap { from in
+      paths.indices.filter { $0 != from }.map { (from, $0) }
+    }
+    for index in stride(from: 0, to: links.count, by: Int(1 / SuspicionTrial.congestedShare)) {
+      let (from, to) = links[index]
+      paths[from][to].loss = SuspicionTrial.loss
+      paths[from][to].jitter = .exponential(meanMilliseconds: Double(delay) / 1e6)
+    }
+    return ProtocolDeployment(
+      places: site.nodes.map { site.places[$0] }, paths: paths, nodes: Array(paths.indices),
+      clients: [])
+  }
+}
