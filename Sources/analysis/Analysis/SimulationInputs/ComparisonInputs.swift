@@ -14,6 +14,9 @@ extension StoreInputs {
   /// The region of the replicas that a commit waits for, if all others follow asynchronously.
   package var votingRegion: String? { node.scheme.home }
 
+  /// Whether the loss of the store's region is known to take its backups too.
+  package var losesBackupsWithRegion: Bool { node.hasBackups(outside: .region) == false }
+
   /// Whether the service keeps copies in other zones that the spec does not list.
   package var replicatesInternally: Bool {
     let isHidden = node.provided.has(.keepsRemoteCopy) || node.provided.has(.spansZones)

@@ -77,6 +77,9 @@ extension ComparisonPlanner {
         remarks =
           " With a lag of \(BuiltRun.text(10 * lag.milliseconds)), about \(more) writes would be lost."
       }
+      if domain.isRegion, gaps[0].value.isFinite != gaps[1].value.isFinite {
+        remarks += " The outage excludes the time to reroute the lost region's clients."
+      }
       let faults = Self.faults(on: options.map(\.built))
       return Comparison(
         topic: .replication, subject: store, title: "\(marked(store)) loses \(domain.name)",
@@ -112,7 +115,9 @@ extension ComparisonPlanner {
       : store.holders.contains { !store.nodes.contains($0) }
     if hasFollower { return "all that were not yet replicated" }
     let backups = store.stated.backups?.value
-    if backups?.areTaken?.value == false { return "all" }
+    if backups?.areTaken?.value == false || domain.isRegion && store.losesBackupsWithRegion {
+      return "all"
+    }
     return backups?.pointInTime?.value == true
       ? "all in the unarchived log" : "all since the last backup"
   }

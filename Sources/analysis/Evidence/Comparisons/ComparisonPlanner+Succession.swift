@@ -73,9 +73,7 @@ extension ComparisonPlanner {
       var columns = [
         Column("Writes resume after", crashes.map { .init(id: "failover", milliseconds: $0.gap) })
       ]
-      var remark =
-        (standing.chosen == 0 ? " However, more databases support standbys." : "")
-        + " The outage depends on the timeout, which is typically 30 s for a primary and a few seconds for consensus."
+      var remark = standing.chosen == 0 ? " However, more databases support standbys." : ""
       if topic == .detection {
         let pauses = options.map {
           Comparison.MeasuredValue(
@@ -96,7 +94,11 @@ extension ComparisonPlanner {
       }
       return Comparison(
         topic: topic, subject: store, title: "The leader of \(marked(store)) crashes",
-        setup: "Simulated under a light load.", heading: "Failover",
+        setup: "Simulated under a light load."
+          + (topic == .detection
+            ? ""
+            : " Both rows have the same timeout, although consensus typically uses a few seconds and a primary 30 s."),
+        heading: "Failover",
         columns: columns.map(\.title),
         rows: rows,
         conclusion: tradeOff.conclusion(standing) + remark,
