@@ -1,7 +1,7 @@
 import SystemGraph
 
 extension BudgetSheet {
-  /// The peak requests per second that the operations send to each store and service, by its name.
+  /// The peak requests and messages per second that the operations send to each store and service, by its name.
   /// A rate that the spec omits counts as zero, and is listed in the estimate's `missing`.
   package static func requestRates(in graph: Graph) -> [String: Estimate] {
     let model = LoadModel(graph)
@@ -10,6 +10,9 @@ extension BudgetSheet {
       let runs = model.runs(of: operation, .peak)
       for access in model.plan(of: operation).accesses {
         rates[access.store.name, default: .zero] += runs * model.share(access.misses, .peak)
+      }
+      if let service = operation.service, !operation.consumes.isEmpty {
+        rates[service.name, default: .zero] += model.executions(of: operation, .peak)
       }
       for broker in operation.publishes.compactMap(\.store) {
         rates[broker.name, default: .zero] +=

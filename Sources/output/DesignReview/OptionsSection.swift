@@ -22,21 +22,21 @@ extension Review {
     package let items: [Item]
     /// The benchmark of the differing decision, as Markdown blocks.
     package let benchmark: String?
-    /// The author's choice, and whether the comparison supports it.
+    /// The author's choice, and whether the comparison supports it, as Markdown blocks.
     package let outcome: String
     package let consequences: [Line]
     /// A sentence on the problems that all options have.
     package let shared: String?
 
     /// The most advantages or disadvantages of an option in the short review.
-    private static let pointLimit = 6
+    private static let pointLimit = 10
 
     init(_ compared: ReportedOptions, of result: ReportResult) {
       let options = compared.options
       func limited(_ texts: [String]) -> [String] {
         let limit = result.isFull ? .max : Self.pointLimit
         guard texts.count - 1 > limit else { return texts }
-        return texts.prefix(limit) + ["`--detail full` has \(texts.count - limit) more."]
+        return texts.prefix(limit) + ["`--detail full` has \(texts.count - limit) further points."]
       }
       let isDescribed = options.contains { $0.summary != options[0].summary }
       let question =
@@ -50,8 +50,8 @@ extension Review {
         titles: options.map(\.name), limit: result.isFull ? .max : ReportResult.rowLimit / 2)
       items = options.enumerated().map { index, option in
         let points =
-          limited(option.advantages).map { "**Good:** \($0)" }
-          + limited(option.disadvantages).map { "**Bad:** \($0)" }
+          limited(option.advantages.map { "**Good:** \($0)" })
+          + limited(option.disadvantages.map { "**Bad:** \($0)" })
           + option.rationale.map { "**The author adds:** \($0)" }
         return Item(
           name: option.name, isChosen: index == 0, description: isDescribed ? option.summary : nil,
@@ -61,8 +61,9 @@ extension Review {
       benchmark = compared.evidence?.markdown()
       let hasReasons = options.contains { !$0.rationale.isEmpty }
       outcome =
-        "The author chooses \(options[0].name). \(compared.verdict)"
-        + (hasReasons ? " The author's own reasons are neither checked nor weighed." : "")
+        "The author chooses \(options[0].name). "
+        + (hasReasons ? "dsdesign neither checks nor weighs the author's own reasons. " : "")
+        + compared.verdict
       consequences = limited(compared.consequences).map(Line.init)
       let problems = compared.sharedProblems.map(\.name)
       shared =

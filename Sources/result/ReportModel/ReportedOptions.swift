@@ -22,7 +22,7 @@ package struct ReportedOptions: Sendable {
   package var rows: [(title: String, cells: [String])] = []
   /// The index of the best option; `nil` if the choice is a trade-off.
   package var preferred: Int?
-  /// The best option and the reason, or else the trade-off.
+  /// The best option and the reason, or else the trade-off, which can end in a list.
   package var verdict = ""
   /// Sentences on the requirements and priorities that decide between the options.
   package var drivers: [String] = []

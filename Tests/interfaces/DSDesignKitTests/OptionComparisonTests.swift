@@ -84,7 +84,7 @@ import Testing
   @Test(arguments: [
     ("when: after-commit", "when: before-commit", "A crash in `edit`"),
     ("ttl: 30m", "ttl: 5m", "Reloads by `cache`"),
-    ("calls: [mail]", "calls: []", "Calls to `mail`"),
+    ("calls: [mail]", "calls: []", "Requests to `mail`"),
     ("calls: [mail]", "calls: []", "`mail` is down"),
   ])
   func `a difference has a row`(old: String, new: String, row: String) throws {

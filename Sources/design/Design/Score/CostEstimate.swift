@@ -22,7 +22,7 @@ package struct CostEstimate: Sendable {
     var isForeign = false
     var needsOperator = false
     /// Why the product takes more work than the usual choice, as clauses.
-    var burdens: [String] = []
+    package var burdens: [String] = []
     /// The smallest team that can own the store.
     var engineers = 0
 

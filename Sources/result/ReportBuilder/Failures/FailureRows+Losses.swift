@@ -11,7 +11,7 @@ extension FailureRows {
   func losses(by key: FailureColumn.Key, _ outcomes: Outcomes) -> [String] {
     var phrases = lostData(by: key, outcomes).groups(by: \.text).map { alike in
       alike[0].text.replacing(
-        "%", with: names(alike.flatMap { keptData(in: $0.store) }), maxReplacements: 1)
+        "%", with: names(alike.flatMap { Self.keptData(in: $0.store) }), maxReplacements: 1)
     }
     let conflicting = contendedData.filter { item in
       key.separates(item.regions)
@@ -39,7 +39,7 @@ extension FailureRows {
       (worst[store.name].map { text(for: $0, in: store, by: key) } ?? risk(in: store, by: key)).map
       { (store, $0) }
     }
-    return losses.filter { !keptData(in: $0.store).isEmpty }
+    return losses.filter { !Self.keptData(in: $0.store).isEmpty }
   }
 
   /// The loss, with `%` for the data.
@@ -100,7 +100,7 @@ extension FailureRows {
   }
 
   /// The store's name, or those of its items that must be kept if the others need not be.
-  private func keptData(in store: StoreNode) -> [String] {
+  static func keptData(in store: StoreNode) -> [String] {
     let own = store.data.filter { $0.home === store }
     let kept = own.filter { $0.value.dataLoss?.value.limit.duration != .endless }
     let consumers = store.messaging.filter { $0.consumes.contains { $0.store === store } }

@@ -19,23 +19,22 @@ extension Criteria {
     }
     let shared = components.map { name in
       let code = MarkdownText.code(name)
-      let noun = graphs[0].service(name) == nil ? "requests" : "calls"
       let least = all.map { $0[name]?.high ?? 0 }.min() ?? 0
       let values = all.map { rates -> Criterion.Value in
         guard let rate = rates[name] else {
-          return .init(cell: "none", sentence: "It sends no \(noun) to \(code).", harm: [:])
+          return .init(cell: "none", sentence: "It sends no requests to \(code).", harm: [:])
         }
         return .init(
           cell: text(rate),
           sentence: rate.high > least
-            ? "It raises the \(noun) to \(code) from \(Unit.perSecond.text(least)) to \(text(rate))."
+            ? "It raises the requests to \(code) from \(Unit.perSecond.text(least)) to \(text(rate))."
             : all.contains { $0[name] == nil }
-              ? "It sends \(noun) to \(code)."
-              : "It sends fewer \(noun) to \(code): \(text(rate)).",
+              ? "It sends requests to \(code)."
+              : "It sends fewer requests to \(code): \(text(rate)).",
           harm: ["use": 1, "rate": rate.high], isDecisive: false)
       }
       return Criterion(
-        title: "\(English.capitalized(noun)) to \(code)", gain: "less load on \(code)",
+        title: "Requests to \(code)", gain: "less load on \(code)",
         values: values, tolerance: Self.estimateTolerance)
     }
     let own = all.map { rates -> Criterion.Value in
@@ -44,8 +43,25 @@ extension Criteria {
         .map { "\(text($1)) to \(MarkdownText.code($0))" }
       return .init(cell: texts.isEmpty ? "–" : Phrasing.subjects(texts, limit: 3) { $0 })
     }
-    return (shared + refills).filter(\.separates)
+    return (shared + refills + backlogs).filter(\.separates)
       + [Criterion(title: "Requests to other components", gain: nil, values: own)]
+  }
+
+  private var backlogs: [Criterion] {
+    operations.map { name in
+      let code = MarkdownText.code(name)
+      let values = analyses.map { analysis -> Criterion.Value in
+        guard let seconds = analysis.budgets.drainTimes[name], seconds.isFinite else {
+          return .init(cell: "–")
+        }
+        return .init(
+          cell: timeText(seconds), sentence: "\(code) drains its backlog in \(timeText(seconds)).",
+          harm: ["": seconds], isDecisive: false)
+      }
+      return Criterion(
+        title: "Drain time of \(code)", gain: "a shorter backlog", goal: .latency, values: values,
+        tolerance: Self.estimateTolerance)
+    }
   }
 
   /// A cache reloads each popular entry once per TTL, so that load is inversely proportional to the TTL.
@@ -76,20 +92,25 @@ extension Criteria {
   var operatingWork: Criterion {
     let all = designs.map(parts)
     let shared = Set(Self.common(all))
+    let sharedReasons = Self.common(designs.map { $0.score.cost.lines.flatMap(\.burdens) })
     let (fewest, least) = (all.map(\.count).min(), designs.map(\.score.cost.operating).min())
     let values = zip(designs, all).map { design, parts -> Criterion.Value in
       let own = parts.filter { !shared.contains($0) }
+      let reasons = unique(design.score.cost.lines.flatMap(\.burdens)).filter {
+        !sharedReasons.contains($0)
+      }
+      let why = reasons.isEmpty ? "" : " This option \(Phrasing.joined(reasons))."
       let list = Phrasing.subjects(own, limit: 4) { $0 }
       return .init(
         cell: own.isEmpty ? "none" : list,
         sentence: own.isEmpty
           ? "It adds no part to operate."
           : parts.count == fewest && design.score.cost.operating == least
-            ? "It takes less work to operate: \(list)." : "The team must operate \(list).",
+            ? "It takes less work to operate: \(list)." : "The team must operate \(list).\(why)",
         harm: ["parts": Double(parts.count), "work": design.score.cost.operating])
     }
     return Criterion(
-      title: "Additional parts to operate", gain: "less to operate", goal: .simplicity,
+      title: "Additional parts to operate", gain: "less operating work", goal: .simplicity,
       values: values)
   }
 

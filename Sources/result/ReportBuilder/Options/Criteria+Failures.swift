@@ -73,7 +73,7 @@ extension Criteria {
   /// The services that share a store, and so its outages, its overloads and its upgrades.
   private func blastRadius(_ all: [[String: Outage]]) -> Criterion {
     let values = zip(graphs, all).map { graph, outages -> Criterion.Value in
-      let sharing = graph.stores.filter { $0.role != .broker }.map { store in
+      let sharing = graph.stores.filter { $0.role != .broker && !$0.data.isEmpty }.map { store in
         let affected = outages[store.name]?.all ?? []
         return (store, unique(affected.compactMap { graph.operation($0)?.service?.name }))
       }.filter { $1.count > 1 }
@@ -81,7 +81,7 @@ extension Criteria {
         return .init(
           cell: "none",
           sentence:
-            "An outage, an overload or an upgrade of one database affects only one service.",
+            "No two services depend on one database, so its outage, overload or upgrade affects only one.",
           harm: [:])
       }
       let (name, users) = (MarkdownText.code(store.name), names(services))
@@ -172,22 +172,20 @@ extension Criteria {
   /// Kinds of failure that have the same consequences share a criterion.
   var failures: [Criterion] {
     let all = Self.failureNames.map { (name: $0.name, outcomes: outcomes(of: $0.kind)) }
-    func criteria(_ noun: String, _ goal: Priority, _ value: (Outcomes) -> Criterion.Value)
+    func criteria(_ noun: String, _ goal: Priority, _ values: ([Outcomes]) -> [Criterion.Value])
       -> [Criterion]
     {
-      all.groups { $0.outcomes.map { value($0).cell } }.map { alike in
+      all.groups { values($0.outcomes).map(\.cell) }.map { alike in
         let failure = English.list(alike.map(\.name), lastSeparator: " or ")
-        let values = alike[0].outcomes.map { outcomes -> Criterion.Value in
-          var value = value(outcomes)
-          value.sentence = "In \(failure), \(value.cell)."
-          return value
-        }
         return Criterion(
           title: "\(English.capitalized(noun)) in \(failure)", gain: "less \(noun)", goal: goal,
-          values: values, tolerance: Self.estimateTolerance)
+          values: values(alike[0].outcomes).map {
+            .init(cell: $0.cell, sentence: "In \(failure), \($0.cell).", harm: $0.harm)
+          }, tolerance: Self.estimateTolerance)
       }.filter(\.separates)
     }
-    return criteria("downtime", .availability, downtime) + criteria("data loss", .durability, loss)
+    return criteria("downtime", .availability, downtimes)
+      + criteria("data loss", .durability, losses)
   }
 
   /// For each design, the outcomes for the operations whose outcome is known in all designs.
@@ -205,34 +203,64 @@ extension Criteria {
     return all
   }
 
-  private func downtime(_ outcomes: Outcomes) -> Criterion.Value {
-    let seconds = Dictionary(
-      outcomes.map { ($0, $1.recovers ? $1.pauseSeconds : .infinity) }, uniquingKeysWith: max)
-    let stopped = operations.filter { seconds[$0] == .infinity }
-    let paused = operations.filter { seconds[$0].map { $0 > 0 && $0.isFinite } == true }
-    let longest = paused.compactMap { seconds[$0] }.max()
-    let parts = [
-      stopped.isEmpty ? nil : "\(names(stopped)) can be down until the repair",
-      longest.map { "\(names(paused)) can be down for about \(timeText(rounded($0)))" },
-    ].compactMap(\.self)
-    return .init(
-      cell: parts.isEmpty
-        ? "service continues for \(names(unique(outcomes.map(\.operation))))"
-        : parts.joined(separator: ", and "), harm: seconds)
+  /// The keys whose harm is not the same in all designs.
+  private func differing(_ harms: [[String: Double]]) -> [String] {
+    Set(harms.flatMap(\.keys)).filter { key in Set(harms.map { $0[key] ?? 0 }).count > 1 }.sorted()
   }
 
-  private func loss(_ outcomes: Outcomes) -> Criterion.Value {
-    guard !outcomes.contains(where: \.outcome.isLossUnknown) else { return .init(cell: "unknown") }
-    let losing = outcomes.filter { $0.outcome.loses != nil }
-    guard let worst = losing.compactMap(\.outcome.loses).max() else {
-      let compared = names(unique(outcomes.map(\.operation)))
-      return .init(cell: "no write of \(compared) is lost", harm: [:])
+  private func downtimes(_ all: [Outcomes]) -> [Criterion.Value] {
+    let harms: [[String: Double]] = all.map { outcomes in
+      Dictionary(
+        outcomes.map { ($0, $1.recovers ? $1.pauseSeconds : .infinity) }, uniquingKeysWith: max)
     }
-    let writers = names(unique(losing.filter { $0.outcome.loses == worst }.map(\.operation)))
-    return .init(
-      cell: worst == .everyCopy
-        ? "every replica that holds the writes of \(writers) can be lost"
-        : "the latest writes of \(writers) can be lost",
-      harm: Dictionary(losing.map { ($0, $1.loses == .everyCopy ? 2 : 1) }, uniquingKeysWith: max))
+    let compared = differing(harms)
+    return harms.map { seconds in
+      let parts = compared.groups { seconds[$0] }.map { alike -> String in
+        let (time, subject) = (seconds[alike[0]] ?? 0, names(alike))
+        guard time > 0 else { return "\(subject) \(alike.count == 1 ? "stays" : "stay") available" }
+        return time.isFinite
+          ? "\(subject) \(alike.count == 1 ? "recovers" : "recover") in about \(timeText(rounded(time)))"
+          : "\(subject) can be down until the repair"
+      }
+      return .init(cell: parts.joined(separator: ", and "), harm: seconds)
+    }
+  }
+
+  private func losses(_ all: [Outcomes]) -> [Criterion.Value] {
+    let harms = zip(graphs, all).map(lostData)
+    let compared = differing(harms.compactMap(\.self))
+    return zip(graphs, harms).map { graph, harm in
+      guard let harm else { return .init(cell: "unknown") }
+      // A design that stores nothing is no more durable than one that does.
+      guard !graph.stores.isEmpty else { return .init(cell: "–") }
+      let parts = compared.groups { harm[$0] }.map { alike -> String in
+        let data = Phrasing.subjects(alike, limit: 3) { $0 }
+        return switch harm[alike[0]] {
+        case nil: "no acknowledged write of \(data) is lost"
+        case 1: "the latest writes of \(data) can be lost"
+        default: "every replica of \(data) can be lost"
+        }
+      }
+      return .init(cell: parts.joined(separator: ", and "), harm: harm)
+    }
+  }
+
+  /// The data that must be kept, with 1 if its latest writes are lost, and 2 if every replica is.
+  private func lostData(in graph: Graph, _ outcomes: Outcomes) -> [String: Double]? {
+    guard !outcomes.contains(where: \.outcome.isLossUnknown) else { return nil }
+    let losses = unique(outcomes.flatMap(\.outcome.storeLosses)).flatMap {
+      loss -> [(String, Double)] in
+      guard let store = graph.store(loss.store) else { return [] }
+      let kept = FailureRows.keptData(in: store)
+      let isWhole = kept == [store.name]
+      let items = store.data.filter {
+        $0.home === store && $0.value.derivedFrom.isEmpty && (isWhole || kept.contains($0.name))
+      }
+      let messages = isWhole && !store.messaging.isEmpty ? ["queued messages"] : []
+      return (items.map { MarkdownText.code($0.name) } + messages).map {
+        ($0, loss.loses == .everyCopy ? 2 : 1)
+      }
+    }
+    return Dictionary(losses, uniquingKeysWith: max)
   }
 }

@@ -76,7 +76,7 @@ extension Criteria {
     let title = MarkdownText.fragment(root.rule.title)
     let values = zip(analyses, found).map { analysis, findings -> Criterion.Value in
       guard let first = findings.first else {
-        return .init(cell: "not found", sentence: "It avoids *\(title)*.", harm: [:])
+        return .init(cell: "not found", sentence: "It has no finding of *\(title)*.", harm: [:])
       }
       let subjects = unique(findings.map(\.subject.name))
       var harm = ["": Double(Severity.allCases.count { $0 <= first.rule.severity })]
@@ -116,35 +116,46 @@ extension Criteria {
       .filter(\.separates)
   }
 
-  /// The consistency models that each operation gets. A model that nobody requires decides nothing.
-  var consistency: [Criterion] {
-    func provided(_ name: String) -> [[String]?] { each(name) { $0.operations[$1].provided } }
-    // The models of a read and of a write do not compare.
-    let comparable = operations.filter { name in
-      Set(graphs.map { $0.operation(name)?.writes.isEmpty }).count == 1
+  /// Whether reads can miss an acknowledged write. That decides nothing, unless a requirement forbids it.
+  var freshness: [Criterion] {
+    func isFresh(_ name: String) -> [Bool?] {
+      each(name) { analysis, index -> Bool? in
+        let reads = analysis.facts.graph.operations[index].reads
+        guard !reads.isEmpty, let ids = analysis.operations[index].provided else { return nil }
+        return ModelSet(ids.compactMap { ConsistencyModel($0) }).implies(.linearizable)
+          && reads.allSatisfy(\.value.derivedFrom.isEmpty)
+      }
     }
-    return comparable.groups(by: provided).map { alike in
-      let sets = provided(alike[0]).map { ids in
-        ids.map { ModelSet($0.compactMap { ConsistencyModel($0) }) }
+    return operations.groups(by: isFresh).map { alike in
+      let readers = names(alike)
+      let values = isFresh(alike[0]).map { isFresh -> Criterion.Value in
+        switch isFresh {
+        case nil: .init(cell: "–")
+        case true?:
+          .init(
+            cell: "linearizable", sentence: "The reads of \(readers) are linearizable.", harm: [:])
+        case false?:
+          .init(
+            cell: "can be stale", sentence: "The reads of \(readers) can be stale.", harm: ["": 1],
+            isDecisive: false)
+        }
       }
-      let all = unique(sets.flatMap { $0?.models ?? [] })
-      let values = sets.map { set -> Criterion.Value in
-        guard let set else { return .init(cell: "unknown") }
-        let lacking = all.filter { !set.implies($0) }.map(\.id)
-        return .init(
-          cell: set.isEmpty ? "no guarantee" : set.models.map(\.id).joined(separator: ", "),
-          sentence: lacking.isEmpty
-            ? "It gives \(names(alike)) the strongest consistency of the options."
-            : "It does not guarantee \(names(lacking)) for \(names(alike)).",
-          harm: Dictionary(uniqueKeysWithValues: lacking.map { ($0, 1) }), isDecisive: false)
-      }
-      return Criterion(
-        title: "Consistency of \(names(alike))", gain: "stronger consistency", values: values)
+      return Criterion(title: "Reads of \(readers)", gain: "fresher reads", values: values)
     }.filter(\.separates)
   }
 
+  /// A latency that is within its target in all designs matters only if it is a priority.
   var latencies: [Criterion] {
-    operations.filter { graphs[0].operation($0)?.isRequest == true }.map { name in
+    func isWithinTarget(_ name: String) -> Bool {
+      each(name) { analysis, index in
+        analysis.requirements[analysis.facts.graph.operations[index]].contains {
+          $0.kind == .latency && $0.conclusion.holds
+        }
+      }.allSatisfy(\.self)
+    }
+    let isPriority = analyses[0].description.priorities.values.contains(.latency)
+    let requests = operations.filter { graphs[0].operation($0)?.isRequest == true }
+    return requests.filter { isPriority || !isWithinTarget($0) }.map { name in
       let code = MarkdownText.code(name)
       let values = each(name) { analysis, index -> Criterion.Value in
         let numbers = analysis.numbers.operations[index]

@@ -53,10 +53,12 @@ struct DifferingDecision {
       (decision: alike[0], uses: byKey.map { $0[key(alike[0])]?.first })
     }.filter { decision, uses in
       let known = uses.compactMap(\.self)
-      // If only one spec answers the question, its option counts only if it is a pattern to build.
-      return unique(known.map(\.title)).count > 1
-        || known[0].option.recipe.phrase != nil && decision.subject.kind != .store
-          && !everywhere.contains([decision.topic.id, known[0].option.id])
+      guard unique(known.map(\.title)).count == 1 else { return true }
+      // Some specs omit the option. That is a difference only if it is something to build.
+      let recipe = known[0].option.recipe
+      let isSafeguard = recipe.edits != nil && criteria.operations.contains(decision.subject.name)
+      return (isSafeguard || recipe.phrase != nil) && decision.subject.kind != .store
+        && !everywhere.contains([decision.topic.id, known[0].option.id])
     }
     return differing.groups { [$0.decision.topic.id] + $0.uses.map { $0?.title } }.map { alike in
       DifferingDecision(

@@ -11,7 +11,9 @@ extension OptionComparison {
   package var reported: ReportedOptions {
     var options = ReportedOptions(options: names.indices.map(option))
     options.rows = criteria.map { ($0.title, $0.values.map(\.cell)) }
-    (options.preferred, options.verdict) = (winner?.index, verdict.joined(separator: " "))
+    (options.preferred, options.verdict) = (
+      winner?.index, verdict.joined(separator: " ").replacing(" \n", with: "\n")
+    )
     (options.drivers, options.consequences, options.caveats) = (drivers, consequences, caveats)
     options.sharedProblems = sharedProblems.map { findings in
       let subjects = source.names(unique(findings.map(\.subject.name)))
@@ -41,10 +43,15 @@ extension OptionComparison {
 
   /// What one design has that is better than in another, as a list; `nil` if nothing is.
   private func lead(of one: Int, over others: [Int]) -> String? {
-    let gains = criteria.filter { criterion in
-      others.contains { criterion.isWorse($0, than: one) && !criterion.isWorse(one, than: $0) }
-    }.compactMap(\.gain)
-    return gains.isEmpty ? nil : Phrasing.subjects(unique(gains), limit: 5) { $0 }
+    func gains(_ one: Int, _ other: Int) -> [String] {
+      criteria.filter { $0.isWorse(other, than: one) }.compactMap(\.gain)
+    }
+    // A design that has less downtime in one failure and more in another does not have "less downtime".
+    let all = others.flatMap { other in
+      let opposed = Set(gains(other, one))
+      return gains(one, other).filter { !opposed.contains($0) }
+    }
+    return all.isEmpty ? nil : Phrasing.subjects(unique(all), limit: 4) { $0 }
   }
 
   private func subject(_ index: Int) -> String { English.capitalized(names[index]) }
@@ -90,14 +97,26 @@ extension OptionComparison {
         "\(Phrasing.joined(worse)) \(worse.count == 1 ? "fails" : "fail") a requirement that another option meets, which leaves \(Phrasing.joined(better))."
       )
     }
+    for rival in viable.dropFirst() {
+      let parts = [merit(of: viable[0], over: rival), merit(of: rival, over: viable[0])].compactMap(
+        \.self)
+      sentences +=
+        viable.count > 2 && !parts.isEmpty ? ["\n- Against \(names[rival]):"] + parts : parts
+    }
     return sentences
-      + viable.compactMap { index in
-        let cost =
-          decisions.lazy.compactMap { $0.uses[index]?.costs.first }.first
-          ?? option(index).disadvantages.first
-        return lead(of: index, over: viable).map { "\(subject(index)) has \($0)." }
-          ?? cost.map { "With \(names[index]), \(English.lowercasingFirst(Sentences.first($0)))" }
+  }
+
+  /// A sentence on what one design does better than another, or else on a cost that only the other has.
+  private func merit(of one: Int, over other: Int) -> String? {
+    if let gains = lead(of: one, over: [other]) { return "\(subject(one)) has \(gains)." }
+    let costs =
+      decisions.filter { $0.uses[one]?.option !== $0.uses[other]?.option }.compactMap {
+        $0.uses[other]?.costs.first
       }
+      + criteria.filter { $0.isWorse(other, than: one) }.compactMap(\.values[other].sentence)
+    return costs.first.map {
+      "With \(names[other]), \(English.lowercasingFirst(Sentences.first($0)))"
+    }
   }
 
   // MARK: Drivers, consequences and caveats
@@ -109,13 +128,17 @@ extension OptionComparison {
     let equal = requirements.filter { !$0.separates }
     let met = equal.filter { $0.values[0].harm?.isEmpty == true }
     let unmet = equal.filter { $0.values[0].harm?.isEmpty == false }
+    let defects = problems.filter {
+      $0.gain != nil && $0.values.contains { $0.isDecisive && $0.harm != [:] }
+    }
     let unmeasured = priorities.filter(Self.unmeasured.contains).map(\.rawValue)
     return [
       list(requirements.filter(\.separates)).map {
         "The options differ in whether they meet \($0)."
       }
         ?? "No stated requirement separates the options.",
-      list(met).map { "Every option meets \($0)." },
+      list(defects).map { "Only some options have a serious defect: \($0)." },
+      list(met).map { "No option fails \($0)." },
       list(unmet).map { "No option is verified to meet \($0)." },
       priorities.isEmpty
         ? nil

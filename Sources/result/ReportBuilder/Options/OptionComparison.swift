@@ -22,6 +22,8 @@ package struct OptionComparison {
   let requirements: [Criterion]
   /// The criteria in which the designs differ, with the most important first, and then the price.
   let criteria: [Criterion]
+  /// The criteria for the problems that only some designs have, and the findings of those that all have.
+  let problems: [Criterion]
   let sharedProblems: [[Finding]]
 
   package init(_ designs: [ScoredDesign], names: [String]) {
@@ -29,11 +31,12 @@ package struct OptionComparison {
     requirements = source.requirements
     let problems = source.problems(besides: requirements.filter(\.separates).flatMap(\.findings))
     (self.source, self.names, sharedProblems) = (source, names, problems.shared)
+    self.problems = problems.differing
     decisions = DifferingDecision.all(in: source)
     let all: [[Criterion]] = [
       requirements, decisions.map(\.criterion), problems.differing, source.interruptedPublications,
       source.isolation,
-      source.failures, source.consistency, source.latencies, source.loads, [source.operatingWork],
+      source.failures, source.freshness, source.latencies, source.loads, [source.operatingWork],
     ]
     criteria = all.joined().filter { $0.differs || $0.separates } + [source.price]
   }
