@@ -32,7 +32,7 @@ directions:
     drill: pause replication, and check what % reads
   - topic: consistency
     rules: [state-not-shared]
-    do: keep one copy of each item for all processes
+    do: have all requests for a key use the same copy
     why: A process cannot see the memory of another
     drill: change % through one instance, and read it through another
   - topic: consistency
@@ -60,7 +60,7 @@ directions:
   - topic: consistency
     categories: [consistency-not-met]
     do: use a stronger consistency or isolation level
-    why: The current level allows anomalies that can corrupt this data
+    why: The current level allows stale reads or conflicting writes
 
   - topic: replication
     rules:
@@ -144,16 +144,21 @@ directions:
     rollback: &two_flows >-
       Select the flow for each request, and store that choice. To go back, send new requests to the old flow, and keep
       the new one running until its requests have ended.
-    why: No transaction spans separate services, and a saga is only eventually atomic
+    why: No transaction can roll back the work of separate services
     drill: make the last step of % fail, and check that the earlier ones are undone
   - topic: transactions
     rules:
-      [refusal-without-way-back, saga-write-without-undo, saga-call-without-undo, half-done-operation-forgotten,
-       two-phase-commit-with-outsider]
+      [refusal-without-way-back, saga-write-without-undo, saga-call-without-undo, two-phase-commit-with-outsider]
     do: use a saga with compensations
     rollback: *two_flows
-    why: No transaction spans separate services, and a saga is only eventually atomic
+    why: No transaction can roll back the work of separate services
     drill: make the last step of % fail, and check that the earlier ones are undone
+  - topic: transactions
+    rules: [half-done-operation-forgotten]
+    do: resume or undo the work after a crash
+    rollback: *two_flows
+    why: A crash between two steps leaves the work half done
+    drill: kill % between two steps, and check that the work is finished or undone
   - topic: transactions
     rules: [half-done-operation-forgotten]
     do: use a durable workflow
@@ -197,7 +202,7 @@ directions:
     drill: deliver a request to % late, after the row has moved on
   - topic: transactions
     categories: [non-idempotent-retry, exactly-once-assumed]
-    do: make each effect idempotent
+    do: prevent duplicate writes and calls
     why: After a timeout or a crash, the sender cannot tell whether the effect happened
     drill: kill % after its write or call but before it responds, and check that the retry does not repeat that work
   - topic: transactions
@@ -237,6 +242,12 @@ directions:
     drill: pause the holder of % beyond its lease, and check that its next write is rejected
   - topic: election
     categories: [lock-without-fencing]
+    do: hold the lock on the connection that writes
+    sets: [coordination.scope]
+    why: A holder that loses such a lock can no longer write
+    drill: end the database session of the holder of %, and check that its next write fails
+  - topic: election
+    categories: [lock-without-fencing]
     do: make the writes safe even if two holders overlap
     sets: [operations.guard, operations.isolation, operations.idempotency_key]
     why: A paused or partitioned holder does not know that it has been replaced
@@ -267,7 +278,7 @@ directions:
     drill: cut the leader of % off from its peers, and write to both sides
   - topic: election
     categories: [lease-timing]
-    do: make the lease safe against slow work and pauses
+    do: keep the lease valid for as long as the work runs
     why: Work that outlasts its lease runs twice
 
   - topic: clocks
@@ -312,7 +323,7 @@ directions:
     why: Several replicas accept writes to one item
   - topic: conflicts
     categories: [invariant-not-mergeable]
-    do: check each change to an item in only one place
+    do: have one leader or a majority check each write
     sets: [data.home, data.escrow]
     rollback: >-
       To go back, stop the writes, wait until replication has caught up, and remove the routing. Add up any shares

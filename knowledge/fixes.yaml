@@ -59,7 +59,7 @@ costs:
   work-continues-after-lost-lock: Every lost lease restarts the process.
   cached-copy-outlives-expiration: More reads reach the source.
   served-from-behind-the-cut: You operate in one more region.
-  latency-below-round-trips: You either operate in another region or accept a looser SLO.
+  latency-below-round-trips: You either move data closer to its clients or accept a looser SLO.
   one-replica-acknowledges: Each write waits for a second replica.
   long-run-starts-over: Each write also updates the unique index.
   uniqueness-does-not-merge: Claiming a value requires coordination, across regions if the replicas span regions, and can fail during a partition.
@@ -83,7 +83,7 @@ costs:
   "guard: single-writer": An item cannot be written while its owner is unreachable.
   "isolation: serializable": Aborted transactions must be retried.
   "escrow: true": A site rejects requests when its share runs out, even if other sites have some left.
-  "home: per-item": Each write takes a round trip to the item's home, and fails while that is unreachable.
+  "home: per-item": Each write goes to the region or instance that owns the item, and fails if it is unreachable.
   "conflict: merge": Each element needs merge metadata.
   "reads_from: leader": The leader serves more reads, and they fail while it is unreachable.
   "session_by: leader": For a few seconds after each write, a client's reads go to the leader, however far away it is.
@@ -117,7 +117,7 @@ costs:
   "ordering_by: sequence": The sequencer limits throughput.
   "ordering_by: log-offset": The single log limits throughput.
   "ordering_by: vector": Every write must include dependency metadata.
-  ttl: More reads reach the source, so check its headroom. A declared `hit_ratio` no longer holds.
+  ttl: The hit ratio falls, so check that the source can serve more reads.
   max_elapsed: Work that still fails at the deadline must be reconciled.
   "attempts: 1": A failed call needs a status check before it is sent again.
   "scope: transaction": A job that commits in batches must acquire the lock for each batch.

@@ -154,7 +154,7 @@ ordering-not-guaranteed:
 
 lock-without-fencing:
   coordination: >-
-    Two processes can hold {coordination.name} at the same time, and duplicate or overwrite each other's work.
+    Two processes can hold the {coordination.name} lock at once, and duplicate or overwrite each other's work.
   automation: Two instances of {automation.name} can undo each other's changes to {names(automation.acts_on)}.
 
 quorum-shared-domain:
@@ -395,7 +395,7 @@ lease-timing:
 
 home-made-coordination:
   coordination: >-
-    Two processes can hold {coordination.name} at the same time, and duplicate or overwrite each other's work.
+    Two processes can hold the {coordination.name} lock at once, and duplicate or overwrite each other's work.
 
 timeout-mismatch:
   operation:

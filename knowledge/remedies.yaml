@@ -227,9 +227,8 @@ causes:
         record: .steps
       - if: service.takes_no_keys
         do: >-
-          Unless a duplicate is harmless, have {operation.name} claim each {unit} durably before the call, and retry only
-          after a definite rejection. {service.name} cannot recognize a repeated call, so an unknown outcome means a
-          possible duplicate or a possible omission. To accept duplicates, declare `tolerates: [duplicate]`.
+          Have {operation.name} commit a record of each {unit} before it calls {service.name}, and skip the call if that record
+          exists. Retry only after a definite rejection, because {service.name} cannot recognize a repeated call. To accept duplicates, declare `tolerates: [duplicate]`.
         cost: A call that times out is not retried, so it may never take effect unless a person checks.
         ask: *lookup
         decision: whether a duplicate or an omitted call to {service.name} does more harm

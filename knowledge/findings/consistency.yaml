@@ -172,7 +172,7 @@
     - if: operation.written_stores.exists(s, s.region_count > 1 && 'serial_consistency' in s.settings)
       also: >-
         A conditional write (`IF NOT EXISTS`) needs `serial_consistency: SERIAL`, which takes several cross-region round
-        trips. `LOCAL_SERIAL` requires a single write region per item. The most recent claims are lost if that region is
+        trips. `LOCAL_SERIAL` requires a single write region per item. If that region fails, its latest writes are
         lost.
   edit: ".guard: compare-and-set"
   except: >-

@@ -339,7 +339,7 @@
   instead: >-
     Update {names(copies)} from the log or an outbox of {names(originals)}, applying changes in order. Make sure that
     you can also rebuild the derived data from scratch.
-  decision: which event and consumer update {names(copies)} in place of {operation.name}
+  decision: which event {operation.name} publishes, and which consumer applies it to {names(copies)}
   record: .writes; .publishes
   pattern: search-index
   points: [operation.coordinated_by, operation.writes]

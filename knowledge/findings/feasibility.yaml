@@ -139,7 +139,7 @@
         record: .steps
         pattern: reserve-and-settle
       - if:
-          - size(operation.acts_at) > 0 || operation.is_write
+          - size(operation.acts_at) > 0 || operation.writes.exists(d, !d.stores.exists(s, s.in_process))
           - none: operation.writes.exists(d, known(d.class) && d.class in ['money', 'inventory'])
         to: Respond with `pending`, and make the call in the background.
         favours: latency
@@ -908,7 +908,7 @@
         gives: [on_partition]
         edit: ".requirements.on_partition: refuse; data.{operation.bounded_writes}.home: per-item"
       - if: "!operation.writes.exists(d, known(d.breaks_if_decided_apart) && d.breaks_if_decided_apart)"
-        to: "Stay available with causal consistency (AP, `consistency: causal`)."
+        to: "Serve each side from its own replicas, with causal consistency (AP, `consistency: causal`)."
         favours: availability
         stance: ap
         gives: [consistency]

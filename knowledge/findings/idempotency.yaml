@@ -307,11 +307,15 @@
         Before processing each {names(operation.publishes.map(p, p.event))}, record it with a conditional write under a
         key derived from the entity that it refers to, and skip it if the key exists. Publish it from the newly written record until
         the broker acknowledges, so that a crash in between loses nothing.
+    - if: size(operation.effect_calls) > 0
+      say: >-
+        Assign each form an ID when it is opened. Commit that ID under a unique key before any call to
+        {names(operation.effect_calls)}. If the ID exists, return the first request's status instead of starting again.
     - say: >-
         Assign each form an ID when it is opened, and reject IDs that were already used. A unique key written in the
         same transaction as the effect enforces this, even for concurrent submissions.
   edit: *request_key
-  decision: how each effect of {operation.name} recognizes a second submission
+  decision: where {operation.name} records the IDs that it has seen
   record: *key_paths
   pattern: *key_pattern
   points: [operation.repeated_by_users, operation.idempotent]

@@ -331,6 +331,7 @@
       system.stores.filter(s, s.role != 'cache' && s.role != 'broker' && s.readers.exists(o, crowds.exists(x, x.name ==
       o.name)))
     can_carry_all: sources.exists(s, known(s.capacity.without_cache))
+    zones: topology.regions.filter(r, r.name in store.regions)[0].zones.map(z, store.regions[0] + '/' + z)
   when:
     - store.role == 'cache' && size(store.replicas) > 0 && store.nodes == 1 && !known(store.per)
     - size(crowds) > 0 && size(sources) > 0
@@ -346,7 +347,10 @@
     Spread entries across several cache servers, so that losing one empties only part of the cache. Admit only as many
     misses as {names(sources)} can serve.
   decision: how many cache servers to pay for
-  record: ".replicas: [{{place: {store.replicas[0].place}, count: 3}}]"
+  record:
+    - if: size(zones) > 1
+      say: ".replicas: [{zones}]"
+    - say: ".replicas: [{{place: {store.replicas[0].place}, count: 3}}]"
   except: >-
     This is safe if the backing store can serve peak load on its own. In that case, set `capacity: {{without_cache:
     100%}}` on it.

@@ -966,7 +966,7 @@
         {operation.name} must survive the loss of any one {loss}, but one failed node in {pick(fragile, '', 'any of ')}{names(fragile)}
         can stop it until the node recovers or an operator intervenes.
     - if: size(operation.stopping_components) > 0 && size(operation.stopping_domains) > 0
-      also: So can the loss of {pick(operation.stopping_domains, '', 'any one of ')}{names(operation.stopping_domains)}.
+      also: An outage of {pick(operation.stopping_domains, '', 'any one of ')}{names(operation.stopping_domains)} also stops it.
   why: >-
     This follows from where each component runs, how many responses it waits for, and what fails over automatically.
   instead: >-

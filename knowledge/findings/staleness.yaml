@@ -237,8 +237,8 @@
   instead:
     - if: "'caching' in store.decided && store.decided['caching'] == 'expiry'"
       say: >-
-        Set the {store.name} TTL to at most {limit} minus the lag of the cache's data source. If that lag is unknown,
-        start with half of the bound.
+        Set the {store.name} TTL to {times(limit, 0.5)}. The TTL plus any replication lag behind the cache must stay
+        below {limit}.
       edit: ".cache.ttl: {times(limit, 0.5)}"
     - if: "'caching' in store.decided && store.decided['caching'] == 'invalidate-before-ack'"
       say: Delete the entry from {store.name} before acknowledging a write, and keep the TTL as a safety net.

@@ -89,7 +89,8 @@ extension ReportedStep {
       case .analyzed, .none: "Fix"
       }
     let unpatched = patch == nil && checkNote == nil ? edits.map(MarkdownText.code) : []
-    return "**\(choice == nil ? kind : "For the recommended option").** \(text)"
+    return
+      "**\(choice == nil || edits.isEmpty && needs.isEmpty ? kind : "For the recommended option").** \(text)"
       + (unpatched.isEmpty ? "" : " In the spec: \(unpatched.joined(separator: ", ")).")
   }
 

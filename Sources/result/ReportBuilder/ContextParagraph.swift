@@ -22,7 +22,7 @@ package struct ContextParagraph {
     }
     let count = Phrasing.count(analysis.operations.count, "operation")
     let uses =
-      "The spec has \(count), which \(analysis.operations.count > 1 ? "use" : "uses") \(Phrasing.subjects(stores, limit: 4) { $0 })."
+      "The system has \(count), which \(analysis.operations.count > 1 ? "use" : "uses") \(Phrasing.subjects(stores, limit: 4) { $0 })."
     return [purpose, stores.isEmpty ? nil : uses, place].compactMap(\.self).joined(separator: " ")
   }
 

@@ -100,7 +100,7 @@ extension ReportedStep {
 
     /// The precondition and the instruction.
     package var required: String {
-      (remainingProblem.map { "That fix leaves another problem. \($0) " } ?? "")
+      (remainingProblem.map { "That alone is not enough. \($0) " } ?? "")
         + (precondition.map { "\($0) Then, \(English.lowercasingFirst(instruction))" }
           ?? instruction)
     }

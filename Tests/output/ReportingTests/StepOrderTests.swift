@@ -137,6 +137,27 @@ struct StepOrderTests {
       report.result().plan.value.steps.last?.checkNote?.hasPrefix("Step 1 moves `db`") == true)
   }
 
+  @Test func `a key for a third party gets no SQL, even if the finding is about a lock`() throws {
+    let steps = try steps(
+      """
+      services: {bank: {external: true, idempotency_keys: true}}
+      stores: {db: {product: postgresql}, locks: {product: redis}}
+      data: {bills: {store: db, class: money, states: [due, paid]}}
+      coordination: {run: {purpose: mutual-exclusion, store: locks, lease: 60s, fencing: none, protects: [db]}}
+      operations:
+        collect:
+          every: 1d
+          holds: run
+          idempotent: false
+          steps:
+            - {do: load, reads: {bills: {state: due}}}
+            - {do: charge, calls: bank}
+            - {do: mark, writes: {bills: {from: due, to: paid}}}
+      """)
+    #expect(steps.flatMap(\.edits).contains { $0.contains("idempotency_key") })
+    #expect(!steps.flatMap(\.snippets).contains { $0.text.contains("idempotency_keys") })
+  }
+
   @Test func `an unreplicated topic gets a spare replica`() throws {
     let edits = try steps(
       """

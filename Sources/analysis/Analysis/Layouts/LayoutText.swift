@@ -126,8 +126,12 @@ extension LayoutSearch {
     guard hasNodes else {
       return "use the regions \(names(change.places.map { Place(region: $0.region) }))"
     }
-    return change.added.map {
-      "add \($0.count == 1 ? "a node" : "\($0.count) nodes") in \(names($0))"
+    return change.added.map { added in
+      let places = added.groups(by: \.self)
+      let nodes = added.count == 1 ? "a node" : "\(added.count) nodes"
+      return [1, added.count].contains(places.count)
+        ? "add \(nodes) in \(names(added))"
+        : "add \(nodes) (\(English.list(places.map { "\($0.count) in \(names($0))" })))"
     }
       ?? "spread \(change.places.count) \(hadRoles ? "voting, data-bearing " : "")nodes over \(names(change.places))"
   }

@@ -100,7 +100,9 @@ package struct DecisionTable {
       })
     let decisions = report.applicableDecisions.filter { Approach.aspect(of: $0.topic) == topic }
     // The replication of one store says nothing about that of another.
-    let uses = (findings[0].subject.kind == .store ? [subjects] : [subjects, related]).lazy.map {
+    let isAboutComponent =
+      findings[0].subject.kind == .store || findings[0].culprits != [findings[0].subject.name]
+    let uses = (isAboutComponent ? [subjects] : [subjects, related]).lazy.map {
       names in
       decisions.filter { names.contains($0.subject.name) }.prefix(ReportResult.rowLimit)
         .compactMap { decision in practice(decision).map { (name: decision.subject.name, text: $0) }

@@ -168,7 +168,11 @@ package final class FindingPresenter: Sendable {
     }
     if changes.isEmpty {
       let steps = Phrasing.steps(plan?.steps(affecting: first) ?? [])
-      changes = [.init(action: .init(instruction: "The changes of \(steps) also fix this."))]
+      let text =
+        first.choice == nil
+        ? "The changes of \(steps) also fix this."
+        : "If you make the changes of \(steps), you need none of these options."
+      changes = [.init(action: .init(instruction: text))]
     }
     let open = parts.filter(\.fixes.isEmpty).map { (findings: $0.findings, rejected: failed($0)) }
     let needs =

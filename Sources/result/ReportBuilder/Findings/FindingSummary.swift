@@ -171,7 +171,8 @@ package struct FindingSummary: Sendable {
     }.first
     let defects = ranked.filter { $0.first.choice == nil }
     let serious = defects.prefix { $0.severity >= .high }
-    let shown = serious.isEmpty && conflict == nil ? defects.prefix(1) : serious
+    let others = serious.dropFirst().sorted { $0.severity > $1.severity }
+    let shown = serious.isEmpty && conflict != nil ? [] : defects.prefix(1) + others
     let harms = shown.prefix(conflict == nil ? 2 : 1).map { entry in
       let text = entry.first.harm.map(prose.full) ?? prose.statement(of: entry.first)
       // Otherwise, the reasons of the verdict name the missing safeguard.

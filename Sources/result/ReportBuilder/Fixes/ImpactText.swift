@@ -31,7 +31,7 @@ enum ImpactText {
         )
       case .leaderLoad(let store, let moved):
         loads.append(
-          "The \(MarkdownText.code(store)) leader takes over \(rate(moved)) of reads from \(name).")
+          "The reads of \(name) (\(rate(moved))) move to the \(MarkdownText.code(store)) leader.")
       case .partition(let regions): stopped.append((impact.operation, regions))
       }
     }

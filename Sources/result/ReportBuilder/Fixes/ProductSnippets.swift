@@ -128,7 +128,7 @@ struct ProductSnippets {
         writtenStores(for: change, of: subject)
         + ["written_stores", "protected_stores", "stores"].flatMap(owner.names(of:))
       // An idempotency key that is passed to another service is not stored in a table.
-      if change.key == "idempotency_key", !owner.names(of: "external_calls").isEmpty {
+      if change.key == "idempotency_key", !(edited ?? subject).names(of: "external_calls").isEmpty {
         names = []
       }
     }

@@ -33,7 +33,7 @@ struct ResolutionText {
     {
       let lines = Self.list(effective(edits.isEmpty ? rejected.fix.edits : edits))
       return [
-        "This fix has no patch, because it has a side effect. \(failure.sentence) **Decide** whether to accept that. If you do, update the spec with \(lines)."
+        "No patch is offered for this fix. \(failure.sentence) **Decide** whether to accept that. If you do, update the spec with \(lines)."
       ]
     }
     let needs = resolutions.flatMap(\.needs).groups { DistinctTexts.shape(of: prose.part($0.text)) }

@@ -40,7 +40,7 @@ extension ResultBuilder {
       acceptance: acceptance(of: finding),
       summary: Once {
         let presented = presenter.present(finding, checksFix: false)
-        let namesSubject = presented.mechanism.contains(finding.subject.name)
+        let namesSubject = finding.message.mentionedNames.contains(finding.subject.name)
         return (presented.name, namesSubject ? presented.mechanism : presented.problem)
       },
       explanation: Once { self.explanation(of: finding, presenter) },
