@@ -41,7 +41,6 @@ let:
     !w.safe_to_repeat)
   merged_by_type: >-
     is_minor_set ? 'last-writer-set' :
-    !known(data.type) && known(data.conflict) && known(data.class) && data.class == 'counter' ? 'pn-counter' :
     data.type == 'set' ? 'or-set' : data.type == 'counter' ? 'pn-counter' : data.type == 'map' ? 'or-map' :
     data.type == 'sequence' ? 'text-crdt' : data.type == 'graph' ? 'tree-move' :
     data.type == 'register' && data.conflict == 'merge' ? 'mv-register' : ''
@@ -302,7 +301,7 @@ options:
     build:
       - >-
         For each key of $subject, keep one count of increments and one of decrements for each replica, which only that replica
-        changes. A merge keeps the larger of each count, and a read adds them up.
+        changes. Merge by taking the maximum for each replica. The value is all increments minus all decrements.
     test: *converges
     edits: {conflict: merge}
     summary: >-

@@ -158,7 +158,8 @@
   compare: true
   let:
     counts: >-
-      known(operation.update) && operation.update in ['increment', 'decrement'] &&
+      (known(operation.update) ? operation.update in ['increment', 'decrement'] :
+      size(operation.consumes) > 0 && operation.writes.all(d, known(d.class) && d.class == 'counter')) &&
       operation.writes.all(d, size(d.invariants) == 0)
     blind: size(operation.read_then_write) == 0 && size(operation.calls) == 0 && size(operation.publishes) == 0
     # One row is planned for 250 updates a second, because each holds its lock until the commit.
@@ -275,11 +276,14 @@
     direct-insert:
       title: Direct inserts
       summary: Each request inserts its own rows.
+      excluded:
+        - if: operation.writes.exists(d, d.only_appended && d.total_size > 10000000000000.0)
+          why: This much data needs a column store, which is loaded in batches.
       supported: [{if: operation.peak_rate < 10000.0, strength: strong, why: One database takes this rate.}]
     log-first:
-      title: Log first
+      title: Batch loading from a log
       test: ["the store can be down for a minute, and then catches up without a duplicate"]
-      phrase: batches from a log
+      phrase: batch loading from a log
       summary: Requests append to a partitioned log, and a consumer loads the store in batches.
       supported: [{if: "true", strength: moderate, why: "A log absorbs peaks, and batches cost far less than single rows."}]
       rewrite: log-first
@@ -423,6 +427,9 @@
     scan:
       title: Aggregation on request
       summary: Each request scans the rows that it needs.
+      excluded:
+        - if: may_lag && queries.exists(q, known(q.rows) && operation.peak_rate * double(q.rows) > 10000000.0)
+          why: The requests would keep scanning the same rows, faster than one database can.
       supported: [{if: "true", strength: moderate, why: "It is always current, and needs no job."}]
     costly-scan:
       title: Aggregation on request
@@ -581,7 +588,7 @@
     store-invariants:
       title: Constraints
       test: [two concurrent requests that would together break an invariant cannot both commit]
-      summary: The store rejects a write that would break an invariant, whichever operation makes it.
+      summary: The store rejects a write that would break an invariant.
       rewrite: invariants
       page: concurrency-control
       build:
@@ -603,7 +610,7 @@
           say: >-
             Test the bound of $subject in the update itself, as in `WHERE amount >= :n`, and reject the request if no row matches.
         - if: [bounded, reported]
-          say: If a rejected change has already happened elsewhere, such as a completed sale, record the shortfall and raise an alert.
+          say: If the amount was already spent outside this system and $subject cannot cover it, record the shortfall and raise an alert.
         - if: counted
           say: >-
             Keep one counter for each $group of $subject, because two inserts of different rows do not conflict. Change it in the

@@ -71,7 +71,7 @@
         - &key-window
           if: window
           say: >-
-            Retry for at most $span, because the keys of $forgetful last only $window. Then look up the
+            Retry for at most $span, because the keys of $forgetful are expected to last $window. Then look up the
             outcome, or leave it to a person.
         - &stated-limit {if: limited, say: "Give up after $span, as `retries` says, and alert."}
         - &duplicates {checklist: message-duplicated, if: repeats, say: "$callee can receive duplicate or out-of-order requests."}
@@ -82,7 +82,7 @@
         - &duplicate-or-loss
           if: once
           say: >-
-            Whether a duplicate call is harmless, as a second email may be and a second payment is not. If it is harmless, set
+            Whether $callee may receive the same call twice. That is never acceptable for a payment. If it may, set
             `tolerates: duplicate`, and retry after a timeout.
       confirm:
         - &assumed-window {if: assumed, say: $assumed remembers an idempotency key for $window. Set its `idempotency_window`.}
@@ -277,7 +277,7 @@
           say: >-
             Before the call, save its parameters in a new row of $table. Derive the row's ID from $identity. A duplicate
             then finds that row, and makes no call.
-        - &reserve {if: reserved, say: "If the operation claims anything in $reserved, reserve it in the same transaction, and release it if the call is rejected."}
+        - &reserve {if: reserved, say: "If the operation takes anything from $reserved, take it in the same transaction. Give it back if the call is rejected."}
         - *pending
         - checklist: [message-duplicated, node-slow]
           if: keyed
@@ -285,16 +285,17 @@
             Call $callee outside any transaction, with a timeout of $timeout. The idempotency key is $prefix followed by the
             row's ID.
         - {checklist: node-slow, if: repeats, say: "Call $callee outside any transaction, with a timeout of $timeout."}
-        - &record-outcome In one transaction, record the outcome unless the row already has one. On success, make the remaining writes.
+        - &record-outcome Record the outcome, unless the row already has one.
+        - &remaining {if: writes, say: "If the call succeeded, make the remaining writes to $writes in the same transaction."}
         - checklist: [retry-storm, thundering-herd]
           say: >-
             A timeout, throttling or an outage is not a rejection. Every $interval, a job retries each attempt that has
             been open for $age, and records its outcome. Use exponential backoff with jitter.
       rules:
         - if: [window, lookup]
-          say: Retry for at most $span, because $callee keeps its keys for only $window. Then ask it for the outcome.
+          say: Retry for at most $span, given that $callee is expected to keep its keys for $window. Then ask it for the outcome.
         - if: [window, manual]
-          say: Retry for at most $span, because $callee keeps its keys for only $window. Then leave it to a person.
+          say: Retry for at most $span, given that $callee is expected to keep its keys for $window. Then leave it to a person.
         - *stated-limit
         - *duplicates
         - *own-keys
@@ -336,7 +337,7 @@
       title: At-most-once send
       test: ["a timeout causes no second call, and the attempt is resolved or reported"]
       summary: The operation records the attempt before the call, and never repeats a call whose outcome is unknown.
-      supported: [{if: "!is_repeatable", strength: weak, why: The callee cannot detect a duplicate.}]
+      supported: [{if: "!is_repeatable", strength: weak, why: "The callee takes no idempotency key, so a call is not retried after a timeout."}]
       page: at-most-once-send
       table: attempts
       covers: *partial-work
@@ -350,9 +351,10 @@
         - *pending
         - checklist: [node-slow, retry-storm]
           say: >-
-            Call $callee only if this run inserted or claimed the row. Call outside any transaction, with a timeout of
+            Only the process that owns the new row calls $callee. Call outside any transaction, with a timeout of
             $timeout and no automatic retries. Send the row's ID as your reference.
         - *record-outcome
+        - *remaining
         - checklist: message-lost
           if: lookup
           say: >-
@@ -560,7 +562,7 @@
             one. If it gives none, fetch the current state from $sender, one fetch at a time for each row.
         - if: transitions
           say: >-
-            If the row is missing or not yet in the expected state, do not acknowledge and forget the webhook. Store it and
+            If the row is missing or not yet in the expected state, do not discard the webhook. Store it and
             apply it later, or have $sender send it again.
         - if: asks
           say: A webhook can be lost. Have a job ask $sender about whatever has waited too long, and apply the answer in the same way.
@@ -569,8 +571,8 @@
       decide:
         - if: transitions
           say: >-
-            How long to wait, and what a webhook does if its row has moved on, such as after an expiry. Describe that case
-            as an operation, and the job as one with `polls.older_than` and a `lookup` step.
+            How long to wait, and what a webhook does if its row has moved on, such as after an expiry. Add an operation
+            for that case. Add another that asks $sender about old rows, with `polls.older_than` and a `lookup` step.
         - if: stateless
           say: How soon a lost webhook must be noticed. Describe the comparison as an operation with `every`.
 

@@ -130,6 +130,8 @@
       confirm:
         - if: cloud
           say: The stores are managed services on $cloud, because no region has a `provider`. Set it to your cloud, or to `own`.
+        - if: hosted
+          say: The stores are self-hosted, because no region in `residency` has a `provider`. Set it to your cloud, or to `own`.
 
 - topic: writes-to-several-stores
   for: operation
@@ -253,6 +255,14 @@
         - checklist: [message-lost, data-loss]
           if: [resent, broker]
           say: Keep the sent rows of the outbox for 7 days, so that you can send them again if $broker loses them.
+        - if: relays
+          say: >-
+            One relay is planned for $each, and the outbox receives $relayed. Split it into $relays partitions by a hash of
+            the event's key, each with its own relay that sends batches. The price omits the work of the relays.
+        - if: [long, broker]
+          say: >-
+            Set the visibility timeout or acknowledgment deadline for $long to $visibility, and keep extending it while the
+            work runs. Otherwise $broker gives the event to a second worker.
       caveats: &reordering
         - if: reordered
           say: >-
@@ -300,6 +310,9 @@
     is_bulky: >-
       operation.queries.exists(q, q.kind != 'aggregate' && known(q.rows) && known(q.data.item_size) &&
       operation.peak_rate * double(q.rows) * double(q.data.item_size) > 50000000.0)
+    is_distant_content: >-
+      may_be_cached && known(operation.requirements.latency) && sources.all(d, known(d.class) && d.class == 'content') &&
+      topology.regions.exists(r, known(r.kind) && r.kind == 'clients' && r.name in operation.client_regions)
     is_small: sources.all(d, d.total_size <= 250000000.0 && (d.total_size > 0.0 || known(d.class) && d.class == 'configuration'))
     # A writer may read other items from a replica if it must not wait for their region.
     may_read_locally: >-
@@ -439,7 +452,7 @@
       phrase: a CDN
       test: [a cached object is served while the origin is unreachable]
       summary: Clients read objects from a content delivery network.
-      excluded: [{if: "!operation.can_be_called || !sources.exists(d, d.is_blob) || !(may_lag || could_lag)", why: A CDN serves objects that may be cached.}]
+      excluded: [{if: "!operation.can_be_called || !(sources.exists(d, d.is_blob) || is_distant_content) || !(may_lag || could_lag)", why: A CDN serves objects that may be cached.}]
       supported:
         - {if: operation.peak_rate >= 50.0, strength: strong, why: Objects are served near the clients.}
       rewrite: cdn
@@ -448,15 +461,19 @@
         - if: bandwidth
           say: $subject serves $bandwidth at peak.
       build:
-        - Serve $items from the CDN, with the bucket as a private origin. No byte passes through the application.
+        - {if: objects, say: "Serve $items from the CDN, with the bucket as a private origin. No byte passes through the application."}
+        - if: responses
+          say: Cache the responses of $subject in the CDN for $ttl. The application is their origin, and the price omits its work for the misses.
         - if: pushed
           say: Load each object into the edges when it is published, because a miss would exceed the latency target.
-        - Put a version into each key, so that an object never changes. Sign the URLs of private objects.
+        - {if: objects, say: "Put a version into each key, so that an object never changes. Sign the URLs of private objects."}
         - if: deleted
           say: Purge an object from the CDN when you delete it, or it stays readable until its TTL of up to a day ends.
         - if: bandwidth
-          say: The peak is $bandwidth. At a hit ratio of $ratio, $misses reach the bucket.
-      confirm: [{if: pushed, say: "The edges can hold all of $items, so that the hit ratio reaches $ratio."}]
+          say: The peak is $bandwidth. At a hit ratio of $ratio, $misses reach the origin.
+      confirm:
+        - {if: pushed, say: "The edges can hold all of $items, so that the hit ratio reaches $ratio."}
+        - {if: responses, say: "$subject gives every client the same response. A CDN must not cache a personal one."}
 
 - topic: store-size
   for: store

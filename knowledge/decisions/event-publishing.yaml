@@ -211,7 +211,7 @@ options:
             say: Delete each row once the broker has acknowledged it. Alert on the age of the oldest unsent row.
           - say: Delete sent rows after a week. Alert on the age of the oldest unsent row.
     revisit:
-      - The rate exceeds 1,000 to 5,000 events per second, or you need a delay shorter than the polling interval.
+      - The rate exceeds 1,000 to 5,000 events per second for one relay, or you need a delay shorter than the polling interval.
     learn: [event-publishing]
     skills: [outbox]
     moves:
@@ -235,7 +235,7 @@ options:
     phrase: a transactional outbox
     alternative: *dual-write
     edits: {publishes: {"*": {via: outbox}}}
-    build: [{checklist: message-lost, say: "Insert the event into an outbox table in the same transaction. A relay reads it from the database's log."}]
+    build: [{checklist: message-lost, say: "Insert the event into an outbox table in the same transaction. A relay publishes it."}]
     summary: >-
       The event is written as a row in the same transaction as the change. A connector tails the store's log and
       publishes the rows.
@@ -364,7 +364,7 @@ options:
       - if: operation.publishes.exists(p, p.via == 'cdc')
         strength: strong
         why: >-
-          CDC is already in use. Every change produces an event, as long as the connector's lag never exceeds the log
+          With CDC, every change produces an event, as long as the connector's lag never exceeds the log
           retention.
         sources: [{cite: klep17, at: "ch. 11"}]
     opposed:

@@ -432,7 +432,7 @@ options:
         independent: {}
     parameters:
       - {if: standbys, say: "$subject has a primary and $standbys $spread, and a commit waits for $awaited."}
-      - &trip {if: trip, say: That takes $trip across regions.}
+      - &trip {if: trip, say: Each write waits $trip for another region.}
       - *promotion
       - *pause
       - *remote
@@ -929,7 +929,7 @@ options:
           {store.name} write.
         if: store.is_service
     revisit:
-      - More than seven voters seem necessary, or the round trip to a majority exceeds the latency budget for writes.
+      - The round trip to a majority exceeds the latency budget for writes.
     simpler: sync-standbys
     learn: [replication-and-consensus, cockroachdb, etcd]
     skills: [raft]
@@ -1131,12 +1131,12 @@ options:
           versions first.
   multi-leader:
     title: Multi-leader replication
-    build: [{if: new, say: "Commit each write in its own region, and stream the log of each region to the others."}]
+    build: [{if: new, say: "Have $subject commit each write in its own region, and then replicate it to the other regions."}]
     phrase: asynchronous multi-leader replication
     page: multi-leader
     reference:
       product: custom
-      title: a leader
+      title: a store that accepts writes
       store:
         guarantees: {reads: eventual, writes: eventual, replication: async, flush: each-write, local_reads: true}
       copies: 1
@@ -1213,7 +1213,7 @@ options:
         strength: weak
         why: "{store.name} runs in one region, where any replica already accepts writes."
     costs:
-      - A write reaches the other regions late, and during a partition not until it ends.
+      - Other regions see a write only after a delay. A partition extends that delay until it heals.
       - If a region is lost, so are its unreplicated writes.
       - Writes from different regions conflict, unless each item is written only in its home region.
     steps:

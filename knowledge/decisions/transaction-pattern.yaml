@@ -428,7 +428,7 @@ options:
           `pending` record.
         sources: [{cite: rich18, at: "§4.3"}]
     costs:
-      - A request can stay pending for a while. Other operations can see its record, and must not modify it.
+      - A request that a crash interrupts stays pending until a job resolves it. Other operations can see its record, and must not modify it.
     learn: [transactions]
   escrow:
     title: Escrow

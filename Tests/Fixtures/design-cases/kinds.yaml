@@ -91,3 +91,38 @@ read-your-writes as a consistency model keeps the writes local:
       show: {reads: [notes], from: [eu, us], rate: 90/s, requirements: {consistency: read-your-writes}}
   stores: {notes: [any, every-region]}
   target: {operations: {show: {session_by: sticky}}}
+
+content for clients that no region is near:
+  spec:
+    topology:
+      regions: {eu: {zones: [a, b, c], provider: "aws:eu-west-1"}, asia: {kind: clients}}
+      links: [{between: [eu, asia], rtt: 200ms}]
+    data: {articles: {class: content, size: 9GB}}
+    operations:
+      save: {writes: [articles], from: [eu], rate: 1/s}
+      read: {reads: [articles], from: [asia], rate: 300/s, requirements: {staleness: 10m, latency: {p50: 80ms}}}
+  uses: [cdn@read]
+  target: {stores: {cdn: {cache: {ttl: 5m}}}}
+
+no cloud is assumed inside a residency:
+  spec:
+    topology: {regions: {campus: {zones: [a, b, c]}}}
+    team: {operators: 3}
+    constraints: {residency: [campus]}
+    data: {grades: {class: order}}
+    operations: {put: {writes: [grades], rate: 5/s}}
+  target: {stores: {db: {product: patroni}}}
+
+a busy outbox has several relays:
+  spec:
+    constraints: {required: [kafka]}
+    data: {bids: {class: order, size: 50GB}}
+    operations: {bid: {writes: {bids: {update: insert}}, publishes: [Bid], rate: 7k/s}}
+  figures: {events-in-log: [4 partitions]}
+
+a merged item without a type still has a CRDT:
+  spec:
+    topology: *two-regions
+    data: {trolleys: {class: cart}}
+    operations: {add: {writes: [trolleys], from: [eu, us], rate: 9/s, requirements: {on_partition: continue}}}
+  approach: [or-map@trolleys]

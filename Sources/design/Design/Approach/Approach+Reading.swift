@@ -55,7 +55,14 @@ extension Approach {
             && proposal?.choices.outlinedOperations.contains(subject.name) == true
           || subject.kind == .operation && proposal?.isUsers(subject) == false
           || analysis.description.blueprints.owner(ofPath: subject.path) != nil
-      guard !isDecided, let index = Self.option(inUseBy: decision, operations, analysis) else {
+      // `conflict: merge` does not say which CRDT the designer chose for an item without a type.
+      let merge = proposal?.choices.first {
+        Self.aspects[$0.topic] == .conflicts && $0.topic == topic.id && $0.subject == subject.name
+          && $0.page != nil
+      }
+      let chosen = decision.current == nil ? topic.options.firstIndex { $0.id == merge?.id } : nil
+      guard !isDecided, let index = chosen ?? Self.option(inUseBy: decision, operations, analysis)
+      else {
         return nil
       }
       return Use(

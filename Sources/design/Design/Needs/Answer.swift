@@ -65,8 +65,7 @@ extension Answer {
     }
     if status == .met {
       named.how =
-        figure > 0
-        ? "\(how) This is the worst case, which applies to \(names)." : addressed(how, to: names)
+        addressed(how, to: names) + (figure > 0 ? " The other operations do at least as well." : "")
       return named
     }
     named.how = addressed(how, to: names)

@@ -176,7 +176,8 @@ extension Answer {
     self = .yours(
       choice.outline?.isWhole == true
         ? "See the outline for \(code(choice.subject))."
-        : "\(choice.summary.map { $0 + " " } ?? "")See the step \"\(VisibleText.line(choice.title))\"."
+        : "Follow the step \"\(VisibleText.line(choice.title))\"."
+          + (choice.summary.map { " With it, " + English.lowercasingFirst($0) } ?? "")
     )
   }
 }

@@ -39,11 +39,10 @@ enum Convergence {
     let type =
       value.type?.value.rawValue
       ?? (value.dataClass?.value == .collaborativeDocument ? "sequence" : "register")
-    let isAppended =
-      item.isLog || !item.isContended && item.writers.allSatisfy { $0.appends(to: item) }
+
     let rule =
       switch value.conflict?.value {
-      case _ where isAppended: "appended"
+      case _ where item.onlyAccumulates: "appended"
       case nil where item.changesByAmounts: "deltas"
       case .merge: "merged-\(type)"
       case .lastWriterWins: "latest"

@@ -13,6 +13,8 @@ struct Events {
 
   /// The events per second that consumers can poll from a table.
   private static let tableLimit = 1000.0
+  /// The events per second that one relay is planned to move from an outbox to a broker.
+  private static let relayLimit = 2000.0
   /// The longest handler, in seconds, that may keep its row locked. A slower one takes a lease.
   private static let quickHandler = 2.0
   /// The handler duration, in seconds, above which a consumer extends its message's deadline.
@@ -132,17 +134,26 @@ struct Events {
     }
     // The row of a crashed worker must be free again in time.
     let deadlines = slow.compactMap { $0.plan.requirements.deadline?.value.inSeconds }
+    let relayed = rest.filter {
+      table(for: $0, sketch).map { sketch.placement(of: $0.name)?.archetype.kind != .memory }
+        == true
+    }
+    let relayRate = relayed.reduce(0) { $0 + self.rate(of: $1) }
+    let long = unique(rest.flatMap { receivers[$0] ?? [] }).filter {
+      handlerTime(of: $0) > Self.longHandler
+    }
     return [
+      "relays": relayRate > Self.relayLimit ? "\(whole(relayRate / Self.relayLimit))" : nil,
+      "relayed": rateText(relayRate), "each": rateText(Self.relayLimit),
+      "long": codes(long.map(\.name)),
+      "visibility": long.map(visibilityTimeout).max().map(timeText),
       "quick": codes(polling.filter { !slow.contains(identical: $0) }.map(\.name)),
       "slow": codes(slow.map(\.name)),
       "lease": timeText(
         deadlines.map { $0 / 3 }.reduce(2 * workload.facts.outage(of: polling), min)),
       "tabled": codes(plain), "tables": codes(unique(plain.compactMap { routes[$0] })),
       "outside": codes(plain.filter { receivers[$0] == nil }),
-      "resent": rest.contains {
-        table(for: $0, sketch).map { sketch.placement(of: $0.name)?.archetype.kind != .memory }
-          == true
-      } ? "" : nil,
+      "resent": relayed.isEmpty ? nil : "",
       "reordered": codes(
         rest.filter { event in
           receivers[event]?.contains { workload.needs(of: $0).ordering != "none" } == true
@@ -151,6 +162,14 @@ struct Events {
         }),
       "brokered": codes(rest), "broker": broker.map(code),
     ]
+  }
+
+  private func handlerTime(of receiver: OperationNode) -> Double {
+    receiver.duration?.inSeconds ?? receiver.calls.reduce(0) { $0 + $1.timeout }
+  }
+
+  private func visibilityTimeout(of receiver: OperationNode) -> Double {
+    min(3 * handlerTime(of: receiver), 60)
   }
 
   private func consume(
@@ -168,7 +187,7 @@ struct Events {
           "order \(receiver.name)", among: ["per-key", "none"], remedies: [receiver.name]) == 1)
     let isAcknowledged =
       receiver.value.ack != nil || receiver.value.consumes[event]?.value.delivery != nil
-    let seconds = receiver.duration?.inSeconds ?? receiver.calls.reduce(0) { $0 + $1.timeout }
+    let seconds = handlerTime(of: receiver)
     sketch.fill(
       "consumes", event, of: receiver.name,
       [
@@ -176,7 +195,8 @@ struct Events {
         "ordering": order == "total"
           ? "total" : isUnordered ? nil : "per-key",
         "ack": isAcknowledged ? nil : "after-processing",
-        "visibility_timeout": seconds > Self.longHandler ? .time(min(3 * seconds, 60)) : nil,
+        "visibility_timeout": seconds > Self.longHandler
+          ? .time(visibilityTimeout(of: receiver)) : nil,
         "extends_deadline": seconds > Self.longHandler ? "true" : nil,
       ])
   }

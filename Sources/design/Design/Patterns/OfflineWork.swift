@@ -79,7 +79,10 @@ enum OfflineWork {
       value.fill([
         "guard": "single-writer",
         // Only changes that can conflict need more than the order of the location's log.
-        "ordering_by": isOwner || operation.writes.allSatisfy { $0.isLog || $0.changesByAmounts }
+        "ordering_by": isOwner
+          || operation.writes.allSatisfy {
+            $0.onlyAccumulates && ($0.isLog || $0.isBlob) || $0.changesByAmounts
+          }
           ? "sequence" : clock,
         "publishes": [event: ["to": .text(site.store), "via": "outbox", "key": "entity-id"]],
       ])

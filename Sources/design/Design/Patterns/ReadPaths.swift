@@ -47,7 +47,7 @@ enum ReadPaths {
       sketch.operations[name].fill([
         "reads_from": "nearest", "session_by": operation.hasSession ? "sticky" : nil,
       ])
-      return ["sticky": operation.hasSession ? "" : nil, "copies": ""]
+      return ["sticky": operation.hasSession ? "" : nil]
     }
     if placements.contains(where: {
       $0.archetype.role == nil && $0.term("writes") != "everywhere"
@@ -235,22 +235,30 @@ enum ReadPaths {
 
   static let cdn: Rewrite = { name, sketch, workload in
     guard let (operation, all, _) = sources(name, sketch, workload),
-      case let items = all.filter(\.isBlob), !items.isEmpty,
+      case let items = needsEdge(operation, workload) ? all : all.filter(\.isBlob), !items.isEmpty,
       // A CDN keeps copies wherever its clients are.
       workload.brief.constraints.residency.isEmpty,
       items.allSatisfy({ sketch.permittedRegions[$0.home?.name ?? ""] ?? [] == [] })
     else { return nil }
     let origins = unique(
-      workload.graph.operations.filter { $0.isRequest && $0.reads.contains(where: \.isBlob) }
-        .flatMap { $0.value.from.values.map(\.region) })
+      workload.graph.operations.filter {
+        $0.isRequest && ($0.reads.contains(where: \.isBlob) || needsEdge($0, workload))
+      }
+      .flatMap { $0.value.from.values.map(\.region) })
     guard
       let cdn = sketch.supportingStore(
         ["cdn"], role: "cache", in: origins.isEmpty ? [workload.brief.regions[0]] : origins,
         workload)
     else { return nil }
     _ = readThrough(cdn, items, in: operation, invalidation: "ttl", &sketch, workload)
-    sketch.stores[cdn]["cache", "ttl"] = .time(
-      min(86400, (operation.stalenessBound ?? .infinity) / 2))
+    let bounds = workload.graph.operations.filter { reader in
+      sketch.operations[reader.name]["reads_from"] == "cache"
+        && reader.reads.contains {
+          sketch.data[$0.name]["stores"]?.items.contains(.text(cdn)) == true
+        }
+    }.compactMap(\.stalenessBound)
+    let ttl = min(86400, (bounds.min() ?? .infinity) / 2)
+    sketch.stores[cdn]["cache", "ttl"] = .time(ttl)
     let isPushed =
       operation.latencyTarget != nil
       && sketch.choose("edges \(name)", among: ["pulled", "pushed"], remedies: [name]) == 1
@@ -262,6 +270,7 @@ enum ReadPaths {
       $0.item.isBlob && $0.update.value == .delete
     }
     return [
+      items.allSatisfy(\.isBlob) ? "objects" : "responses": "", "ttl": timeText(ttl),
       "deleted": isDeleted ? "" : nil, "pushed": isPushed ? "" : nil,
       "items": codes(items.map(\.name)), "ratio": countText(100 * edgeHitRatio) + "%",
       "misses": rateText(rate * (1 - edgeHitRatio)),
@@ -269,6 +278,19 @@ enum ReadPaths {
         "\(rateText(rate)) × \(sizeText($0)) = \(sizeText(rounded(rate * $0)))/s"
       },
     ]
+  }
+
+  /// Whether an operation only serves content that may be cached, to clients for whom no region is near enough.
+  private static func needsEdge(_ operation: OperationNode, _ workload: Workload) -> Bool {
+    guard let target = operation.latencyTarget, operation.stalenessBound ?? 0 >= 2,
+      !operation.hasSession,
+      operation.writes.isEmpty, operation.calls.isEmpty,
+      operation.reads.allSatisfy({ $0.isOf(.content) }),
+      !operation.plan.reads.contains(where: { $0.query.value?.isSearch == true })
+    else { return false }
+    return operation.value.from.values.contains { origin in
+      workload.brief.regions.allSatisfy { workload.brief.roundTrip(origin.region, $0) > target }
+    }
   }
 
   /// Puts a cache in front of items, and returns its TTL: half of the tightest staleness bound.

@@ -179,7 +179,8 @@ struct OutlineSums {
       case .webhook: "the sender's event ID"
       case .message: "the event's ID"
       case .poll: "the polled row's ID and, if one row can cause several calls, the occurrence"
-      case .schedule: "the run's scheduled time and the ID of the record that it processes"
+      case .schedule:
+        "the record that the call is for and its due date, so that every run gets the same ID"
       }
     let senders = operation.value.calledBy.values.compactMap { graph.service($0.text) }
     let canAsk = senders.allSatisfy { $0.value.statusLookup?.value == true }

@@ -112,6 +112,14 @@ extension TargetDesign.NewStore {
       (needed.isEmpty ? [] : ["It also needs \(English.list(needed, lastSeparator: ", and "))."])
       + placement.offering.notes(in: placement.model, isSharded: isSharded)
       + Self.dataNotes(profile, placement)
+    let inClouds = placement.regions.filter { brief.provider(of: $0) != nil }
+    if kind == .objects, layout.has(.separate), !profile.isManaged, !brief.isVendorFree,
+      let regions = codes(inClouds)
+    {
+      notes.append(
+        "The deployments are independent, so you can use the cloud's own object store in \(regions)."
+      )
+    }
     let before = brief.analysis.facts.graph.store(name)
     replaces =
       before?.isBare == false || brief.spec.system.value.stage?.value != .greenfield
@@ -129,7 +137,7 @@ extension TargetDesign.NewStore {
     }
     if let names = codes(bulk.map(\.name)) {
       notes.append(
-        "That spreads the work of \(names) evenly over time, so throttle each run or add capacity for it."
+        "Its size assumes that the work of \(names) is spread evenly over time, so throttle each run or add capacity for it."
       )
     }
     if placement.layout.has(.separate), placement.regions.count > 1,
@@ -171,6 +179,24 @@ extension TargetDesign.NewStore {
     {
       notes.append(
         "An index of \(items) does not start with the key, so new rows can all reach one of its ranges. Prefix it with a hash bucket, and split it before a peak."
+      )
+    }
+    if placement.archetype.kind == .columns,
+      let names = codes(
+        unique(store.writers).filter { $0.value.batch == nil && $0.period == nil }.map(\.name))
+    {
+      notes.append(
+        "Collect the rows of \(names) into batches, because a column store is slow at single inserts."
+      )
+    }
+    if placement.archetype.kind == .memory,
+      let items = codes(
+        profile.ownItems.filter {
+          !$0.value.derivedFrom.isEmpty && $0.writers.contains { !$0.consumes.isEmpty }
+        }.map(\.name))
+    {
+      notes.append(
+        "A failover can lose updates of \(items) whose events were already acknowledged. After each failover, replay the recent events or rebuild the data from its source."
       )
     }
     if let usual = profile.usualShards {

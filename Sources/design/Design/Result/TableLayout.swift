@@ -47,7 +47,11 @@ package struct TableLayout {
         $0.item === item && [.insertIfAbsent, .upsert].contains(Self.change($0, by: operation))
       }
     }
-    let partition = item.value.key.map { [$0.value] } ?? []
+    // A column store skips rows only by their sort order, so that order follows the scans.
+    let scanned =
+      item.home?.product?.family == .analytics
+      ? reads.first { !$0.queryFields.isEmpty }?.queryFields : nil
+    let partition = scanned ?? item.value.key.map { [$0.value] } ?? []
     // The partition key identifies the row of a unique item, unless rows are listed under it.
     let isListed = reads.contains { $0.query.value != .key && !$0.queryFields.isEmpty }
     let isOwnKey =

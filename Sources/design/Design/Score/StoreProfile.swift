@@ -212,8 +212,13 @@ struct StoreProfile {
         // An object store bills a request, whatever its size.
         traffic.readUnits +=
           rate
-          * (read.item.isBlob ? rows : Double(whole(rows * max(size, Self.billedRead.row) / unit)))
-        if read.item.isBlob, operation.isRequest, store.isCache || read.cache.value == nil {
+          * (read.item.isBlob
+            ? rows
+            : archetype?.kind == .cdn
+              ? 1 : Double(whole(rows * max(size, Self.billedRead.row) / unit)))
+        if read.item.isBlob || archetype?.kind == .cdn, operation.isRequest,
+          store.isCache || read.cache.value == nil
+        {
           traffic.servedBytes += rate * rows * size
         }
         if read.query.value == .aggregate || store.product?.family == .analytics {

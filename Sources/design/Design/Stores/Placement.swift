@@ -358,5 +358,5 @@ extension Sketch {
 
 extension Team {
   /// Self-hosting needs a second operator, who takes over when the first is away.
-  fileprivate var canSelfHost: Bool { operators?.value ?? 0 >= 2 }
+  var canSelfHost: Bool { operators?.value ?? 0 >= 2 }
 }

@@ -134,7 +134,11 @@ enum Servers {
     }
     let items = operation.reads + operation.writes
     return operation.isRequest && operation.service == nil && !items.isEmpty
-      && items.allSatisfy(\.isBlob)
+      && items.allSatisfy { item in
+        item.isBlob
+          || operation.value.readsFrom?.value == .cache && operation.writes.isEmpty
+            && item.stores.contains { sketch.placement(of: $0.name)?.archetype.kind == .cdn }
+      }
       && operation.calls.isEmpty && operation.publishes.isEmpty
   }
 

@@ -29,7 +29,11 @@ struct StoreChoice {
     let isManaged = sketch.placements.contains {
       brief.isRented($1) || brief.knowledge.product(id: $1.offering.id)?.platform != nil
     }
-    return ["cloud": isAssumed && isManaged ? brief.cloud.map(code) : nil]
+    return [
+      "cloud": isAssumed && isManaged ? brief.cloud.map(code) : nil,
+      "hosted": brief.cloud == nil && !brief.isVendorFree
+        && !brief.regions.allSatisfy(brief.spec.isOwnHardware) ? "" : nil,
+    ]
   }
 
   /// The declared stores whose product has no layout in the catalog for their data and cloud.

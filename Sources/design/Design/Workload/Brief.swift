@@ -172,8 +172,11 @@ struct Brief: Sendable {
     let names =
       constraints.required.values + spec.stores.compactMap { $0.value.product?.value }
       + team.skills.names
+    // No cloud is known to be inside the permitted regions, and the team can run its own servers.
+    let staysOnSite =
+      !constraints.residency.isEmpty && constraints.managedOnly?.value != true && team.canSelfHost
     return names.lazy.compactMap { knowledge.product(named: $0)?.platform }.first
-      ?? PriceList.defaultCloud
+      ?? (staysOnSite ? nil : PriceList.defaultCloud)
   }
 
   func provider(of region: String) -> String? { spec.provider(of: region) }

@@ -239,6 +239,17 @@ extension DataNode {
         && readers.allSatisfy { $0.stalenessBound ?? 0 >= 1 }
     return mayLag && !isContended && !readers.contains(where: \.hasSession)
   }
+  /// Whether every write adds a row or an object, so that no two writes conflict.
+  var onlyAccumulates: Bool {
+    isLog
+      || !isContended
+        && writers.allSatisfy { writer in
+          writer.appends(to: self)
+            || isBlob && value.conflict == nil && !writer.reads.contains(identical: self)
+              && writer.plan.writes.allSatisfy { $0.item !== self || $0.update.value == nil }
+        }
+  }
+
   /// Whether every write adds to or subtracts from an amount.
   var changesByAmounts: Bool {
     !writers.isEmpty && writers.allSatisfy { $0.changesAmount(of: self) }

@@ -30,9 +30,9 @@ package struct VerdictText {
       && verdict.rows.allSatisfy { [.met, .metIf, .yoursToBuild].contains($0.answer.status) }
     let parts: [String?] = [
       isMet
-        ? keys(.yoursToBuild).map {
-          "It meets every requirement, once you follow the steps for \($0)."
-        } ?? "It meets every requirement." : nil,
+        ? verdict.count(.yoursToBuild) > 0
+          ? "It meets every requirement, once you follow the steps below."
+          : "It meets every requirement." : nil,
       isMet ? keys(.metIf).map { "The table below gives a condition for \($0)." } : nil,
       keys(.missed, isRelaxed: true).map { "As a result, it relaxes \($0)." },
       keys(.missed).map { "**It does not meet \($0).**" }

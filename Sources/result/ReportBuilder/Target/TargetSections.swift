@@ -146,7 +146,11 @@ package struct TargetSections: Sendable {
       $0.replacing(",", with: "")
     }
     let needsStore = approach.value.approach.decisions(on: .replication).isEmpty
-    return Phrasing.joined(Array(((needsStore ? kinds : []) + all).prefix(3)))
+    // The comma keeps the last phrase from reading as a part of the one before it.
+    let phrases = ((needsStore ? kinds : []) + all).prefix(3)
+    return phrases.count < 2
+      ? phrases.joined()
+      : phrases.dropLast().joined(separator: ", ") + ", and " + phrases[phrases.count - 1]
   }
 
   /// The products and the patterns, as a noun phrase.
@@ -324,7 +328,7 @@ package struct TargetSections: Sendable {
     guard target.isChanged else { return nil }
     if target.settled?.ways.contains(where: { !$0.edits.isEmpty }) == true {
       return
-        "Write your choices into the spec. \(MarkdownText.code("dsdesign design \(fileName)")) then prints this design; until then it keeps the stated requirements."
+        "Make the edits of the options that you choose. Then run \(MarkdownText.code("dsdesign design \(fileName)")) to get the target spec of this design."
     }
     return
       "\(MarkdownText.code("dsdesign design \(fileName)")) prints the target spec\(target.withProducts == nil ? "" : " with a product for each store"). Add `--format sql` for the schema and \(target.blueprints.isEmpty ? "the condition of each write" : "every procedure")."
