@@ -47,6 +47,8 @@ extension Worksheet {
           (model.executions(of: operation, .peak) * model.events(perRunOf: operation)).low * events
         let item = payload(of: operation, in: store)
         writes += rate
+        // A load test counts each message as a write.
+        if store.value.testedLoad != nil { load.measures[.writes, default: 0] += rate }
         bytes += rate * (item?.itemBytes ?? 0)
         sized += [item].compactMap(\.self)
       }
