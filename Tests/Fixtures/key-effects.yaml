@@ -388,3 +388,14 @@
     put: {from: us, writes: x}
     get: {from: us, reads: x, reads_from: nearest, follows: put, session_by: leader, requirements: {latency: {p99: 50ms}}}
     list: {from: us, reads: x, reads_from: nearest, session_by: position, requirements: {on_partition: continue}}
+
+# A delayed or lost update of a view, and an ignored error in a transaction
+- stores: {db: {product: postgresql}, jobs: {product: sqs}}
+  data: {x: {store: db}, y: {store: db, derived_from: x}, a: {store: db}, b: {store: db}}
+  operations:
+    put: {writes: x, publishes: {E: {to: jobs, via: outbox, delay: 1s}}}
+    copy: {consumes: {E: {from: jobs, ack: after-processing}}, writes: y, guard: version}
+    get: {reads: y, requirements: {staleness: 1h}}
+    both:
+      steps: [{do: one, writes: a, transaction: t}, {do: two, writes: b, transaction: t, on_error: ignore}]
+      requirements: {atomicity: all-or-nothing}

@@ -138,8 +138,7 @@ package struct Budget: Sendable {
       return
         "What is \(first.subject)? \(side) \(unit.text(threshold)), \(name) is exceeded\(when)."
     }
-    let asked = guesses.prefix(2).map(\.subject).joined(separator: " and ")
-    let question = "What \(guesses.count > 1 ? "are" : "is") \(asked)?"
+    let question = guesses.prefix(2).map { "What is \($0.subject)?" }.joined(separator: " ")
     guard demand.high.isFinite else { return question }
     let most = limit.isExact ? "the limit is" : "the limit may be as low as"
     return "\(question) \(code(subject.name)) \(demand.isExact ? "needs" : "could need") "

@@ -101,6 +101,18 @@ struct QueueLaws {
     #expect(throttled.findings.contains { $0.rule.id == "rate-limit-exceeded" })
   }
 
+  @Test(arguments: [400, 900]) func `messages count against a tested load`(rate: Int) throws {
+    let found = try RequirementSpecs.analysis(
+      """
+      requirements: {consistency: eventual}
+      stores: {bus: {product: etcd, replicas: *zones, tested_load: {writes: 500/s}}}
+      data: {}
+      operations: {put: {rate: \(rate)/s, publishes: {E: bus}}, op: {consumes: {E: bus}}}
+      """)
+    #expect(found.graph.stores[0].loadFactor?.factor == Double(rate) / 500)
+    #expect(found.requirements.stated.map(\.status) == [.met])
+  }
+
   @Test(arguments: [1, 2, 5]) func `consumers and their retries share a dispatch limit`(count: Int)
     throws
   {

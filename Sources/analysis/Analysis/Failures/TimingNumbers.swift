@@ -327,7 +327,10 @@ struct TimingModel {
       var chain = [operation.name]
       var seen: Set<ObjectIdentifier> = [ObjectIdentifier(operation)]
       var current = operation
-      while layers.count < 8 {
+      // Further layers cannot change a factor that already counts as endless.
+      while let known = try? RetryAmplification(layers: layers),
+        known.worstFactor < RetryNumbers.endless
+      {
         // The call may run any of the service's operations, so assume the one with the most
         // attempts.
         let next = current.calls.flatMap(\.operations).filter {

@@ -73,12 +73,13 @@ struct ThreatIndex: Sendable {
         (finding.isPresumed ? 0 : 1, finding.rule.severity)
       }
       guard let finding = found.max(by: { rank($0) < rank($1) }) else { continue }
-      let problem =
-        "\(code(finding.subject.name)) (\(English.lowercasingFirst(finding.quotedTopic)))"
+      let (name, topic) = (
+        code(finding.subject.name), English.lowercasingFirst(finding.quotedTopic)
+      )
       let conclusion: Conclusion =
         finding.isPresumed || finding.rule.severity < .high
-        ? .notShown("it depends on a possible problem in \(problem)").with(ratio: .infinity)
-        : .notMet("a problem in \(problem) breaks it", fix: nil)
+        ? .notShown("\(name) has a finding that may break it: \(topic)").with(ratio: .infinity)
+        : .notMet("\(name) has a finding that breaks it: \(topic)", fix: nil)
       results[index].attribute(to: finding, concluding: conclusion)
     }
     return results

@@ -149,6 +149,8 @@ extension AbstractDesign {
     var likelyLock: Int?
     /// Whether the spec says that its runs give the same result in any order.
     var isCommutative = false
+    /// Whether its calls lead to more operations than are followed.
+    var hasDistantCallees = false
     var isIdempotent: Bool?
     var hasKey = false
     /// How often the whole operation can run for one request or message.

@@ -110,6 +110,7 @@ extension DesignReader {
     if plan.lock.isAssumed { operation.likelyLock = lock } else { operation.lock = lock }
     operation.isIdempotent = stated.idempotent?.value
     operation.isCommutative = stated.commutative?.value == true
+    operation.hasDistantCallees = CallChain.truncation(from: node) != nil
     operation.hasKey = plan.idempotencyKey.value != nil
     readRetries(of: node, into: &operation)
     operation.hasCallers = !stated.calledBy.isEmpty

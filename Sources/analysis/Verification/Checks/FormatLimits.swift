@@ -27,7 +27,7 @@ extension Witness {
     else { return [] }
     let kind = write.kind == .insert ? "an insert" : "an increment"
     return [
-      "Without `update`, the class of \(code(design.item(of: write.cell).name)) makes that write \(kind)."
+      "The write to \(code(design.item(of: write.cell).name)) is assumed to be \(kind). If it is not, set `update`."
     ]
   }
 

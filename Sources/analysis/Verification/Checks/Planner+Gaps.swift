@@ -36,6 +36,13 @@ extension Planner {
     report(copies.map(\.name).filter { lacks(.convergence, $0) && !distant.contains($0) }) {
       "Convergence of \($0): the spec does not show how changes reach the copy."
     }
+    report(design.operations.filter(\.hasDistantCallees).map(\.name)) {
+      "The most distant callees of \($0): the chain of calls is too long to follow."
+    }
+    let wide = design.operations.indices.filter { soloCells(of: $0).count > Model.maximumCells }
+    report(wide.map { design.operations[$0].name }) {
+      "Some locks and updates of \($0): one search tracks at most \(Model.maximumCells) items."
+    }
     let constrained = design.items.filter { $0.hasCheckedInvariant && !$0.writers.isEmpty }
     report(constrained.map(\.name).filter { lacks(.invariant, $0) }) {
       "The invariants of \($0): no writer lists the read or the `guard` that checks them."

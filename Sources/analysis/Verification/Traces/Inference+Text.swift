@@ -19,6 +19,12 @@ extension Inference {
     case .invariant(let index):
       return
         "The read of \(item(index)) is assumed to check a condition; list that condition under `invariants`."
+    case .unlistedRead(let writer, let index)
+    where design.operations[writer].steps.contains(where: {
+      [.increment, .decrement].contains($0.details(of: design.items[index].cell).update)
+    }):
+      return "\(operation(writer)) is assumed to check \(item(index)) in a separate read. "
+        + "If the write itself checks the invariant, declare that with `guard`."
     case .unlistedRead(let writer, let index):
       return "\(operation(writer)) is assumed to read \(item(index)) before writing it. "
         + "If the store applies the change atomically, declare that with `update`."

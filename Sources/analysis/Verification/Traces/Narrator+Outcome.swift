@@ -104,7 +104,7 @@ extension Narrator {
             "\(subjectName) publishes \(events) before the commit, so a crash between the two leaves a phantom event for a change that never happened."
         }
         return
-          "If \(subjectName) crashes after \(done)\(interference), it never completes \(lost)\(retry)."
+          "If \(subjectName) crashes after \(done)\(interference), then \(lost) will never happen\(retry)."
       }
       let ignores = witness.kind == .swallowedError ? " ignores the error and" : ""
       return sentence("\(subjectName)\(ignores) completes \(done), but not \(lost)\(retry)")

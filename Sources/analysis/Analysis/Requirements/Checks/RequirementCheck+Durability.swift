@@ -233,7 +233,10 @@ extension RequirementCheck {
     of store: StoreNode, after failure: String, within bound: Double, _ level: SystemModel.Loss,
     isCertain: Bool
   ) -> Conclusion {
-    let lost = "\(failure) destroys every replica of \(store.label)"
+    let lost =
+      isCertain
+      ? "\(failure) erases the data in \(store.label)"
+      : "\(failure) destroys every replica of \(store.label)"
     let place =
       level == .region || level == .zone ? "in another \(level.rawValue)" : "on another node"
     let fix =

@@ -363,7 +363,7 @@ extension RequirementCheck {
     }
     if let budget, budget.demand.high > limit {
       return .notShown(
-        "the spec omits \(codes(unique(budget.demand.guesses.map(\.path))) ?? "the capacity of its workers")"
+        "it depends on missing or incomplete values for \(codes(unique(budget.demand.guesses.map(\.path))) ?? "the capacity of its workers")"
       )
     }
     // One item's time says nothing about a run that handles an unknown number of them.
@@ -381,12 +381,12 @@ extension RequirementCheck {
     guard isTimed, isSized || node.consumes.isEmpty && node.value.polls == nil else {
       let untimed = isTimed ? 0 : opaqueCallees(of: node).count { $0.value.latency == nil }
       return .assuming(
-        "\(isTimed ? "the backlog" : "the backlog and one run") of \(node.label) \(isTimed ? "takes" : "take") less than \(Unit.seconds.text(limit - known))",
+        "the \(isTimed ? "queueing" : "queueing and processing") time of \(node.label) stays under \(Unit.seconds.text(limit - known))",
         usual: graph.defaults.messageTime + Double(untimed) * assumed[.externalTail],
         breakEven: limit - known,
         remedy: "set its `duration` and `rate`")
     }
-    return .met("its waits and work take an estimated \(Unit.seconds.text(known))").with(
+    return .met("queueing and processing take an estimated \(Unit.seconds.text(known))").with(
       ratio: known / limit, basis: .estimate)
   }
 }

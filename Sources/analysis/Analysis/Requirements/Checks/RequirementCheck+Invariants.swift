@@ -363,10 +363,11 @@ extension RequirementCheck {
         "a row lock does not stop an insert; give the write in \(writer.label) `guard: unique-index`, or `update: overwrite` if the row exists",
         at: writer)
     }
-    let reason = "`guard: \(kind.rawValue)` protects the check"
+    let reason = "`guard: \(kind.rawValue)` keeps concurrent writes from violating it"
     return (checks.conclusion(.invariant, of: item) ?? checks.conclusion(.noLostUpdate, of: item))
       == nil
-      ? .met(reason) : .met("\(reason), in a bounded search").with(basis: .boundedSearch)
+      ? .met(reason)
+      : .met("\(reason) (model checked in a bounded search)").with(basis: .boundedSearch)
   }
 }
 

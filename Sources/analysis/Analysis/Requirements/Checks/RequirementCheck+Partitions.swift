@@ -64,7 +64,7 @@ extension RequirementCheck {
       return user.replays(item) ? .satisfied : .omitted("store", of: item)
     }
     let fix =
-      "Give \(item.label) one leader or a majority quorum, or give each row a home region (`home: per-item`)."
+      "Send all writes to \(item.label) through one leader or a majority quorum. Alternatively, give each row a home region (`home: per-item`)."
     let regions =
       item.writingRegions.isEmpty ? unique(user.origins.map(\.region)) : item.writingRegions
     if store.isDeployedPerSite && item.value.home == nil

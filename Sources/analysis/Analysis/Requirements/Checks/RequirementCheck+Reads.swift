@@ -11,6 +11,9 @@ extension RequirementCheck {
       let model = node.plan.requirements.consistency.flatMap({ ConsistencyModel($0.value.rawValue) }
       )
     else { return nil }
+    if model == .eventual, graph.data.isEmpty, !node.publishes.isEmpty || !node.consumes.isEmpty {
+      return .met("the system only passes messages, and has no data whose copies could diverge")
+    }
     let provided = provision(of: model, to: node)
     // Causal and eventual consistency need no single order.
     guard model.implies(.sequential) else { return provided }

@@ -366,13 +366,14 @@ extension RequirementCheck {
     let stated = part?.failoverTimeout?.inSeconds ?? 0
     guard limit >= max(Self.fastestOperator, stated) else {
       return .notMet(
-        "it is down until an operator \(action)", at: part,
+        "the outage lasts until an operator \(action)", at: part,
         fix: "Make that recovery automatic, or relax `recovery_time`.")
     }
     guard stated > 0 else {
       return .assuming(
         "an operator \(action) within \(durationText(limit))", usual: assumed[.manualFailover],
-        breakEven: limit, remedy: "rehearse that, and set `failover.timeout` to its time", at: part
+        breakEven: limit,
+        remedy: "rehearse the recovery, and set `failover.timeout` to how long it took", at: part
       ).with(caveat: .needsOperator)
     }
     let time = max(stated, Self.fastestOperator)
