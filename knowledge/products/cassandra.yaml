@@ -251,7 +251,7 @@ tuning: [
   scripted_user_defined_functions_enabled, enable_scripted_user_defined_functions, sasi_indexes_enabled,
   enable_sasi_indexes, drop_compact_storage_enabled, enable_drop_compact_storage,
   # Drivers
-  contact_points, local_datacenter, keyspace, keyspace_name, port, page_size]
+  contact_points, local_datacenter, keyspace, keyspace_name, port]
 harmless:
   partitioner: [org.apache.cassandra.dht.Murmur3Partitioner, Murmur3Partitioner]
   start_native_transport: "true"

@@ -174,9 +174,8 @@ settings:
 tuning: [
   TableName, name, TableClass, KeyType, hash_key, range_key, "attribute.*", "AttributeDefinitions.*", AttributeName,
   AttributeType, TimeToLiveSpecification.AttributeName, ttl.attribute_name, IndexName, ProjectionType, NonKeyAttributes,
-  "SSESpecification.*", "server_side_encryption.*", "ResourcePolicy*", "WarmThroughput.*",
-  "KinesisStreamSpecification.*", "ContributorInsightsSpecification.*", ReturnConsumedCapacity, ReturnValues, region,
-  RegionName, "tags*"]
+  "SSESpecification.*", "server_side_encryption.*", "ResourcePolicy*", "WarmThroughput.*", ReturnConsumedCapacity,
+  ReturnValues, region, RegionName, "tags*"]
 harmless:
   RecoveryPeriodInDays: 7..35
 harmless_sources: [{cite: ddb-create-table}]

@@ -559,24 +559,24 @@ harmless:
   transactional.id.expiration.ms: "604800000"
   max.connections: 1000..
   max.connections.per.ip: 100..
-  transaction.max.timeout.ms: 60000..3600000
+  transaction.max.timeout.ms: 60000..900000
   # Longer waits delay a delivery or a client's recovery from a failover.
-  group.initial.rebalance.delay.ms: 0..10000
-  request.timeout.ms: 1000..60000
-  socket.timeout.ms: 1000..60000
+  group.initial.rebalance.delay.ms: 0..3000
+  request.timeout.ms: "30000"
+  socket.timeout.ms: 30000..60000
   socket.connection.setup.timeout.ms: 1000..30000
   socket.connection.setup.timeout.max.ms: 1000..30000
   retry.backoff.ms: 0..1000
-  retry.backoff.max.ms: 0..10000
+  retry.backoff.max.ms: 0..1000
   reconnect.backoff.ms: 0..1000
   reconnect.backoff.max.ms: 0..10000
-  metadata.max.age.ms: 1000..900000
+  metadata.max.age.ms: 1000..300000
   fetch.max.wait.ms: 0..500
   fetch.wait.max.ms: 0..500
-  heartbeat.interval.ms: 100..15000
-  auto.commit.interval.ms: 1..30000
+  heartbeat.interval.ms: 100..3000
+  auto.commit.interval.ms: 1..5000
   commit.interval.ms: 0..30000
-harmless_sources: [{cite: kafka-configuration}, {cite: aws-broker-api}]
+harmless_sources: [{cite: kafka-configuration}, {cite: librdkafka-config}, {cite: aws-broker-api}]
 limits:
   messages_per_key:
     - when: store.settings['cleanup.policy'] != 'delete'

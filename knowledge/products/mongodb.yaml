@@ -252,13 +252,13 @@ harmless:
   oplogSizeMB: 990..
   replication.oplogSizeMB: 990..
   advanced_configuration.oplog_size_mb: 990..
-  serverSelectionTimeoutMS: 2000..
+  serverSelectionTimeoutMS: 15000..30000
   heartbeatFrequencyMS: 500..10000
   retryReads: "true"
-  transactionLifetimeLimitSeconds: 30..
-  setParameter.transactionLifetimeLimitSeconds: 30..
+  transactionLifetimeLimitSeconds: 30..60
+  setParameter.transactionLifetimeLimitSeconds: 30..60
   settings.catchUpTakeoverDelayMillis: 0..30000
-harmless_sources: [{cite: mongo-options}, {cite: mongo-conf}, {cite: mongo-uri}]
+harmless_sources: [{cite: mongo-options}, {cite: mongo-conf}, {cite: mongo-uri}, {cite: mongo-atlas-tf}]
 limits:
   item_size:
     - value: 16MiB

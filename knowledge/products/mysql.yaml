@@ -331,17 +331,17 @@ tuning: [
   authentication_policy, mysql_native_password, plugin_load, plugin_load_add, disabled_storage_engines,
   # InnoDB
   "innodb_buffer_pool_*", innodb_dedicated_server, innodb_log_file_size, innodb_log_files_in_group,
-  innodb_log_buffer_size, innodb_redo_log_capacity, innodb_io_capacity, innodb_io_capacity_max,
-  innodb_read_io_threads, innodb_write_io_threads, innodb_purge_threads, innodb_page_cleaners,
-  innodb_thread_concurrency, innodb_flush_neighbors, innodb_lru_scan_depth, "innodb_max_dirty_pages_*",
-  "innodb_adaptive_*", "innodb_change_buffer*", "innodb_stats_*", innodb_file_per_table, innodb_data_file_path,
-  innodb_open_files, innodb_use_native_aio, innodb_numa_interleave, innodb_autoinc_lock_mode,
-  innodb_lock_wait_timeout, innodb_rollback_on_timeout, innodb_strict_mode,
+  innodb_log_buffer_size, innodb_redo_log_capacity, innodb_io_capacity, innodb_io_capacity_max, innodb_read_io_threads,
+  innodb_write_io_threads, innodb_purge_threads, innodb_page_cleaners, innodb_thread_concurrency,
+  innodb_flush_neighbors, innodb_lru_scan_depth, "innodb_max_dirty_pages_*", "innodb_adaptive_*",
+  "innodb_change_buffer*", "innodb_stats_*", innodb_file_per_table, innodb_data_file_path, innodb_open_files,
+  innodb_use_native_aio, innodb_autoinc_lock_mode, innodb_lock_wait_timeout, innodb_rollback_on_timeout,
+  innodb_strict_mode,
   # Caches and buffers
   table_open_cache, table_open_cache_instances, table_definition_cache, thread_cache_size, thread_stack,
-  thread_handling, "thread_pool_*", tmp_table_size, "temptable_*", max_heap_table_size, sort_buffer_size,
-  join_buffer_size, read_buffer_size, read_rnd_buffer_size, key_buffer_size, "myisam_*", "query_cache_*",
-  max_prepared_stmt_count, "optimizer_*",
+  thread_handling, tmp_table_size, "temptable_*", max_heap_table_size, sort_buffer_size, join_buffer_size,
+  read_buffer_size, read_rnd_buffer_size, key_buffer_size, "myisam_*", "query_cache_*", max_prepared_stmt_count,
+  "optimizer_*",
   # Replication
   server_id, report_host, report_port, enforce_gtid_consistency, max_binlog_size, log_bin_index,
   log_bin_trust_function_creators, binlog_cache_size, binlog_checksum, binlog_group_commit_sync_no_delay_count,
@@ -388,14 +388,14 @@ harmless:
   group_replication_exit_state_action: [READ_ONLY, OFFLINE_MODE, ABORT_SERVER]
   datadir: persistent-path
   relay_log: persistent-path
-  expire_logs_days: ["0", 3..]
+  expire_logs_days: ["0", 7..]
   replica_parallel_type: [LOGICAL_CLOCK, DATABASE]
   slave_parallel_type: [LOGICAL_CLOCK, DATABASE]
   replica_net_timeout: 2..60
   slave_net_timeout: 2..60
-  group_replication_autorejoin_tries: 3..
-  group_replication_recovery_retry_count: 10..
-  group_replication_recovery_reconnect_interval: 1..60
+  group_replication_autorejoin_tries: "3"
+  group_replication_recovery_retry_count: "10"
+  group_replication_recovery_reconnect_interval: "60"
 harmless_sources: [{cite: mysql-help}, {cite: mysql-replica}]
 limits:
   connections:

@@ -319,10 +319,10 @@ harmless:
   consul.consistency: [default, consistent]
   consul.checks: ""
   primary_race_backoff: "0"
-  primary_stop_timeout: 0..60
-  master_stop_timeout: 0..60
+  primary_stop_timeout: "0"
+  master_stop_timeout: "0"
   pg_ctl_timeout: 30..120
-  wal_sender_timeout: [5000..60000, 5s..1min]
+  wal_sender_timeout: [30000..60000, 30s..1min]
 harmless_sources: [{cite: patroni-dyn}, {cite: patroni-yaml}]
 limits:
   archive_interval:

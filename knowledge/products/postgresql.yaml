@@ -263,18 +263,18 @@ harmless:
   # Debian's configuration includes this directory, which is empty as installed.
   include_dir: conf.d
   data_directory: persistent-path
-  superuser_reserved_connections: 0..10
-  reserved_connections: 0..10
+  superuser_reserved_connections: 0..3
+  reserved_connections: "0"
   commit_delay: 0..1000  # Microseconds.
   wal_writer_delay: [1..200, 1ms..200ms]
-  checkpoint_timeout: [30..1800, 30s..30min]
-  wal_receiver_timeout: [5000..60000, 5s..1min]
+  checkpoint_timeout: [30..900, 30s..15min]
+  wal_receiver_timeout: [30000..60000, 30s..1min]
   wal_receiver_status_interval: [1..10, 1s..10s]
   max_standby_archive_delay: [0..30000, 0s..30s]
-  max_worker_processes: 2..
-  max_logical_replication_workers: 2..
-  max_sync_workers_per_subscription: 1..
-harmless_sources: [{cite: pg-runtime}]
+  max_worker_processes: 8..
+  max_logical_replication_workers: 4..
+  max_sync_workers_per_subscription: 2..
+harmless_sources: [{cite: pg-runtime}, {cite: pg-sample}]
 limits:
   archive_interval:
     - when: store.settings['archive_timeout'].matches('^[1-9][0-9]*$')

@@ -212,7 +212,7 @@ tuning: [
   read_repair_chance, dclocal_read_repair_chance, incremental_backups, "snapshot_*", compaction.class,
   "compaction.min_*", "compaction.max_*", "compaction.compaction_window_*", compaction.sstable_size_in_mb,
   # Drivers
-  contact_points, local_datacenter, keyspace, keyspace_name, port, page_size]
+  contact_points, local_datacenter, keyspace, keyspace_name, port]
 harmless:
   partitioner: [org.apache.cassandra.dht.Murmur3Partitioner, Murmur3Partitioner]
   start_native_transport: "true"
@@ -233,7 +233,7 @@ harmless:
   # Without a speculative retry, a read waits for a dead replica until the failure detector marks it as down.
   speculative_retry: [ALWAYS, 99p, 95p, 90p, 99PERCENTILE, 99.0PERCENTILE, 95PERCENTILE, 90PERCENTILE, 1ms..200ms]
   workdir: persistent-path
-  phi_convict_threshold: 5..12
+  phi_convict_threshold: "8"
 harmless_sources: [{cite: cass-yaml}, {cite: cass-ddl}]
 limits:
   flush_interval:

@@ -414,17 +414,17 @@ harmless:
   replica-ignore-maxmemory: "yes"
   replica-ignore-disk-write-errors: "no"
   repl-diskless-load: disabled
-  repl-timeout: 30..600
+  repl-timeout: "60"
   repl-ping-replica-period: 1..10
   cluster-replica-validity-factor: "10"
-  shutdown-timeout: 10..60
+  shutdown-timeout: "10"
   shutdown-on-sigterm: [default, save]
   proto-max-bulk-len: [512mb, "536870912"]
   dir: persistent-path
-  cluster-migration-barrier: 1..
+  cluster-migration-barrier: "1"
   parallel-syncs: "1"
   repl-disable-tcp-nodelay: "no"
-  repl-diskless-sync-delay: 0..10
+  repl-diskless-sync-delay: 0..5
   lua-time-limit: 1000..10000
   busy-reply-threshold: 1000..10000
 harmless_sources: [{cite: redis-conf}, {cite: elasticache}]
