@@ -108,6 +108,10 @@
         stores: {db: {product: postgresql}}
         data: {orders: {store: db}, visits: {store: db}}
         operations: {buy: {service: shop, writes: [orders]}, sum: {service: stats, reads: {visits: {query: aggregate}}}}
+      - services: {blog: {}, stats: {}}
+        stores: {db: {product: mysql}}
+        data: {posts: {store: db}, visits: {store: db}}
+        operations: {read: {service: blog, reads: [posts]}, sum: {service: stats, reads: {visits: {query: aggregate}}}}
     allowed:
       - services: {shop: {}, stats: {}}
         stores: {db: {product: postgresql}}

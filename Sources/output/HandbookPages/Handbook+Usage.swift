@@ -33,7 +33,7 @@ extension Handbook {
 
   func suppression(of rule: String) -> String {
     """
-    - To accept one finding, add `{rule: \(rule), subject: NAME, owner: WHO, because: REASON, until: YYYY-MM-DD}` \
+    - To accept one finding, add `{rule: \(rule), subject: NAME, because: REASON, owner: WHO, until: YYYY-MM-DD}` \
     to `accepted_risks` in the spec.
     - To suppress one finding, put `# dsdesign: ignore \(rule)` on its line or on the line above.
     - To turn the rule off, pass `--ignore \(rule)` or write `ignore: [\(rule)]` in `.dsdesign.yaml`.

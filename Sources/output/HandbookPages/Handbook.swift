@@ -81,7 +81,7 @@ package struct Handbook {
 
     ```yaml
     accepted_risks:
-      - {rule: \(CarriedRisk.moneyID), owner: WHO, because: REASON, owner: NAME}
+      - {rule: \(CarriedRisk.moneyID), because: REASON, owner: NAME}
     ```
 
     Add `subject` to accept it for one operation, and `until` for an end date.

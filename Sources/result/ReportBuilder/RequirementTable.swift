@@ -64,16 +64,21 @@ struct RequirementTable {
   init(_ report: Report) {
     if report.isProposal {
       self.init((report.target?.verdict?.rows ?? []).map(Row.designed))
-      return
+    } else {
+      self.init(report.analysis, blueprintNeeds: report.blueprintNeeds)
     }
-    let blueprints = report.analysis.description.blueprints
+  }
+
+  /// The table of a spec as it is written.
+  init(_ analysis: Analysis, blueprintNeeds: [ProposalVerdict.Row]) {
+    let blueprints = analysis.description.blueprints
     // A use answers for the entries of its blueprint.
-    let own = report.analysis.requirements.stated.filter { stated in
+    let own = analysis.requirements.stated.filter { stated in
       stated.owner.flatMap { blueprints.owner(of: $0, in: stated.path[0]) } == nil
         || !stated.conclusion.holds
         || stated.kind == .invariants
     }
-    self.init(own.map(Row.analyzed) + report.blueprintNeeds.map(Row.designed))
+    self.init(own.map(Row.analyzed) + blueprintNeeds.map(Row.designed))
   }
 
   var reported: [ReportedRequirement] { rows.map(\.reported) }

@@ -40,7 +40,7 @@ import Testing
     let text = try run("diff small.yaml large.yaml").output
     let row = try #require(text.split(separator: "\n").first { $0.hasPrefix("| Additional parts") })
     #expect(Set(row.split(separator: "|")).count == 3)
-    #expect(text.contains("**The old design is better.**"))
+    #expect(text.contains("**The choice is a trade-off.**"))
     #expect(text.contains("The specs differ in `operations.record.rate`,"))
 
     for name in ["small", "large"] { _ = try run("analyze \(name).yaml -o \(name).json") }
@@ -127,7 +127,9 @@ import Testing
     #expect((design["comparison"] as? String)?.contains("design with `cassandra`") == true)
     let misspelled = try call("design", ["file": "small.yaml", "without": ["casandra"]])
     #expect((misspelled["error"] as? String)?.contains("did you mean 'cassandra'?") == true)
-    let diff = try call("diff", ["old_file": "large.yaml", "new_file": "small.yaml"])
+    let target = try run("design small.yaml").output
+    _ = try folder.file("own.yaml", target.replacing(/instances: \d+/, with: "instances: 300"))
+    let diff = try call("diff", ["old_file": "own.yaml", "new_file": "small.yaml"])
     #expect(diff["preferred"] as? String == "new")
   }
 }

@@ -34,7 +34,7 @@ import Testing
   private func statuses() throws -> [String] {
     let records = folder.url.appending(path: "adr")
     return try FileManager.default.contentsOfDirectory(atPath: records.path).sorted()
-      .filter { $0.contains("-decision-") }.map {
+      .filter { $0.contains("-decision-") && $0.hasSuffix(".md") }.map {
         String(
           try String(contentsOf: records.appending(path: $0), encoding: .utf8).split(
             separator: "\n")[1])
@@ -42,7 +42,7 @@ import Testing
   }
 
   @Test func `the options come first, with a benchmark and the better design`() throws {
-    let text = try review("dual-write.yaml outbox.yaml").output
+    let text = try review("dual-write.yaml outbox.yaml --evidence quick").output
     let headings = text.split(separator: "\n").filter { $0.hasPrefix("##") }
     #expect(
       headings.prefix(7) == [

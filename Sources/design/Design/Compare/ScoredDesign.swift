@@ -19,6 +19,8 @@ package struct ScoredDesign: Sendable {
   package let score: Score
   package let isProposal: Bool
   package let requirements: [Requirement]
+  /// The results that its blueprints give for the keys of their uses.
+  package let blueprintNeeds: [ProposalVerdict.Row]
 
   /// The design that a spec describes.
   package init(_ analysis: Analysis, isProposal: Bool = false) {
@@ -34,6 +36,7 @@ package struct ScoredDesign: Sendable {
     score = target.score
     self.source = source
     isProposal = target.isProposal
+    blueprintNeeds = target.blueprintNeeds
     requirements =
       Self.requirements(of: target.analysis, misses: target.score.misses)
       + target.missedUseNeeds.map {

@@ -108,7 +108,7 @@ extension Criteria {
       return .init(
         cell: own.isEmpty ? "none" : names(own.keys.sorted()),
         sentence: own.isEmpty ? nil : sentences.joined(separator: " "),
-        harm: own.isEmpty ? [:] : Dictionary(needs, uniquingKeysWith: +), isDecisive: false)
+        harm: Dictionary(needs, uniquingKeysWith: +), isDecisive: false)
     }
     return Criterion(
       title: "Other dependencies", gain: nil, goal: .availability,
@@ -236,7 +236,7 @@ extension Criteria {
       let parts = compared.groups { harm[$0] }.map { alike -> String in
         let data = Phrasing.subjects(alike, limit: 3) { $0 }
         return switch harm[alike[0]] {
-        case nil: "no acknowledged write of \(data) is lost"
+        case nil: "the failure alone loses no write of \(data)"
         case 1: "the latest writes of \(data) can be lost"
         default: "every replica of \(data) can be lost"
         }

@@ -13,34 +13,43 @@ import TextFormatting
 extension Criteria {
   /// One criterion for each requirement that all designs state alike.
   var requirements: [Criterion] {
-    func key(_ stated: StatedRequirement) -> [String] { stated.path + [stated.text] }
-    let all = analyses.map(\.requirements.stated)
+    func key(_ row: RequirementTable.Row) -> [String] { row.path + [row.text] }
+    let all = designs.map { RequirementTable($0.analysis, blueprintNeeds: $0.blueprintNeeds).rows }
     let byKey = all.map { Dictionary(grouping: $0, by: key) }
     return Self.common(all.map { $0.map(key) }).map { key in
-      let results = byKey.compactMap { $0[key]?.first }
-      let name = [RequirementTable.Row.analyzed(results[0]).reported].names
+      let rows = byKey.compactMap { $0[key]?.first }
+      let (name, stated) = ([rows[0].reported].names, rows[0].stated)
       return Criterion(
-        title: name, gain: "a better result for \(MarkdownText.code(results[0].name))",
-        goal: results[0].kind.goal,
-        values: results.map { value(of: $0, named: name) }, findings: results.compactMap(\.finding))
+        title: name,
+        gain: "a better result for \(stated.map { MarkdownText.code($0.name) } ?? rows[0].text)",
+        goal: stated?.kind.goal,
+        values: zip(rows, designs).map { value(of: $0, named: name, in: $1) },
+        findings: rows.compactMap(\.stated?.finding))
     }
   }
 
-  private func value(of stated: StatedRequirement, named name: String) -> Criterion.Value {
-    let result = RequirementTable.Row.analyzed(stated).reported
+  private func value(of row: RequirementTable.Row, named name: String, in design: ScoredDesign)
+    -> Criterion.Value
+  {
+    let result = row.reported
     return switch result.status {
+    // The spec of a proposal lacks the protocol that its report outlines.
+    case .notMet
+    where design.isProposal && row.stated?.finding.map(design.score.outlines.cover) == true,
+      .toImplement:
+      .init(cell: ReportedRequirement.Status.toImplement.label)
     case .notMet:
       .init(
         cell: "**not met**", sentence: "It does not meet \(name). \(result.reason)",
         harm: ["not met": 1, "not verified": 1])
-    case .notShown, .toImplement:
+    case .notShown:
       .init(
         cell: result.status.label, sentence: "\(name) is not verified. \(result.reason)",
         harm: ["not verified": 1], isDecisive: false)
     case .metIf:
       .init(
         cell: "met on a condition",
-        sentence: "It meets \(name) if \(MarkdownText.fragment(stated.reason)).", harm: [:])
+        sentence: "It meets \(name) on a condition. \(result.reason)", harm: [:])
     case .met: .init(cell: "met", sentence: "It meets \(name).", harm: [:])
     }
   }

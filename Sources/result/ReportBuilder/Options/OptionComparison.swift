@@ -34,11 +34,15 @@ package struct OptionComparison {
     self.problems = problems.differing
     decisions = DifferingDecision.all(in: source)
     let all: [[Criterion]] = [
-      requirements, decisions.map(\.criterion), problems.differing, source.interruptedPublications,
+      decisions.map(\.criterion), problems.differing, source.interruptedPublications,
       source.isolation,
       source.failures, source.freshness, source.latencies, source.loads, [source.operatingWork],
     ]
-    criteria = all.joined().filter { $0.differs || $0.separates } + [source.price]
+    // A requirement that no design meets keeps its row, so that the table is no false all-clear.
+    let results = requirements.filter {
+      $0.differs || $0.values[0].isDecisive && $0.values[0].harm?.isEmpty == false
+    }
+    criteria = results + all.joined().filter { $0.differs || $0.separates } + [source.price]
   }
 
   /// The design that is better than each of the others, with the weakest of its reasons.
@@ -55,7 +59,10 @@ package struct OptionComparison {
   private func reason(for one: Int, over other: Int) -> Reason? {
     if criteria.dominates(one, other) { return .dominance }
     if requirements.dominates(one, other) { return .requirements }
-    guard !requirements.dominates(other, one) else { return nil }
+    // No priority makes up for an unmet requirement or a serious defect.
+    guard !requirements.dominates(other, one),
+      !problems.contains(where: { $0.favors(other, over: one) })
+    else { return nil }
     for goal in PriorityOrder(source.analyses[0].description).goals {
       let own = criteria.filter { $0.goal == goal }
       if priorities.contains(goal), own.dominates(one, other) { return .priority(goal) }
@@ -86,9 +93,11 @@ package struct OptionComparison {
         guard let request = decision.benchmark(of: index, in: analysis) else { continue }
         let planner = ComparisonPlanner(request, depth: depth)
         for topic in ComparisonTopic.allCases where topic.decisions.contains(decision.topic.id) {
-          guard let comparison = planner.comparison(of: topic, subject: decision.subjects[0]) else {
+          guard var comparison = planner.comparison(of: topic, subject: decision.subjects[0]) else {
             continue
           }
+          // The option that this design uses need not be the one in production.
+          for row in comparison.rows.indices { comparison.rows[row].isInUse = false }
           var evidence = EvidenceReport()
           (evidence.comparisons, evidence.depth, evidence.seed) = (
             [comparison], depth, planner.seed

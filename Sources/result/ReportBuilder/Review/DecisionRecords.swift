@@ -30,7 +30,7 @@ struct DecisionRecords {
   }
 
   /// For an existing system, these are the alternatives to the decisions that its steps make, and then to
-  /// the patterns that it already uses.
+  /// the patterns that it already uses, if the steps make few.
   private var alternatives: [ReviewContent.Alternative] {
     let numbering = builder.numbering
     // The records cite the sources, and the table does not.
@@ -53,7 +53,8 @@ struct DecisionRecords {
     }.map { (title($0), options($0)) }
     let all =
       designed.map { ($0.decision.title, $0.decision.options) }
-      + ofSteps.map { ($0.title, $0.options) } + kept
+      + ofSteps.map { ($0.title, $0.options) }
+      + kept.prefix(max(0, DesignDecisions.limits.lowerBound - ofSteps.count))
     return all.filter { !$0.1.isEmpty }.prefix(DesignDecisions.limits.upperBound).flatMap {
       title, options in
       options.prefix(2).map {
