@@ -25,6 +25,14 @@ import Testing
     )
   }
 
+  /// An answer of yes for every item of the checklist.
+  private func confirmations(for result: AnalysisResult) -> [String: GivenAnswer] {
+    var answer = GivenAnswer()
+    answer.answer = .yes
+    return Dictionary(
+      uniqueKeysWithValues: result.analysis.preparedChecklist().map { ($0.item.id, answer) })
+  }
+
   private func analyze(_ text: String) throws -> AnalysisResult {
     try Session().analyze(
       [SourceFile(name: "system.yaml", text: text)], options: .init(today: "2027-01-01"))
@@ -80,7 +88,8 @@ import Testing
   func `a tolerated error in money is approved only with an owner`(
     tolerance: String, risk: (entry: String, decision: String)
   ) throws {
-    let text = try review(analyze(Self.ledger(tolerance, risks: risk.entry))).text
+    let result = try analyze(Self.ledger(tolerance, risks: risk.entry))
+    let text = try review(result, answering: confirmations(for: result)).text
     #expect(
       text.contains("**Approve \(risk.decision)") && text.contains("- **R1.** The spec allows "))
   }
@@ -135,7 +144,8 @@ import Testing
 
   @Test func `an answer of no becomes a step and a condition`() throws {
     let result = try analyze(Self.ledger())
-    #expect(try review(result).text.contains("**Approve.**"))
+    #expect(try review(result, answering: confirmations(for: result)).text.contains("**Approve.**"))
+    #expect(try review(result).text.contains("**Approve with conditions.**"))
     var answer = GivenAnswer()
     (answer.answer, answer.owner) = (.no, "platform")
     let text = try review(result, answering: ["overload": answer]).text

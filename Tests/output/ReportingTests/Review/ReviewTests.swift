@@ -124,11 +124,9 @@ import Testing
   @Test func `an answered checklist replaces the placeholder`() throws {
     let report = try Sample.report("dsdesign: 1\nsystem: {name: S}\noperations: {o: {}}")
     let template = try Sample.file("templates/report/review.mustache")
-    let checklist = Review.Checklist(
-      state: "1 of 8 answered.",
-      items: [
-        .init(question: "Who leads?", answer: "yes", shown: "no: F1", owner: "Ann", note: "–")
-      ])
+    let item = Review.Checklist.Item(
+      question: "Who leads?", answer: "yes", shown: "no: F1", owner: "Ann", note: "–")
+    let checklist = Review.Checklist(state: "1 of 8 answered.", items: [item], answered: [item])
     let text = try MarkdownReview(Review(report.result(.short), checklist: checklist)).render(
       template: template)
     #expect(text.contains("## Failure Checklist\n\n1 of 8 answered."))
