@@ -113,7 +113,7 @@ package struct ComparisonPlanner: Sendable {
         report.leftOut.append("\(topic.rawValue)/\(planned.subject)")
       } else {
         left -= planned.estimatedEvents
-        report.comparisons.append(planned.run())
+        report.comparisons.append(run(planned))
       }
     }
     return report
@@ -127,9 +127,17 @@ package struct ComparisonPlanner: Sendable {
       guard let planned = candidate.plan(), subject == nil || subject == planned.subject,
         planned.estimatedEvents <= ceiling
       else { continue }
-      return planned.run()
+      return run(planned)
     }
     return nil
+  }
+
+  private func run(_ planned: PlannedComparison) -> Comparison {
+    var comparison = planned.run()
+    if recommendations.isProposal, let store = graph.store(planned.subject), store.product == nil {
+      comparison.setup += " The store is generic; a product's replicas and timers can differ."
+    }
+    return comparison
   }
 
   private typealias Candidate = (topic: ComparisonTopic, plan: () -> PlannedComparison?)
