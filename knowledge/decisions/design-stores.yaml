@@ -259,10 +259,11 @@
           say: >-
             One relay is planned for $each, and the outbox receives $relayed. Split it into $relays partitions by a hash of
             the event's key, each with its own relay that sends batches. The price omits the work of the relays.
-        - if: [long, broker]
+        - {if: queue, say: "Send $jobs through $queue, so that a long job does not hold up the others."}
+        - if: long
           say: >-
             Set the visibility timeout or acknowledgment deadline for $long to $visibility, and keep extending it while the
-            work runs. Otherwise $broker gives the event to a second worker.
+            work runs. Otherwise the broker gives the event to a second worker.
       caveats: &reordering
         - if: reordered
           say: >-
@@ -706,9 +707,15 @@
     - >-
       data.expires_after >= duration('168h') ||
       !known(data.states) && !(known(data.class) && data.class in ['money', 'inventory', 'order', 'booking'])
-    - data.stores.exists(s, s.role == 'source-of-truth' && s.family != '')
+    - data.stores.exists(s, s.role in ['source-of-truth', 'blob'] && s.family != '')
   asks: What removes the expired rows of {data.name}?
   options:
+    lifecycle-rule:
+      title: Lifecycle rule
+      summary: The object store deletes the objects that have expired.
+      excluded: [{if: "!data.stores.exists(s, s.role == 'blob')", why: Only an object store has such rules.}]
+      edits: {pruned: true}
+      build: [Add a lifecycle rule that deletes expired objects and their old versions.]
     purge:
       title: Purge
       summary: The store or a job deletes the rows that have expired.

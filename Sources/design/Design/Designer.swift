@@ -263,8 +263,7 @@ extension TargetDesign {
     let faulty = Set(
       unexplainedFindings.filter { $0.rule.severity >= .high && !isUsers($0.subject) }
         .map(\.subject.name) + misses.filter { !theirs.contains($0.requirement) }.map(\.subject))
-    // A copy that nothing updates is worse than any defect of its feed.
-    return choices.first { $0.topic != "unwritten-copies" && !faulty.isDisjoint(with: $0.added) }
+    return choices.first { !faulty.isDisjoint(with: $0.added) }
   }
 
   /// Writes a candidate into the user's files, and analyzes it in full.

@@ -126,3 +126,24 @@ a merged item without a type still has a CRDT:
     data: {trolleys: {class: cart}}
     operations: {add: {writes: [trolleys], from: [eu, us], rate: 9/s, requirements: {on_partition: continue}}}
   approach: [or-map@trolleys]
+
+long jobs get a queue beside the log:
+  spec:
+    data: {clicks: {class: analytics, size: 30TB}, exports: {class: blob, size: 1TB, expires_after: 30d}}
+    operations:
+      track: {writes: [clicks], rate: 20k/s}
+      ask: {publishes: [Asked], rate: 1/s}
+      render: {consumes: [Asked], writes: [exports], duration: 2m}
+  uses: [lifecycle-rule@exports]
+  target: {operations: {render: {consumes: {Asked: {from: queue}}}, track: {publishes: {track-event: {to: bus}}}}}
+
+an index in each region has a feed:
+  spec:
+    topology: *two-regions
+    requirements: {survive: region, data_loss: 1h, recovery_time: 4h}
+    data: {manuals: {class: content, size: 300GB}}
+    operations:
+      save: {writes: [manuals], from: [eu], rate: 1/s}
+      find: {reads: {manuals: {query: text}}, from: [eu], rate: 900/s, requirements: {staleness: 1m}}
+  uses: [feed-copy@manuals-index]
+  stores: {manuals-index: [search, independent]}

@@ -90,9 +90,21 @@ struct Events {
       }
     }
     let inTables = open.filter { routes[$0].flatMap(workload.graph.store)?.isSourceOfTruth == true }
-    let rest = open.filter { routes[$0] == nil }
+    var rest = open.filter { routes[$0] == nil }
     // Without an event in a table, the option is that of a broker.
     if usingTables, inTables.isEmpty { return nil }
+    let brokered = rest
+    // A log runs one handler for each partition, so long jobs get a queue beside it.
+    let jobs = rest.filter {
+      receivers[$0]?.count == 1 && receivers[$0]?[0].duration?.inSeconds ?? 0 > Self.longHandler
+    }
+    var queue: String?
+    if declared == nil, !isAsked, kinds.contains("log"), !jobs.isEmpty, jobs.count < rest.count {
+      queue = sketch.supportingStore(
+        ["queue"], role: "broker", in: regions(of: jobs, sketch), workload)
+      for job in jobs { routes[job] = queue }
+      rest.removeAll { routes[$0] != nil }
+    }
     let rate = rest.reduce(0) { $0 + self.rate(of: $1) }
     var broker = declared.flatMap { brief.openStores.contains($0.name) ? nil : $0.name }
     if broker == nil, !rest.isEmpty || declared != nil {
@@ -100,16 +112,11 @@ struct Events {
       let fitsQueue =
         rate <= brief.catalog.archetype(.queue)?.envelope[.writes] ?? 0
         && rest.allSatisfy { receivers[$0]?.count ?? 0 < 2 }
-      let users = rest.flatMap { (senders[$0] ?? []) + (receivers[$0] ?? []) }
-      let stores = users.flatMap(\.stores).filter { $0.role != .blob }
-      let regions = unique(
-        stores.flatMap { sketch.placement(of: $0.name)?.regions ?? $0.allRegions }
-          + (stores.isEmpty ? users.flatMap(brief.entries) : [])
-      ).filter(brief.regions.contains)
+
       broker =
         sketch.supportingStore(
           kinds.filter { $0 != "queue" || fitsQueue || declared != nil || isAsked }, role: "broker",
-          in: regions.isEmpty ? [brief.regions[0]] : regions, workload) ?? declared?.name
+          in: regions(of: rest, sketch), workload) ?? declared?.name
       if broker == nil { return nil }
     }
     for event in open {
@@ -134,12 +141,12 @@ struct Events {
     }
     // The row of a crashed worker must be free again in time.
     let deadlines = slow.compactMap { $0.plan.requirements.deadline?.value.inSeconds }
-    let relayed = rest.filter {
+    let relayed = brokered.filter {
       table(for: $0, sketch).map { sketch.placement(of: $0.name)?.archetype.kind != .memory }
         == true
     }
     let relayRate = relayed.reduce(0) { $0 + self.rate(of: $1) }
-    let long = unique(rest.flatMap { receivers[$0] ?? [] }).filter {
+    let long = unique(brokered.flatMap { receivers[$0] ?? [] }).filter {
       handlerTime(of: $0) > Self.longHandler
     }
     return [
@@ -160,8 +167,21 @@ struct Events {
             && table(for: event, sketch).flatMap { sketch.placement(of: $0.name) }?.hasSinglePrimary
               == false
         }),
-      "brokered": codes(rest), "broker": broker.map(code),
+      "jobs": codes(jobs), "queue": queue.map(code), "brokered": codes(rest),
+      "broker": broker.map(code),
     ]
+  }
+
+  /// The regions in which some events are sent and handled.
+  private func regions(of events: [String], _ sketch: Sketch) -> [String] {
+    let brief = workload.brief
+    let users = events.flatMap { (senders[$0] ?? []) + (receivers[$0] ?? []) }
+    let stores = users.flatMap(\.stores).filter { $0.role != .blob }
+    let regions = unique(
+      stores.flatMap { sketch.placement(of: $0.name)?.regions ?? $0.allRegions }
+        + (stores.isEmpty ? users.flatMap(brief.entries) : [])
+    ).filter(brief.regions.contains)
+    return regions.isEmpty ? [brief.regions[0]] : regions
   }
 
   private func handlerTime(of receiver: OperationNode) -> Double {

@@ -41,7 +41,7 @@ struct StoreFit {
     }
     let items = profile.ownItems
     let critical = items.filter {
-      kinds[$0.name] == nil && ($0.isBusinessRecord || $0.isContended || $0.isOf(.identity))
+      kinds[$0.name] == nil && $0.value.derivedFrom.isEmpty && !$0.isOf(.analytics, .telemetry)
     }
     return items.compactMap { item in
       switch kinds[item.name] {

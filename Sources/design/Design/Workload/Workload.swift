@@ -51,7 +51,8 @@ final class Workload: Sendable {
   /// Whether the design chooses the item's store.
   func isOpen(_ item: DataNode) -> Bool {
     brief.openItems.contains(item.name)
-      || brief.spec.data[item.name] == nil && item.home?.value.per == nil
+      || brief.spec.data[item.name] == nil
+        && item.home?.allRegions.contains(where: brief.offline.contains) != true
   }
 }
 
