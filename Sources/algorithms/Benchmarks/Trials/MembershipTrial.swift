@@ -34,11 +34,13 @@ package struct MembershipTrial: Sendable {
     -> ProtocolDeployment
   {
     var paths = site.nodes.map { from in site.nodes.map { site.path(from, $0) } }
-    let links = paths.indices.flatMap { from in
-      paths.indices.filter { $0 != from }.map { (from, $0) }
+    // In this order, any prefix is spread evenly over the members.
+    let links = paths.indices.dropFirst().flatMap { distance in
+      paths.indices.map { ($0, ($0 + distance) % paths.count) }
     }
-    for index in stride(from: 0, to: links.count, by: Int(1 / SuspicionTrial.congestedShare)) {
-      let (from, to) = links[index]
+    for (from, to) in links.prefix(
+      Int((SuspicionTrial.congestedShare * Double(links.count)).rounded()))
+    {
       paths[from][to].loss = SuspicionTrial.loss
       paths[from][to].jitter = .exponential(meanMilliseconds: Double(delay) / 1e6)
     }
