@@ -72,7 +72,8 @@ import Testing
     let steps = Review(report.result(.short)).plan.phases[0].steps.map(\.text)
     let outbox = try #require(steps.firstIndex { $0.contains("outbox") }, "\(steps)")
     #expect(
-      steps[outbox].contains("First fix") && steps.contains { $0.contains("have `notify` claim") },
+      steps[outbox].contains("First fix")
+        && steps.contains { $0.contains("Have `notify` commit a record") },
       "\(steps)")
   }
 
