@@ -132,7 +132,7 @@ options:
         sources: [{cite: klep17, at: "ch. 11"}]
     costs:
       - >-
-        An operator has to inspect, fix and replay these messages. If the queue is not monitored, they are effectively
+        An operator has to inspect, fix and replay the dead letters. If the queue is not monitored, they are effectively
         lost.
     steps:
       - milestone: stop-the-bleeding

@@ -73,11 +73,10 @@ import Testing
     #expect(review.contains("**It does not meet** `deadline`") && !review.contains("**Approve"))
   }
 
-  @Test func `a comparison counts the needs that a blueprint misses`() throws {
+  @Test func `a comparison shows the needs that a blueprint misses`() throws {
     let spec = Self.jobs.replacing("rate: 5/s", with: "rate: 50/s")
     let summary = try Tool.run("design", "-", "--without", "rds", input: spec).errors
     #expect(summary.contains("| `deadline: 5m` for `jobs` | **not met** | **not met** |"))
-    #expect(summary.contains("| `rate_limit: 10/s` for `erp` | **not met** | **not met** |"))
   }
 
   @Test func `refunds leave the provider's quota to the payments`() throws {

@@ -93,7 +93,7 @@ extension Criteria {
     let all = designs.map(parts)
     let shared = Set(Self.common(all))
     let sharedReasons = Self.common(designs.map { $0.score.cost.lines.flatMap(\.burdens) })
-    let (fewest, least) = (all.map(\.count).min(), designs.map(\.score.cost.operating).min())
+    let (fewest, least) = (all.map(\.count).min(), designs.map(difficulties).min())
     let values = zip(designs, all).map { design, parts -> Criterion.Value in
       let own = parts.filter { !shared.contains($0) }
       let reasons = unique(design.score.cost.lines.flatMap(\.burdens)).filter {
@@ -105,13 +105,20 @@ extension Criteria {
         cell: own.isEmpty ? "none" : list,
         sentence: own.isEmpty
           ? "It adds no part to operate."
-          : parts.count == fewest && design.score.cost.operating == least
+          : parts.count == fewest && difficulties(of: design) == least
             ? "It takes less work to operate: \(list)." : "The team must operate \(list).\(why)",
-        harm: ["parts": Double(parts.count), "work": design.score.cost.operating])
+        harm: ["parts": Double(parts.count), "difficulties": Double(difficulties(of: design))],
+        isDecisive: parts.count != fewest)
     }
     return Criterion(
       title: "Additional parts to operate", gain: "less operating work", goal: .simplicity,
       values: values)
+  }
+
+  /// The number of its stores that take more work than a familiar managed product.
+  private func difficulties(of design: ScoredDesign) -> Int {
+    design.score.cost.lines.count { !$0.burdens.isEmpty }
+      + design.analysis.facts.graph.stores.count { $0.product == nil }
   }
 
   private func parts(of design: ScoredDesign) -> [String] {

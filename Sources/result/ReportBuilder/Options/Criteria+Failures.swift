@@ -236,8 +236,8 @@ extension Criteria {
       let parts = compared.groups { harm[$0] }.map { alike -> String in
         let data = Phrasing.subjects(alike, limit: 3) { $0 }
         return switch harm[alike[0]] {
-        case nil: "the failure alone loses no write of \(data)"
-        case 1: "the latest writes of \(data) can be lost"
+        case nil: "the failure alone loses no write to \(data)"
+        case 1: "the latest writes to \(data) can be lost"
         default: "every replica of \(data) can be lost"
         }
       }
@@ -256,7 +256,7 @@ extension Criteria {
       let items = store.data.filter {
         $0.home === store && $0.value.derivedFrom.isEmpty && (isWhole || kept.contains($0.name))
       }
-      let messages = isWhole && !store.messaging.isEmpty ? ["queued messages"] : []
+      let messages = isWhole && !store.messaging.isEmpty ? ["the queue"] : []
       return (items.map { MarkdownText.code($0.name) } + messages).map {
         ($0, loss.loses == .everyCopy ? 2 : 1)
       }

@@ -65,7 +65,7 @@ extension Criteria {
       Cause.all(of: findings, conflict: analysis.conflict(explaining:)) { _ in nil }.map(\.root)
     }
     let known = Set(operations + components + Self.common(graphs.map { $0.data.map(\.name) }))
-    var problems: (differing: [Criterion], shared: [[Finding]]) = (overloads, [])
+    var problems: (differing: [Criterion], shared: [[Finding]]) = ([], [])
     for root in roots.groups(by: \.rule.id).map({ $0[0] }) {
       let found = byRule.map { $0[root.rule.id] ?? [] }
       let criterion = problem(like: root, found, comparing: known)
@@ -108,21 +108,9 @@ extension Criteria {
     let category = analyses[0].knowledge.category(of: root.rule)
     return Criterion(
       title: title,
-      gain: isAvoided ? "less risk of *\(MarkdownText.fragment(root.label.problem))*" : nil,
+      gain: isAvoided ? "fewer *\(MarkdownText.fragment(root.label.problem))* findings" : nil,
       goal: category?.flaw == .incorrect ? .correctness : category?.threatens.first?.goal,
       values: values)
-  }
-
-  /// The stores whose load exceeds the planning figure of their product.
-  private var overloads: [Criterion] {
-    let values = designs.map { design -> Criterion.Value in
-      let text = design.score.flaws.first { $0.kind == .overloaded && !$0.isFinding }?.text
-      return .init(
-        cell: text ?? "not found", sentence: text, harm: text == nil ? [:] : ["": 1],
-        isDecisive: false)
-    }
-    return [Criterion(title: "Overloaded store", gain: "enough capacity", values: values)]
-      .filter(\.separates)
   }
 
   /// Whether reads can miss an acknowledged write. That decides nothing, unless a requirement forbids it.

@@ -51,7 +51,7 @@ extension OptionComparison {
       let opposed = Set(gains(other, one))
       return gains(one, other).filter { !opposed.contains($0) }
     }
-    return all.isEmpty ? nil : Phrasing.subjects(unique(all), limit: 4) { $0 }
+    return all.isEmpty ? nil : Phrasing.subjects(unique(all), limit: 8) { $0 }
   }
 
   private func subject(_ index: Int) -> String { English.capitalized(names[index]) }
@@ -137,7 +137,9 @@ extension OptionComparison {
         "The options differ in whether they meet \($0)."
       }
         ?? "No stated requirement separates the options.",
-      list(defects).map { "Only some options have a serious defect: \($0)." },
+      defects.isEmpty
+        ? nil
+        : "Only some options have \(Phrasing.subjects(defects.map(\.title), limit: 3) { "*\($0)*" }).",
       list(met).map { "No option fails \($0)." },
       list(unmet).map { "No option is verified to meet \($0)." },
       priorities.isEmpty
