@@ -399,3 +399,48 @@
     both:
       steps: [{do: one, writes: a, transaction: t}, {do: two, writes: b, transaction: t, on_error: ignore}]
       requirements: {atomicity: all-or-nothing}
+
+# Keys that decide a premise of a result
+- topology: {regions: {eu: {}, us: {}}, links: [{between: [eu, us], rtt: 100ms, bandwidth: 1Mbps}]}
+  stores: {db: {product: postgresql, replicas: [eu, us]}}
+  data: {x: {store: db, item_size: 100kB}}
+  operations:
+    put: {from: eu, writes: x, rate: 100/s}
+    get: {from: us, reads: x, reads_from: nearest, requirements: {staleness: 5m}}
+- services: {web: {max_run_time: 5m}}
+  stores: {db: {product: postgresql}}
+  data: {x: {store: db}, y: {store: db, derived_from: x}}
+  operations:
+    put: {writes: x}
+    sync: {service: web, every: 20m, duration: 8m, reads: x, writes: y, requirements: {deadline: 1h}}
+    get: {reads: y, requirements: {staleness: 2h}}
+- services: {web: {instances: 1, concurrency: 1, deployment: {overlaps: true}}}
+  stores: {db: {product: postgresql}}
+  data: {x: {store: db, invariants: [unique]}, y: {store: db, invariants: [upper-bound]}}
+  coordination: {lock: {purpose: mutual-exclusion, store: db, scope: transaction, protects: [db]}}
+  operations:
+    claim: {holds: lock, isolation: repeatable-read, guard: none, reads: {x: {state: absent}}, writes: {x: {update: insert}}}
+    add: {service: web, reads: y, writes: {y: {update: insert}}, guard: single-writer}
+- services: {web: {instances: 1, concurrency: 1}}
+  stores: {db: {product: postgresql}, jobs: {product: sqs, settings: {MessageRetentionPeriod: 3600}}}
+  data: {x: {store: db}, y: {store: db, derived_from: x}}
+  operations:
+    put: {writes: x, burst: 100000, publishes: {E: {to: jobs, via: outbox}}}
+    copy: {service: web, consumes: {E: jobs}, duration: 1s, writes: y, guard: version, idempotent: true}
+    get: {reads: y, requirements: {staleness: 1h}}
+- stores: {db: {product: postgresql}, jobs: {product: sqs}}
+  data: {x: {store: db}, y: {store: db, derived_from: x}}
+  operations:
+    put: {writes: x, on_error: ignore, publishes: {E: {to: jobs, via: outbox}}}
+    copy: {consumes: {E: jobs}, writes: y, guard: version, on_error: ignore}
+    get: {reads: x, follows: put}
+    list: {reads: y, requirements: {staleness: 1h}}
+- services: {bank: {external: true, idempotency_keys: false, status_lookup: true}}
+  operations: {pay: {calls: bank}}
+- services: {shop: {external: true, idempotency_keys: false, status_lookup: true}}
+  stores: {db: {product: postgresql}}
+  data: {gift: {store: db, states: [new, done]}}
+  operations:
+    buy:
+      retries: {attempts: 3, by: operation}
+      steps: [{do: claim, writes: {gift: {from: new, to: done}}, tolerates: loss}, {do: order, calls: shop, tolerates: loss}]
