@@ -98,7 +98,7 @@
     Give {names(noisy)} a statement timeout and a connection limit in {store.name}. For full isolation, move the data of
     {names(noisy)} to a separate instance.
   decision: whether isolating {names(noisy)} is worth another instance
-  record: stores; accepted_risks
+  record: data.{heavy[0].queries[0].data.name}.store
   points: [store.product]
   sources: [{cite: awscell}]
   milestone: isolation

@@ -53,7 +53,7 @@ extension Criteria {
         title: "\(subject) is down", gain: "less dependence on \(subject)", goal: .availability,
         values: values)
     }
-    return (shared + [blastRadius(all), ownOutages(all)]).filter(\.separates)
+    return (shared + [blastRadius(all), ownOutages(all)]).filter { $0.differs && $0.separates }
   }
 
   private func outages(in analysis: Analysis) -> [String: Outage] {
