@@ -18,6 +18,9 @@ extension AnalysisResult {
     for result in [self] + alternatives { designs.append(try result.scored()) }
     let comparison = OptionComparison(designs, names: Self.names(of: paths).map(MarkdownText.code))
     var options = comparison.reported
+    options.caveats += zip(options.options, designs).filter(\.1.isProposal).map { option, _ in
+      "\(option.name) has no architecture yet, so its column describes the spec that `dsdesign design` prints."
+    }
     options.evidence = evidence.depth.flatMap(comparison.benchmark).map {
       ReportedEvidence($0.evidence, file: paths[$0.design])
     }

@@ -60,6 +60,8 @@ extension Criteria {
     let compared = Set(operations)
     var outages: [String: Outage] = [:]
     for fault in analysis.faultMatrix.faults where fault.kind == .down {
+      // A spec that omits its services still depends on them.
+      if hasUnequalServers, (fault.component as? ServiceNode)?.isExternal == false { continue }
       let effects = analysis.faultMatrix.effects(of: fault).filter {
         compared.contains($0.operation.name)
       }
