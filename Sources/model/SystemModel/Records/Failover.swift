@@ -19,7 +19,7 @@ public struct Failover: Record {
       affects: [.survive, .availability, .recoveryTime, .tolerateFaults])
     Field(
       "timeout", \.timeout, bounds: .positive, "Time without a heartbeat before a failover starts.",
-      affects: [.availability, .deadline, .onPartition, .recoveryTime])
+      affects: [.availability, .recoveryTime])
     Field(
       "fencing", \.fencing,
       "How the old primary or active instance is stopped from acting after a failover.",

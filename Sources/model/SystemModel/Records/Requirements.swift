@@ -70,7 +70,7 @@ public struct Requirements: Record {
     Field(
       "deadline", \.deadline, bounds: .positive,
       "Time within which background work must finish after it is due or triggered.",
-      affects: [.deadline, .onPartition])
+      affects: [.deadline])
   }
 }
 
