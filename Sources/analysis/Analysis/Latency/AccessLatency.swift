@@ -290,7 +290,11 @@ final class AccessLatency: Sendable {
       }
     }
     guard shape.isRotating else { return leader(shape, nodes, near: place).flatMap(led) }
-    return table.mixture(nodes.filter(\.leadsShard).prefix(12).compactMap(led))
+    // In a large cluster, one leader stands for all those of its region.
+    let leaders = nodes.filter(\.leadsShard)
+    let groups = leaders.count > 12 ? leaders.groups(by: \.place.region) : leaders.map { [$0] }
+    return table.mixture(
+      groups.flatMap { Array(repeating: led(by: $0[0]), count: $0.count) }.compactMap(\.self))
   }
 
   /// Returns the time until a write is stored on the leader and enough other replicas. It is the
