@@ -51,9 +51,9 @@ package struct ChecklistState: Sendable {
     let basis = given?.answer == nil ? nil : given?.basis
     var now = item.basis
     // If the spec casts doubt on a positive answer, any fact that it did not record may be the cause.
-    let isInDoubt =
+    let isContested =
       [.yes, .notApplicable].contains(given?.answer) && [.no, .partly].contains(item.answer)
-    if case .facts(let recorded) = basis, !isInDoubt { now = item.basis(comparableTo: recorded) }
+    if case .facts(let recorded) = basis, !isContested { now = item.basis(comparableTo: recorded) }
     return Entry(prepared: item, given: given, changes: basis?.changes(to: now) ?? [])
   }
 

@@ -242,12 +242,12 @@ package struct PropertyViolation: Sendable {
   let witness: Witness
 
   /// Whether it withholds approval, although it is below the threshold for a finding.
-  var isUnreportedDoubt: Bool { matters && !isReported }
+  var isUnreportedRisk: Bool { matters && !isReported }
 
   /// The violation as a finding to verify, if it is such a doubt.
-  var reportingDoubt: PropertyViolation {
+  var reportedIfRisk: PropertyViolation {
     var violation = self
-    if isUnreportedDoubt { (violation.isReported, violation.severity) = (true, .medium) }
+    if isUnreportedRisk { (violation.isReported, violation.severity) = (true, .medium) }
     return violation
   }
 }

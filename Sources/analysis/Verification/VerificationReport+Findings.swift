@@ -7,10 +7,12 @@ extension VerificationReport {
   ///
   /// - Parameter found: The findings of the rules that have conditions.
   /// - Parameter withDoubts: Whether to report every violation that withholds approval.
-  package func findings(given found: [FindingKey], searchesFixes: Bool, withDoubts: Bool = false)
+  package func findings(
+    given found: [FindingKey], searchesFixes: Bool, includingUnlikely: Bool = false
+  )
     -> [SearchFinding]
   {
-    let violations = withDoubts ? violations.map(\.reportingDoubt) : violations
+    let violations = includingUnlikely ? violations.map(\.reportedIfRisk) : violations
     guard !violations.isEmpty else { return [] }
     var unclaimed = Dictionary(zip(found, found.indices)) { $1 }
     var matches: [FindingKey: [Int]] = [:]
@@ -67,10 +69,10 @@ extension VerificationReport {
   }
 
   /// The violations that withhold approval, although none with their key passes the threshold.
-  package var doubts: [PropertyViolation] {
+  package var unlikelyViolations: [PropertyViolation] {
     let all = checks.flatMap(\.violations)
     let reported = Set(all.filter(\.isReported).map(\.key))
-    return all.filter { $0.isUnreportedDoubt && !reported.contains($0.key) }
+    return all.filter { $0.isUnreportedRisk && !reported.contains($0.key) }
   }
 
   private func describingRules(of violation: PropertyViolation) -> [String] {

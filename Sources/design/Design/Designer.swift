@@ -225,9 +225,9 @@ package enum Designer {
     ) { $0 || $1 }
     for index in design.stores.indices {
       design.stores[index].exclude(fit.filter { !$0.value }.map(\.key))
-      let departure = design.score.departures.first { $0.store == design.stores[index].name }
-      design.stores[index].departure = departure?.reason(in: design, ranked, brief)
-      if departure?.dependsOnSize == true,
+      let nonDefault = design.score.nonDefaultStores.first { $0.store == design.stores[index].name }
+      design.stores[index].justification = nonDefault?.reason(in: design, ranked, brief)
+      if nonDefault?.dependsOnSize == true,
         brief.tree["stores"][design.stores[index].name]["product"] == nil,
         let items = codes(
           design.stores[index].items.filter { brief.guessesSize(of: $0, in: winner.sketch) })

@@ -6,7 +6,7 @@ import YAMLDocument
 /// Requirements and other single values.
 extension DraftReader {
   /// A value whose key is known, but that needs the user's word.
-  struct Doubt {
+  struct Ambiguity {
     let fact: DraftFact
     let meaning: DraftVocabulary.Meaning
     let term: DraftVocabulary.Term
@@ -84,7 +84,7 @@ extension DraftReader {
     {
       for path in paths { set(path, to: value, from: fact) }
     } else if meaning.question != nil {
-      doubts.append(Doubt(fact: fact, meaning: meaning, term: term, paths: paths))
+      ambiguities.append(Ambiguity(fact: fact, meaning: meaning, term: term, paths: paths))
     } else {
       return false
     }
@@ -105,24 +105,24 @@ extension DraftReader {
   }
 
   /// One question for each group of facts that the same answer settles.
-  var doubtQuestions: [DraftQuestion.Pending] {
-    var groups: [[Doubt]] = []
-    for doubt in doubts {
+  var ambiguityQuestions: [DraftQuestion.Pending] {
+    var groups: [[Ambiguity]] = []
+    for ambiguity in ambiguities {
       let index = groups.firstIndex { group in
         let first = group[0]
-        guard first.paths[0].last == doubt.paths[0].last else { return false }
-        return first.time == nil || doubt.time == nil
-          ? first.time == doubt.time
-            && (first.fact.value == doubt.fact.value || first.paths == doubt.paths)
+        guard first.paths[0].last == ambiguity.paths[0].last else { return false }
+        return first.time == nil || ambiguity.time == nil
+          ? first.time == ambiguity.time
+            && (first.fact.value == ambiguity.fact.value || first.paths == ambiguity.paths)
           : true
       }
-      if let index { groups[index].append(doubt) } else { groups.append([doubt]) }
+      if let index { groups[index].append(ambiguity) } else { groups.append([ambiguity]) }
     }
     return groups.map { group in
       { spec in
-        let open = group.filter { doubt in
-          doubt.time != nil && doubt.paths.allSatisfy { spec[at: $0] == nil }
-            || doubt.time == nil && doubt.paths.contains { spec[at: $0] == nil }
+        let open = group.filter { ambiguity in
+          ambiguity.time != nil && ambiguity.paths.allSatisfy { spec[at: $0] == nil }
+            || ambiguity.time == nil && ambiguity.paths.contains { spec[at: $0] == nil }
         }
         return open.isEmpty
           ? nil : open[0].time == nil ? Self.question(on: open) : Self.percentile(of: open)
@@ -130,17 +130,17 @@ extension DraftReader {
     }
   }
 
-  private static func question(on doubts: [Doubt]) -> DraftQuestion {
-    let (first, paths) = (doubts[0], unique(doubts.flatMap(\.paths)))
-    let implied = doubts.lazy.compactMap { doubt -> String? in
-      let text = doubt.fact.node.scalarText ?? ""
-      let unit = doubt.meaning.entry["unit"]?.text
-      return doubt.meaning.value(for: text)?.text
-        ?? spellings(of: text, unit: doubt.term.unit ?? unit).first {
-          value($0, doubt.term, at: paths[0]) != nil
+  private static func question(on ambiguities: [Ambiguity]) -> DraftQuestion {
+    let (first, paths) = (ambiguities[0], unique(ambiguities.flatMap(\.paths)))
+    let implied = ambiguities.lazy.compactMap { ambiguity -> String? in
+      let text = ambiguity.fact.node.scalarText ?? ""
+      let unit = ambiguity.meaning.entry["unit"]?.text
+      return ambiguity.meaning.value(for: text)?.text
+        ?? spellings(of: text, unit: ambiguity.term.unit ?? unit).first {
+          value($0, ambiguity.term, at: paths[0]) != nil
         }
     }.first
-    let facts = doubts.map(\.fact)
+    let facts = ambiguities.map(\.fact)
     return DraftQuestion(
       text: "The draft has \(facts.quoted). \(first.meaning.question ?? "")",
       suggestion: implied ?? first.meaning.suggestion ?? DraftQuestion.nothing, facts: facts
@@ -153,8 +153,8 @@ extension DraftReader {
     }
   }
 
-  private static func percentile(of doubts: [Doubt]) -> DraftQuestion {
-    let facts = doubts.map(\.fact)
+  private static func percentile(of ambiguities: [Ambiguity]) -> DraftQuestion {
+    let facts = ambiguities.map(\.fact)
     return DraftQuestion(
       text: "The draft has \(facts.quoted). At which percentile, such as p50 or p99?",
       suggestion: "p99", facts: facts
@@ -163,8 +163,8 @@ extension DraftReader {
       guard
         let key = DraftVocabulary.percentile(String(word)) ?? DraftVocabulary.percentile("p" + word)
       else { return nil }
-      return doubts.flatMap { doubt in
-        doubt.paths.map { DraftEdit($0, [key: doubt.time.map(YAMLValue.text)]) }
+      return ambiguities.flatMap { ambiguity in
+        ambiguity.paths.map { DraftEdit($0, [key: ambiguity.time.map(YAMLValue.text)]) }
       }
     }
   }

@@ -21,7 +21,7 @@ final class DraftReader {
 
   var uses: [String: DataUse] = [:]
   var places = Places()
-  var doubts: [Doubt] = []
+  var ambiguities: [Ambiguity] = []
   /// The operations that the draft calls idempotent.
   var repeats: [DraftFact] = []
   /// What the operations and requirements ask for in the author's own words. Some are invariants.
@@ -43,7 +43,7 @@ final class DraftReader {
     finishPlaces()
     // Later questions can depend on the data that the operations use.
     questions =
-      dataQuestions + doubtQuestions + questions + invariantQuestions + placeQuestions
+      dataQuestions + ambiguityQuestions + questions + invariantQuestions + placeQuestions
       + storeQuestions
     keepAsConstraints(statements.filter { invariant(in: $0) == nil })
   }

@@ -43,7 +43,7 @@ package struct RewrittenDraft {
     pending += corrections
     let unknown = reader.leftovers.groups(by: \.text).map { $0[0] }
     // A fact that another one has made redundant needs no question, but is still listed.
-    omitted += reader.doubts.filter {
+    omitted += reader.ambiguities.filter {
       $0.paths.allSatisfy { reader.spec[at: $0] != nil }
     }.map(\.fact.text)
     guard !unknown.isEmpty else { return }

@@ -22,11 +22,11 @@ package struct DesignNotes: Sendable {
     let open = (target.verdict?.findings ?? []).prefix(10).map {
       "Open (\($0.rule.severity.rawValue)): \($0.label.phrase)"
     }
-    let departures = target.stores.compactMap { store in
-      store.departure.map { "Why \(store.product) for \(MarkdownText.code(store.name)): \($0)" }
+    let nonDefaultStores = target.stores.compactMap { store in
+      store.justification.map { "Why \(store.product) for \(MarkdownText.code(store.name)): \($0)" }
     }
     let lines =
-      departures + sections.relaxations + (target.isProposal ? [] : sections.atRisk) + open
+      nonDefaultStores + sections.relaxations + (target.isProposal ? [] : sections.atRisk) + open
     let headline =
       target.isProposal
       ? "\(sections.headline.markdown) \(sections.summary)" : sections.summary

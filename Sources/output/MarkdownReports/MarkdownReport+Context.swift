@@ -18,7 +18,7 @@ extension MarkdownReport {
     ]
     var paragraphs = context.summary
     paragraphs += hardParts.count > 1 ? [MarkdownText.bullets(hardParts)] : hardParts
-    paragraphs += context.doubtfulSizes.map { "**Check your data size.** \($0)" }
+    paragraphs += context.implausibleSizes.map { "**Check your data size.** \($0)" }
     view["context"] = paragraphs + others.compactMap(\.self) + conflicts
     (view["needs"], view["shortfalls"]) = (table, TemplateParts.list(context.shortfalls))
     guard hasDetails else { return }

@@ -7,7 +7,7 @@ package struct ReportedContext: Sendable {
   /// What makes a new system hard to design.
   package var hardParts: [String] = []
   /// The sizes in the spec that contradict each other.
-  package var doubtfulSizes: [String] = []
+  package var implausibleSizes: [String] = []
   /// The omitted values for which the analysis assumes the worse case.
   package var cautiousAssumptions: [String] = []
   /// Where the clients are assumed to be, if that matters.

@@ -73,7 +73,7 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
       }
     }
     for part in entry["departures"]?.entries ?? [] {
-      let reason = proposal.store(of: part.key)?.departure ?? "none"
+      let reason = proposal.store(of: part.key)?.justification ?? "none"
       if !reason.contains(part.value.text ?? "") {
         problems.append("\(part.key) departs: \(reason)")
       }

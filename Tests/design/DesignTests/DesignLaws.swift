@@ -29,7 +29,7 @@ struct DesignLaws {
     let design = try Self.designs[seed].get()
     for store in design.target.stores
     where ["key-value", "distributed-sql"].contains(store.archetype) {
-      let reason = try #require(store.departure, "\(design.text)")
+      let reason = try #require(store.justification, "\(design.text)")
       #expect(!reason.contains(/a month more|more work|no better|lower\. $/), "\(design.text)")
     }
   }

@@ -9,7 +9,7 @@ extension Finding {
   /// changing only settings that are assumed to be at their defaults.
   ///
   /// - Parameter ignored: The unrecognized settings, keyed by store name.
-  func doubted(ignoring ignored: [String: [String]]) -> Finding {
+  func presumed(ignoring ignored: [String: [String]]) -> Finding {
     guard let remedy, presumption == nil else { return self }
     let fix = ([remedy.changes] + remedy.alternatives).first { changes in
       !changes.isEmpty && changes.allSatisfy { $0.isDefault && ignored[$0.store] != nil }

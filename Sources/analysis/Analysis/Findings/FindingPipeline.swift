@@ -72,20 +72,20 @@ struct FindingPipeline {
   mutating func merge(
     _ verification: VerificationReport, _ checked: [RequirementResult], isProposal: Bool
   ) {
-    func merging(withDoubts: Bool) -> FindingFilter.Found {
+    func merging(includingUnlikely: Bool) -> FindingFilter.Found {
       let violations = verification.findings(
         given: described, searchesFixes: options.depth == .full && options.remediesPerRule > 0,
-        withDoubts: withDoubts)
+        includingUnlikely: includingUnlikely)
       let all = stage.merging(violations, into: ruleFindings)
       let rated = locks.rated(filter.withoutRedundant(all, rules: knowledge.findings).found)
       return stage.reporting(checked, in: rated, knowledge, isProposal: isProposal)
     }
-    merged = merging(withDoubts: false)
+    merged = merging(includingUnlikely: false)
     // Without a serious finding, an unlikely violation decides the verdict, and so needs a step.
-    if !verification.doubts.isEmpty,
+    if !verification.unlikelyViolations.isEmpty,
       !filter.applied(to: merged).reported.contains(where: \.finding.isSeriousProblem)
     {
-      merged = merging(withDoubts: true)
+      merged = merging(includingUnlikely: true)
     }
   }
 

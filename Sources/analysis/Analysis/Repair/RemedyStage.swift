@@ -112,7 +112,7 @@ struct RemedyStage {
         remedy = self.remedy(from: pending ?? attempts(for: findings[index]), &budget)
         if budget > 0 { completed[key] = (remedy, before - budget) }
       }
-      findings[index] = findings[index].with(remedy).doubted(ignoring: ignored)
+      findings[index] = findings[index].with(remedy).presumed(ignoring: ignored)
     }
     return findings
   }

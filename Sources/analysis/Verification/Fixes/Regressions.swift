@@ -133,14 +133,18 @@ extension Planner {
           ))
       }
       for record in original.records(of: before) {
-        let known = original.vetoes(of: record, in: before)
-        guard let veto = vetoes(of: record, in: index).first(where: { !known.contains($0) }) else {
+        let known = original.blockingStates(of: record, in: before)
+        guard
+          let blockingState = blockingStates(of: record, in: index).first(where: {
+            !known.contains($0)
+          })
+        else {
           continue
         }
         found.append(
           (
             index,
-            "leave a completed external effect without its record in \(code(record)) if \(veto)"
+            "leave a completed external effect without its record in \(code(record)) if \(blockingState)"
           ))
       }
     }
@@ -192,7 +196,7 @@ extension Planner {
 
   /// The states of other rows that stop the operation before it commits a record, as clauses. A state
   /// that shows the work to be done already is none of them.
-  private func vetoes(of record: String, in index: Int) -> [String] {
+  private func blockingStates(of record: String, in index: Int) -> [String] {
     let actions = actionsAfterExternalEffect(of: index)
     let commit = actions.firstIndex { action in
       action.instruction.opcode == .commit

@@ -168,7 +168,8 @@ package struct FixChecker: Sendable {
         let isRenamed = added[[fix.edits], default: []].contains {
           $0.label.problem == old.label.problem && $0.subject.path == old.subject.path
         }
-        return !isRenamed && old.violation.map { effect.doubts.contains($0.key) } != true
+        return !isRenamed
+          && old.violation.map { effect.unlikelyViolations.contains($0.key) } != true
           && (fix.prerequisites.isEmpty || old.violation?.cause == fix.finding.violation?.cause)
       }
       result.resolved = Set(([fix.finding] + own).map(\.fingerprint))

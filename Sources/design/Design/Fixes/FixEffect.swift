@@ -9,7 +9,7 @@ struct FixEffect {
   let closed: [Finding]
   let added: [Finding]
   /// The violations that remain, but have a finding only once no serious problem is left.
-  let doubts: Set<FindingKey>
+  let unlikelyViolations: Set<FindingKey>
   let losses: [FixSideEffect]
   /// The results of stated requirements that are worse, by the path of their subject.
   let worsened: [(path: String, name: String, conclusion: Conclusion)]
@@ -22,8 +22,8 @@ struct FixEffect {
       analysis.verification.checks.map { ($0.id, Dictionary(grouping: $0.violations, by: \.key)) }
     ) { first, _ in first }
     // These have a finding only because no serious problem is left, which is no fault of the fix.
-    let doubts = Set(edited.verification.doubts.map(\.key))
-    self.doubts = doubts
+    let unlikelyViolations = Set(edited.verification.unlikelyViolations.map(\.key))
+    self.unlikelyViolations = unlikelyViolations
     let missed = Set(analysis.requirements.stated.filter { $0.status == .notMet }.map(\.kind))
     // If a requirement is still not met, another finding explains that, and so becomes more severe.
     func reportsOldMiss(_ new: Finding) -> Bool {
@@ -36,7 +36,8 @@ struct FixEffect {
     }
     added = after.filter { new in
       analysis.conflict(explaining: new) == nil && !reportsOldMiss(new)
-        && !(new.rule.isSearched && new.violation.map { doubts.contains($0.key) } == true)
+        && !(new.rule.isSearched
+          && new.violation.map { unlikelyViolations.contains($0.key) } == true)
         && !new.repeats(new.violation.flatMap { known[$0.checks[0]]?[$0.key]?.first })
         && !before[new.fingerprint, default: []].contains { old in
           old.rule.severity >= new.rule.severity

@@ -22,7 +22,7 @@ extension TargetDesign {
     /// The load that the store is planned for, as a sentence.
     package let reason: String
     /// Why the default store, a managed relational database, was ruled out; `nil` if it was not.
-    package internal(set) var departure: String?
+    package internal(set) var justification: String?
     /// The other parts that the product needs, and instructions for building it.
     package internal(set) var notes: [String]
     /// The product that the store had before.

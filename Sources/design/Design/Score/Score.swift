@@ -29,7 +29,7 @@ package struct Score: Sendable {
   package let outlines: [TargetDesign.Choice]
   /// The uses of blueprints whose database does not run PostgreSQL.
   private let ports: [(use: String, fit: BlueprintDesign.Fit)]
-  let departures: [Departure]
+  let nonDefaultStores: [NonDefaultStore]
   let misplacements: [StoreFit.Misplacement]
   /// The outlined operations that count against the design.
   private let unspecified: [String]
@@ -51,8 +51,8 @@ package struct Score: Sendable {
     let fit = StoreFit(analysis.facts, analysis.knowledge)
     misplacements = profiles.flatMap(fit.misplacements)
     unspecified = outlines.outlinedOperations.filter { !fit.splits($0) }
-    departures = profiles.compactMap {
-      Departure($0, in: analysis.description, analysis.knowledge.archetypes, fit)
+    nonDefaultStores = profiles.compactMap {
+      NonDefaultStore($0, in: analysis.description, analysis.knowledge.archetypes, fit)
     }
     var concerns: [Finding] = []
     for finding in open {
@@ -165,7 +165,7 @@ package struct Score: Sendable {
   /// How far the stores are from the default, and from those on which the blueprints are tested. Once
   /// a design has left the default, a further store counts only if its load does not call for it.
   var distance: Int {
-    let counted = departures.filter { !$0.isCalledFor }
+    let counted = nonDefaultStores.filter { !$0.isCalledFor }
     return min(counted.count, 1) + counted.count { $0.excess == nil }
       + ports.reduce(0) { $0 + $1.fit.rawValue }
   }
@@ -221,8 +221,8 @@ package struct Score: Sendable {
         .text ?? ""
     }
     if rank == goals.count + 2 {
-      let new = departures.first { own in
-        !own.isCalledFor && !other.departures.contains { $0.product == own.product }
+      let new = nonDefaultStores.first { own in
+        !own.isCalledFor && !other.nonDefaultStores.contains { $0.product == own.product }
       }
       return codes(ports.map(\.use)).map { "The protocol of \($0) is not tested on it." }
         ?? new.map { "No limit or requirement calls for \($0.product)." } ?? ""

@@ -39,7 +39,7 @@ struct SpecAssembler {
         if products[id] == nil {
           products[id] = .some(id.isEmpty ? nil : knowledge.reference(to: id)?.product)
         }
-        sections[section].entries[position].value = screened(
+        sections[section].entries[position].value = withKnownSettings(
           entry, name, sections[section].name, products[id] ?? nil)
       }
     }
@@ -63,7 +63,7 @@ struct SpecAssembler {
     return .merging(entries + more.map { ($0.key, merge(old[$0.key], $0.value)) }, at: old.span)
   }
 
-  private mutating func screened(
+  private mutating func withKnownSettings(
     _ entry: Attribute, _ name: String, _ section: String, _ product: Product?
   ) -> Attribute {
     var entry = entry
@@ -71,13 +71,13 @@ struct SpecAssembler {
     var facts: Set<String> = []
     if section == "stores" {
       let settings = entry["settings"]
-      let screen = product.map { SettingScreen(settings, of: $0) }
-      let known = screen?.known ?? []
+      let filter = product.map { SettingFilter(settings, of: $0) }
+      let known = filter?.known ?? []
       entry = entry.setting("settings", to: known.isEmpty ? .null : Attribute(.map(known)))
-      facts = screen?.unknownFacts ?? []
+      facts = filter?.unknownFacts ?? []
       if let product, entry["replicas"].isUnknown {
         facts.formUnion(
-          SettingScreen.facts(of: product.profiles.filter { $0.when?.source.has(".nodes") == true })
+          SettingFilter.facts(of: product.profiles.filter { $0.when?.source.has(".nodes") == true })
         )
       }
       // Published defects depend on the operations, which deployment files rarely show. Zone facts
@@ -86,7 +86,7 @@ struct SpecAssembler {
       if entry["replicas"].elements.contains(where: { $0.text == "main" }) {
         facts.formUnion(["zone_count", "zone_loss_stops", "zone_loss_loses_all"])
       }
-      keys = settings.isUnknown || settings.isIncomplete ? ["settings"] : screen?.unknown ?? []
+      keys = settings.isUnknown || settings.isIncomplete ? ["settings"] : filter?.unknown ?? []
     }
     // Record unknown keys explicitly. Otherwise a format or product default could apply to them.
     for (key, value) in entry.entries ?? [] where value.isUnknown || value["mode"].isUnknown {

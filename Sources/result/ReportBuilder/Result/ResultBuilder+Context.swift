@@ -23,9 +23,9 @@ extension ResultBuilder {
       let choices = proposal.target.choices
       let problems = unique(choices.filter { !$0.isAboutFigures }.compactMap(\.problem))
       context.hardParts = byzantineQuorums + DistinctTexts.merged(problems).prefix(limit(6))
-      context.doubtfulSizes = choices.filter(\.isAboutFigures).compactMap(\.problem)
+      context.implausibleSizes = choices.filter(\.isAboutFigures).compactMap(\.problem)
       context.summary = BlueprintSections(proposal).context
-      if (context.summary + context.hardParts + context.doubtfulSizes).isEmpty {
+      if (context.summary + context.hardParts + context.implausibleSizes).isEmpty {
         context.summary = [paragraph.short]
       }
       context.shortfalls = DesignTradeOffs(report, proposal).problems

@@ -83,10 +83,12 @@ extension ResultBuilder {
   /// Asks about the operations that can stop after an external call. Beside serious problems, they have no finding.
   private var unfinishedWork: String? {
     let covered = Set(report.plan().steps.flatMap(\.findings).map(\.subject.name))
-    let operations = analysis.verification.doubts.filter { $0.check.property == .atomicity }
-      .map(\.check.subject).filter { name in
-        !covered.contains(name) && analysis.facts.graph.operation(name)?.effects.isEmpty == false
-      }
+    let operations = analysis.verification.unlikelyViolations.filter {
+      $0.check.property == .atomicity
+    }
+    .map(\.check.subject).filter { name in
+      !covered.contains(name) && analysis.facts.graph.operation(name)?.effects.isEmpty == false
+    }
     return operations.isEmpty
       ? nil
       : "What finishes or undoes the work of \(names(unique(operations))) after a crash between a call and a write? (`progress`)"

@@ -8,7 +8,7 @@ struct Commits {
   /// Each certain commit, as a noun phrase.
   private(set) var parts: [String] = []
   /// Why there may be more.
-  private(set) var doubts: [Conclusion] = []
+  private(set) var caveats: [Conclusion] = []
   private(set) var causes: [String] = []
   private let isOutboxUsual: Bool
   private var visited: [OperationNode] = []
@@ -30,7 +30,7 @@ struct Commits {
       return ["a further call of \(node.label)"]
     }
     guard visited.count <= Self.callLimit else {
-      doubts.append(.cutShort(Self.callLimit, "calls", of: visited[0]))
+      caveats.append(.cutShort(Self.callLimit, "calls", of: visited[0]))
       return []
     }
     visited.append(node)
@@ -51,7 +51,7 @@ struct Commits {
       }
       guard call.handlers.identified.isEmpty, isCounted == nil else { continue }
       if call.hasSideEffect.value == nil, !node.writes.isEmpty || node.calls.count > 1 {
-        doubts.append(.omitted("read_only", of: call.service))
+        caveats.append(.omitted("read_only", of: call.service))
         continue
       }
       let isRepeated = alike.count > 1 || call.fanOut.value ?? 1 > 1
@@ -65,7 +65,7 @@ struct Commits {
         node.flag(.transactions, of: $0) != false
       })
     else { return own + outside }
-    if node.value.progress == nil { doubts.append(.omitted("progress", of: node)) }
+    if node.value.progress == nil { caveats.append(.omitted("progress", of: node)) }
     return ["a two-phase commit"] + outside
   }
 
@@ -80,7 +80,7 @@ struct Commits {
       }
     }
     if let item = node.writes.first(where: \.stores.isEmpty) {
-      doubts.append(.omitted("store", of: item))
+      caveats.append(.omitted("store", of: item))
     }
     return writes.groups { [$0.store.name, $0.transaction.map { "=\($0)" } ?? "\($0.step)"] }
       .flatMap { unit -> [String] in
@@ -102,10 +102,10 @@ struct Commits {
             return shards.map { "the shard of \($0.labels) in \(store.label)" }
           }
           if let item = items.first(where: { $0.value.key == nil }) {
-            doubts.append(.omitted("key", of: item))
+            caveats.append(.omitted("key", of: item))
           }
           if hasRows, items.count == 1 {
-            doubts.append(
+            caveats.append(
               .notShown(
                 "the rows of \(items.labels) may be on different shards of \(store.label)",
                 at: store))
@@ -115,10 +115,10 @@ struct Commits {
           [.relational, .ledger].contains(store.product?.family)
           || store.product?.has(.alwaysTransactional) == true
         if unit[0].transaction == nil, !isImplicit {
-          doubts.append(.omitted("coordinated_by", of: node))
+          caveats.append(.omitted("coordinated_by", of: node))
         }
         if hasTransactions == nil, store.provided[.isolation] == nil {
-          doubts.append(.omitted("guarantees.isolation", of: store))
+          caveats.append(.omitted("guarantees.isolation", of: store))
         }
         return ["a transaction in \(store.label)"]
       }
@@ -142,7 +142,7 @@ struct Commits {
         case .outbox: return node.lacksOutbox(for: sent) ? separate : nil
         case .cdc, .eventSourcing: return nil
         case nil:
-          if !isOutboxUsual { doubts.append(.omitted("publishes.\(sent.event).via", of: node)) }
+          if !isOutboxUsual { caveats.append(.omitted("publishes.\(sent.event).via", of: node)) }
           return nil
         }
       })

@@ -17,8 +17,8 @@ extension RequirementCheck {
         case .keepFor: retention(of: item)
         default: nil
         }
-      let doubts = configuration.conclusions(for: stated.kind, on: item.writers)
-      return conclusion.flatMap { worst([$0], doubts) }.map {
+      let caveats = configuration.conclusions(for: stated.kind, on: item.writers)
+      return conclusion.flatMap { worst([$0], caveats) }.map {
         .init(stated.kind, of: subject, .stated(stated.path), $0)
       }
     }

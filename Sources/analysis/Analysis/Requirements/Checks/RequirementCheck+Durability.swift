@@ -14,11 +14,13 @@ extension RequirementCheck {
       guard let bound = item.value.dataLoss?.value.limit.duration, bound < .endless else {
         return nil
       }
-      let doubts = configuration.conclusions(for: .dataLoss, on: [node])
-      return dataLoss(of: node, within: bound.inSeconds, item: item).flatMap { worst([$0], doubts) }
-        .map {
-          .init(.dataLoss, of: subject, .stated(["data", item.name, "data_loss"]), $0)
-        }
+      let caveats = configuration.conclusions(for: .dataLoss, on: [node])
+      return dataLoss(of: node, within: bound.inSeconds, item: item).flatMap {
+        worst([$0], caveats)
+      }
+      .map {
+        .init(.dataLoss, of: subject, .stated(["data", item.name, "data_loss"]), $0)
+      }
     }
     var (stated, origin) = (node.plan.requirements.dataLoss, origin(of: .dataLoss, for: node))
     if node.writes.contains(where: {

@@ -67,13 +67,13 @@ extension RequirementCheck {
   private func single(_ commits: Commits, of node: OperationNode) -> Conclusion? {
     let events = node.publishes.isEmpty || node.writes.isEmpty ? "" : ", which includes its events"
     return worst(
-      [commits.parts.first.map { .met("it has one commit, \($0)\(events)") }], commits.doubts)
+      [commits.parts.first.map { .met("it has one commit, \($0)\(events)") }], commits.caveats)
   }
 
   /// Whether a run eventually has all of its effects or none.
   func completion(of node: OperationNode) -> Conclusion? {
     let commits = Commits(of: node, practices: practices)
-    if commits.parts.count < 2, commits.doubts.isEmpty { return single(commits, of: node) }
+    if commits.parts.count < 2, commits.caveats.isEmpty { return single(commits, of: node) }
     if let step = node.value.steps.values.dropLast().first(where: {
       $0.undoReliable?.value == false
     }),

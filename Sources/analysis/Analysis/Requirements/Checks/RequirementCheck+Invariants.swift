@@ -126,7 +126,7 @@ extension RequirementCheck {
       guard commits.parts.count > 1 else {
         return worst(
           [.met("each change is one commit without lost updates; the amounts are not checked")],
-          commits.doubts)
+          commits.caveats)
       }
       let completion = completion(of: node)
       return completion?.holds == true

@@ -22,7 +22,7 @@ final class RequirementCheck: Sendable {
   /// The work of known duration that runs under each lock.
   let holds: [String: [LockHold]]
   let checks: ModelChecks
-  let configuration: ConfigurationDoubts
+  let configuration: ConfigurationCaveats
   private let hasRequests: Bool
   private let budgets: [ObjectIdentifier: [Budget]]
   private let systemWide: [RequirementKind: (span: SourceSpan, path: [String])]
@@ -46,7 +46,7 @@ final class RequirementCheck: Sendable {
       grouping: facts.graph.operations.compactMap { LockHold($0, facts) }, by: \.lock)
     hasRequests = facts.graph.operations.contains(where: \.isRequest)
     checks = ModelChecks(verification)
-    configuration = ConfigurationDoubts(facts)
+    configuration = ConfigurationCaveats(facts)
     systemWide = RequirementKind.allCases.reduce(into: [:]) { all, kind in
       all[kind] = facts.graph.description.requirements?.value.statement(of: kind).map {
         ($0.span, ["requirements", kind.rawValue])

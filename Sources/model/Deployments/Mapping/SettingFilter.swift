@@ -2,7 +2,7 @@ import Knowledge
 
 /// Filters a store's configuration down to the settings that its product's profile uses. All other
 /// settings are dropped, so that a password in the same file never reaches the model.
-struct SettingScreen {
+struct SettingFilter {
   private(set) var known: [Attribute.Entry] = []
   /// The settings whose values the files do not determine.
   private(set) var unknown: [String] = []

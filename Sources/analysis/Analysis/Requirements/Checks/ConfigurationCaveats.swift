@@ -5,7 +5,7 @@ import SystemModel
 import TextFormatting
 
 /// What unsafe, rejected and unknown settings do to the results that rely on their stores.
-struct ConfigurationDoubts: Sendable {
+struct ConfigurationCaveats: Sendable {
   private var unknown: [ObjectIdentifier: Conclusion] = [:]
   private var unsafe:
     [ObjectIdentifier: [(hazard: ProductHazard, operations: [String]?, conclusion: Conclusion)]] =
@@ -15,7 +15,7 @@ struct ConfigurationDoubts: Sendable {
     for store in facts.graph.stores {
       note(SettingCheck.problems(of: store), of: store)
       if !store.record.list("refused").isEmpty {
-        doubt("\(store.label) cannot run as it is configured", at: store)
+        addCaveat("\(store.label) cannot run as it is configured", at: store)
       }
       let bindings = [Value.record(store.record)] + facts.globals
       for hazard in store.product?.hazards ?? [] where hazard.remark.when.evaluate(bindings).isTrue
@@ -31,12 +31,12 @@ struct ConfigurationDoubts: Sendable {
 
   private mutating func note(_ problems: [SettingProblem], of owner: Node) {
     guard let names = codes(problems.map(\.name)) else { return }
-    doubt(
+    addCaveat(
       "dsdesign does not know the effect of \(names) in the settings of \(owner.label)", at: owner)
   }
 
   /// Any other doubt ranks first, so that accepting the setting does not accept that doubt too.
-  private mutating func doubt(_ reason: String, at owner: Node) {
+  private mutating func addCaveat(_ reason: String, at owner: Node) {
     unknown[ObjectIdentifier(owner)] = .notShown(reason, at: owner).with(
       ratio: -1, caveat: .setting)
   }

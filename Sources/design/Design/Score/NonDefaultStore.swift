@@ -6,7 +6,7 @@ import TextFormatting
 
 /// A store of a new system that is not the default: one relational primary, or an object store for
 /// objects, which is managed unless the team has its own hardware.
-struct Departure: Sendable {
+struct NonDefaultStore: Sendable {
   let store: String
   /// The product, as a noun phrase.
   let product: String
@@ -76,7 +76,7 @@ struct Departure: Sendable {
     let rival = rivals.first { candidate, score in
       items.allSatisfy { item in
         let home = candidate.analysis.facts.graph.item(item)?.home?.name
-        return !score.departures.contains { $0.store == home }
+        return !score.nonDefaultStores.contains { $0.store == home }
       }
     }
     guard let rival else {
