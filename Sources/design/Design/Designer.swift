@@ -217,7 +217,7 @@ package enum Designer {
     let ranked = Score.ranking(rivals.map(\.1)).map { rivals[$0] }
     let fit = Dictionary(
       search.candidates.flatMap { other in
-        let isFit = other.score.misses.allSatisfy {
+        let isFit = other.score.shortfalls.allSatisfy {
           $0.size == 0 || !winner.score.meets($0.requirement)
         }
         return other.sketch.placements.map { (brief.title(of: $0.placement), isFit) }
@@ -257,12 +257,13 @@ extension Analysis {
 extension TargetDesign {
   /// The first choice that adds something with a serious finding, or with a miss that is only its own.
   fileprivate var defectiveChoice: Choice? {
-    let misses = score.misses.filter { $0.size > 0 }
-    let theirs = misses.filter { source.description.operations[$0.subject] != nil }.map(
+    let shortfalls = score.shortfalls.filter { $0.size > 0 }
+    let theirs = shortfalls.filter { source.description.operations[$0.subject] != nil }.map(
       \.requirement)
     let faulty = Set(
       unexplainedFindings.filter { $0.rule.severity >= .high && !isUsers($0.subject) }
-        .map(\.subject.name) + misses.filter { !theirs.contains($0.requirement) }.map(\.subject))
+        .map(\.subject.name) + shortfalls.filter { !theirs.contains($0.requirement) }.map(\.subject)
+    )
     return choices.first { !faulty.isDisjoint(with: $0.added) }
   }
 

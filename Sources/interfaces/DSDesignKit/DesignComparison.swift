@@ -20,7 +20,7 @@ public struct DesignComparison: Sendable {
     public var problems: [String] { design.problems.map(MarkdownText.plain) }
     /// The requirements that the design misses, each with its reason.
     public var missed: [String] {
-      design.score.misses.filter(\.isNotMet).map {
+      design.score.shortfalls.filter(\.isNotMet).map {
         MarkdownText.plain(MarkdownText.sentence($0.clause))
       }
     }

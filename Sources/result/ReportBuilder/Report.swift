@@ -141,7 +141,7 @@ package struct Report: Sendable {
     }
     if target.isProposal, target.isChanged {
       report.analysis = report.analysis.settlingClashes { name in
-        target.score.misses.filter { $0.subject == name }.map(\.requirement)
+        target.score.shortfalls.filter { $0.subject == name }.map(\.requirement)
       }
     }
     // If requirements conflict, the recommended way decides, and not what the target still does.
@@ -222,7 +222,7 @@ package struct Report: Sendable {
       ? [] : target?.blueprintNeeds ?? []
   }
 
-  package var blueprintMisses: [String] {
+  package var blueprintShortfalls: [String] {
     blueprintNeeds.filter { $0.answer.status == .missed && $0.need.subject != nil }.map {
       "**It does not meet** \(MarkdownText.code($0.need.key)) for \(MarkdownText.code($0.need.path[1])). \($0.answer.how)"
     }

@@ -12,11 +12,11 @@ extension Alternative {
     // The search skips the model checker, so the design is analyzed again in full.
     let full = Analyzer(knowledge: analysis.knowledge).analyze(
       analysis.description, in: analysis.facts.file)
-    if let miss = reason.firstMatch(of: /not meet `(\w+)`(?: for `([^`]+)`)?/) {
-      let (requirement, subject) = (String(miss.1), String(miss.2 ?? ""))
+    if let shortfall = reason.firstMatch(of: /not meet `(\w+)`(?: for `([^`]+)`)?/) {
+      let (requirement, subject) = (String(shortfall.1), String(shortfall.2 ?? ""))
       guard misses(requirement, for: subject, in: full) else { return "it meets the requirement" }
       func size(_ score: Score) -> Int {
-        score.misses.first { ($0.subject, $0.requirement) == (subject, requirement) }?.size ?? 0
+        score.shortfalls.first { ($0.subject, $0.requirement) == (subject, requirement) }?.size ?? 0
       }
       return size(Score(full)) > size(winner) ? nil : "the winner misses it as much"
     }

@@ -146,7 +146,7 @@ struct ApproachLaws {
       var brief = try #require(Brief(analyze(Self.chat))).vendorFree
       brief.withheld = Set(options)
       let first = try #require(Search(brief, limit: 1).best)
-      return first.score.misses.filter { $0.size > 0 }.map(\.requirement)
+      return first.score.shortfalls.filter { $0.size > 0 }.map(\.requirement)
     }
     #expect(try missed(withholding: []) == [])
     let withoutClocks = try missed(withholding: ["note", "list"].map { ["version-vector", $0] })

@@ -89,14 +89,14 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
       return problems + (isExpected ? [] : [target.noProductReason ?? "it has products"])
     }
     problems += [target.noProductReason].compactMap(\.self)
-    let misses = Set(proposal.misses.map(\.requirement))
-    if misses != Set(list("misses")) { problems.append("it misses \(misses.sorted())") }
+    let shortfalls = Set(proposal.shortfalls.map(\.requirement))
+    if shortfalls != Set(list("misses")) { problems.append("it misses \(shortfalls.sorted())") }
     for need in entry["needs"]?.entries ?? []
     where proposal.needs[need.key]?.status.rawValue != need.value.text {
       problems.append("\(need.key) is \(proposal.needs[need.key].map { "\($0)" } ?? "not a need")")
     }
     // A case that expects a miss also accepts the findings that report it, but no flaw.
-    let open = misses.isEmpty ? target.verdict?.findings ?? target.openFindings : []
+    let open = shortfalls.isEmpty ? target.verdict?.findings ?? target.openFindings : []
     if Set(open.map(\.rule.id) + target.score.flaws.map(\.key)) != Set(list("findings")) {
       problems.append("\(open.map(\.shortName)) stay open")
     }
@@ -116,10 +116,10 @@ struct DesignCase: Sendable, CustomTestStringConvertible {
     let stances = (entry["stances"]?.entries ?? []).filter { expected in
       approach.operations.first { $0.name == expected.key }?.stance?.rawValue != expected.value.text
     }
-    let misses = Set(design.score.misses.filter { $0.size > 0 }.map(\.requirement))
+    let shortfalls = Set(design.score.shortfalls.filter { $0.size > 0 }.map(\.requirement))
     return absent.map { "\($0) is not in \(made): \(parameters)" }
       + stances.map { "\($0.key) has another stance" }
-      + misses.subtracting(list("misses")).map { "the approach misses \($0)" }
+      + shortfalls.subtracting(list("misses")).map { "the approach misses \($0)" }
   }
 
   /// Breaks the target, and returns a complaint unless the analysis notices.

@@ -93,10 +93,10 @@ struct DesignLaws {
   @Test(arguments: seeds)
   func `an easier spec misses a further requirement only for a better score`(seed: Int) throws {
     let (given, design) = (RequirementsGenerator.spec(seed: seed), try Self.designs[seed].get())
-    func misses(_ proposal: Proposal) -> Set<String> {
+    func shortfalls(_ proposal: Proposal) -> Set<String> {
       // The operations and stores that two designs add need not have the same names.
       Set(
-        proposal.misses.map {
+        proposal.shortfalls.map {
           "\($0.requirement)@\(RequirementsGenerator.names.contains($0.subject) ? $0.subject : "")"
         })
     }
@@ -110,7 +110,7 @@ struct DesignLaws {
       {
         continue
       }
-      let added = misses(easier).subtracting(misses(design)).sorted()
+      let added = shortfalls(easier).subtracting(shortfalls(design)).sorted()
       #expect(
         added == [] || easier.target.score.isBetter(than: design.target.score),
         "with \(easing) in\n\(given)")

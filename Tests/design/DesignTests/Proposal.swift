@@ -36,7 +36,7 @@ struct Proposal: Sendable {
   var choices: [String] { target.choices.map { "\($0.id)@\($0.subject)" } }
 
   /// The requirements that the target does not meet.
-  var misses: [Miss] { target.score.misses.filter { $0.size > 0 } }
+  var shortfalls: [Shortfall] { target.score.shortfalls.filter { $0.size > 0 } }
 
   /// The answer to each need, by the need's path.
   var needs: [String: Answer] {

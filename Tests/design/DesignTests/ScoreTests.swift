@@ -142,7 +142,7 @@ struct ScoreTests {
     let costly = Score(try analyze(shop(required), in: expensive))
     let cheap = Score(try analyze(shop(required)))
     #expect(flawed.flaws.map(\.kind) == [.forbidden])
-    #expect(missing.flaws.isEmpty && missing.misses.contains { $0.requirement == "survive" })
+    #expect(missing.flaws.isEmpty && missing.shortfalls.contains { $0.requirement == "survive" })
     #expect(costly.isSound && cheap.isSound)
     #expect(Score.ranking([flawed, missing, costly, cheap]) == [3, 2, 1, 0])
   }
@@ -158,7 +158,7 @@ struct ScoreTests {
     let scores = try ["eu/a, eu/b", "eu/a"].map {
       Score(try analyze(shop(header, replicas: $0), in: own))
     }
-    let missed = scores.map { $0.misses.filter { $0.size > 0 }.map(\.requirement) }
+    let missed = scores.map { $0.shortfalls.filter { $0.size > 0 }.map(\.requirement) }
     #expect(missed == [["budget"], ["survive"]])
     #expect(Score.ranking(scores).first == best)
   }

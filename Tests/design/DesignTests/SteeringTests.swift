@@ -35,7 +35,7 @@ struct SteeringTests {
     let proposal = try Proposal(
       spec("constraints: {required: [mysql]}\nrequirements: {survive: region, data_loss: none}"))
     #expect(proposal.store(of: "orders")?.product.contains("MySQL") == true)
-    #expect(proposal.misses.map(\.requirement) == ["data_loss"])
+    #expect(proposal.shortfalls.map(\.requirement) == ["data_loss"])
     let better = proposal.target.alternatives.filter {
       $0.meets(missedBy: proposal.target.score)?.requirement == "data_loss"
     }

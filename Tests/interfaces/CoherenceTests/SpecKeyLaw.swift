@@ -176,7 +176,7 @@ struct SpecKeyLaw {
     results += analysis.decisions.map { "\($0.option.id) \($0.verdicts.map(\.score))" }
     results += knowledge.checklist.map { checklist.prepare($0).answer?.rawValue ?? "" }
     let score = Score(analysis)
-    results += score.misses.map(\.clause) + ["\(score.cost.total)"]
+    results += score.shortfalls.map(\.clause) + ["\(score.cost.total)"]
     // Simulations are slow, so their size stands in for their results.
     results += analysis.facts.all(.coordination).map {
       "\(analysis.simulationInputs.coordination($0.name)?.holders ?? 0)"

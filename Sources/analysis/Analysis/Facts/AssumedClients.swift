@@ -104,11 +104,12 @@ struct AssumedClients {
           $0.kind == result.kind && $0.checked.status == .notMet
         })
       else { return result }
-      let (miss, reason) = (result.checked, "it depends on `from`. With clients in every region, ")
+      let (unmet, reason) = (result.checked, "it depends on `from`. With clients in every region, ")
       return RequirementResult(
         result.kind, of: result.subject, result.origin,
-        .notShown(reason + miss.clause).with(
-          ratio: miss.ratio, attained: miss.attained, basis: miss.basis, caveat: .assumedMiss))
+        .notShown(reason + unmet.clause).with(
+          ratio: unmet.ratio, attained: unmet.attained, basis: unmet.basis,
+          caveat: .assumedShortfall))
     }
   }
 

@@ -83,7 +83,7 @@ package struct RequirementResult: Sendable {
   package var hasGap: Bool {
     checked.status == .notMet && checked.caveat != .overloaded
       || kind == .staleness && checked.caveat == .unenforcedLag
-      || kind == .availability && checked.caveat == .assumedMiss
+      || kind == .availability && checked.caveat == .assumedShortfall
   }
 
   /// The values of `operations[].verdicts` in JSON, from best to worst.

@@ -38,7 +38,7 @@ package struct ScoredDesign: Sendable {
     isProposal = target.isProposal
     blueprintNeeds = target.blueprintNeeds
     requirements =
-      Self.requirements(of: target.analysis, misses: target.score.misses)
+      Self.requirements(of: target.analysis, shortfalls: target.score.shortfalls)
       + target.missedUseNeeds.map {
         Requirement(subject: $0.need.path[1], key: $0.need.key, status: .missed)
       }
@@ -49,8 +49,9 @@ package struct ScoredDesign: Sendable {
     Designer.isUnbuilt(analysis)
   }
 
-  private static func requirements(of analysis: Analysis, misses: [Miss]) -> [Requirement] {
-    let weighed = Set(misses.map { [$0.subject, $0.requirement] })
+  private static func requirements(of analysis: Analysis, shortfalls: [Shortfall]) -> [Requirement]
+  {
+    let weighed = Set(shortfalls.map { [$0.subject, $0.requirement] })
     let results = analysis.facts.graph.operations.flatMap { operation in
       // A gap that the score does not count is not a requirement of this operation.
       analysis.requirements[operation].byKind.filter { kind, result in
@@ -66,7 +67,7 @@ package struct ScoredDesign: Sendable {
       Requirement(subject: "", key: "budget", status: $0.conclusion.holds ? .met : .init($0.status))
     }
     let listed = Set((results + budget).map { [$0.subject, $0.key] })
-    let others = misses.filter { !listed.contains([$0.subject, $0.requirement]) }.map {
+    let others = shortfalls.filter { !listed.contains([$0.subject, $0.requirement]) }.map {
       Requirement(
         subject: $0.subject, key: $0.requirement, status: $0.isNotMet ? .missed : .notDesigned)
     }

@@ -26,7 +26,7 @@ struct FixEffect {
     self.unlikelyViolations = unlikelyViolations
     let missed = Set(analysis.requirements.stated.filter { $0.status == .notMet }.map(\.kind))
     // If a requirement is still not met, another finding explains that, and so becomes more severe.
-    func reportsOldMiss(_ new: Finding) -> Bool {
+    func reportsOldShortfall(_ new: Finding) -> Bool {
       guard let kind = new.broken, missed.contains(kind) else { return false }
       return before[new.fingerprint]?.contains { !$0.isPresumed } == true
         || !new.rule.reports.isEmpty
@@ -35,7 +35,7 @@ struct FixEffect {
           }
     }
     added = after.filter { new in
-      analysis.conflict(explaining: new) == nil && !reportsOldMiss(new)
+      analysis.conflict(explaining: new) == nil && !reportsOldShortfall(new)
         && !(new.rule.isSearched
           && new.violation.map { unlikelyViolations.contains($0.key) } == true)
         && !new.repeats(new.violation.flatMap { known[$0.checks[0]]?[$0.key]?.first })

@@ -117,18 +117,20 @@ struct FixSideEffect {
   /// The stated requirements that are newly missed, or missed by more.
   private static func missedRequirements(from before: Scored, to after: Scored) -> [FixSideEffect] {
     let sizes = Dictionary(
-      before.score.misses.map { ([$0.subject, $0.requirement], $0.size) }, uniquingKeysWith: max)
-    return after.score.misses.filter {
+      before.score.shortfalls.map { ([$0.subject, $0.requirement], $0.size) }, uniquingKeysWith: max
+    )
+    return after.score.shortfalls.filter {
       !$0.stated.isEmpty && $0.size > sizes[[$0.subject, $0.requirement]] ?? 0
         && !before.analysis.givesUp($0.requirement, of: $0.subject)
-    }.map { miss in
-      let isOperation = after.analysis.description.operations[miss.subject] != nil
-      let subject = miss.subject.isEmpty ? "" : " for \(code(miss.subject))"
+    }.map { shortfall in
+      let isOperation = after.analysis.description.operations[shortfall.subject] != nil
+      let subject = shortfall.subject.isEmpty ? "" : " for \(code(shortfall.subject))"
       return FixSideEffect(
-        path: miss.subject.isEmpty
-          ? "" : "\(isOperation ? "operations" : "stores").\(miss.subject)",
+        path: shortfall.subject.isEmpty
+          ? "" : "\(isOperation ? "operations" : "stores").\(shortfall.subject)",
         failure: .harms(
-          "miss `\(miss.requirement)`\(subject)\(miss.reason.isEmpty ? "" : ": \(miss.reason)")"))
+          "miss `\(shortfall.requirement)`\(subject)\(shortfall.reason.isEmpty ? "" : ": \(shortfall.reason)")"
+        ))
     }
   }
 }

@@ -57,7 +57,7 @@ extension NeedsTable {
     if result.conclusion.status == .notMet {
       var answer = Answer(result.conclusion)
       // Only a result that counts in the score tells the designs apart.
-      if target.score.misses.contains(where: {
+      if target.score.shortfalls.contains(where: {
         $0.subject == operation.name && $0.requirement == name
       }) {
         answer.how += target.remedy(for: name)
@@ -65,7 +65,7 @@ extension NeedsTable {
       return answer
     }
     // The estimate says more than the finding that reports it.
-    if result.checked.caveat == .assumedMiss {
+    if result.checked.caveat == .assumedShortfall {
       return Answer(result.checked)
     }
     if result.conclusion.caveat == .needsOperator { return .yours(Answer(result.conclusion).how) }

@@ -36,29 +36,32 @@ struct NeedsTable {
     let rows = stated.filter { !overridden.contains($0.path) }.map {
       ProposalVerdict.Row(need: $0, answer: answer($0))
     }
-    let implied = target.score.misses.filter { miss in
-      (miss.isNotMet || miss.requirement == "growth")
-        && !rows.contains { $0.answer.status == .missed && covers($0.need, miss) }
-        && (graph.operation(miss.subject) == nil || isUsers(miss.subject))
-        && !(["latency", "availability"].contains(miss.requirement)
-          && deferredCalls(of: miss.subject) != nil)
+    let implied = target.score.shortfalls.filter { shortfall in
+      (shortfall.isNotMet || shortfall.requirement == "growth")
+        && !rows.contains { $0.answer.status == .missed && covers($0.need, shortfall) }
+        && (graph.operation(shortfall.subject) == nil || isUsers(shortfall.subject))
+        && !(["latency", "availability"].contains(shortfall.requirement)
+          && deferredCalls(of: shortfall.subject) != nil)
     }
     return relaxed + rows
-      + implied.map { miss in
-        let section = graph.operation(miss.subject) == nil ? "stores" : "operations"
+      + implied.map { shortfall in
+        let section = graph.operation(shortfall.subject) == nil ? "stores" : "operations"
         let path =
-          miss.subject.isEmpty ? [miss.requirement] : [section, miss.subject, miss.requirement]
-        let need = StatedNeed(path: path, value: miss.stated.isEmpty ? [:] : .text(miss.stated))
-        return .init(need: need, answer: answer(miss), isImplied: true)
+          shortfall.subject.isEmpty
+          ? [shortfall.requirement] : [section, shortfall.subject, shortfall.requirement]
+        let need = StatedNeed(
+          path: path, value: shortfall.stated.isEmpty ? [:] : .text(shortfall.stated))
+        return .init(need: need, answer: answer(shortfall), isImplied: true)
       }
   }
 
-  private func covers(_ need: StatedNeed, _ miss: Miss) -> Bool {
+  private func covers(_ need: StatedNeed, _ shortfall: Shortfall) -> Bool {
     let key = [
       "session": "consistency", "follows": "consistency", "repeated_by_users": "exactly_once",
     ][need.key]
-    let use = need.path[0] == "uses" ? target.blueprints.owning(miss.subject)?.name : nil
-    return (key ?? need.key) == miss.requirement && [nil, miss.subject, use].contains(need.subject)
+    let use = need.path[0] == "uses" ? target.blueprints.owning(shortfall.subject)?.name : nil
+    return (key ?? need.key) == shortfall.requirement
+      && [nil, shortfall.subject, use].contains(need.subject)
   }
 
   func isUsers(_ operation: String) -> Bool {
@@ -110,11 +113,11 @@ struct NeedsTable {
   }
 
   /// Says by how much and why a requirement is missed, and what would meet it.
-  func answer(_ miss: Miss) -> Answer {
+  func answer(_ shortfall: Shortfall) -> Answer {
     Answer(
-      status: miss.isNotMet ? .missed : .notDesigned,
-      how: English.capitalized(miss.reason) + "." + target.remedy(for: miss.requirement),
-      figure: Double(miss.size))
+      status: shortfall.isNotMet ? .missed : .notDesigned,
+      how: English.capitalized(shortfall.reason) + "." + target.remedy(for: shortfall.requirement),
+      figure: Double(shortfall.size))
   }
 
   /// A miss for the first shown finding about a subject that has one of some categories or rules.

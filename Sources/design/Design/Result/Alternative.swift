@@ -72,7 +72,7 @@ package struct Alternative: Sendable {
   private var products: [String?] { analysis.facts.graph.stores.map(\.product?.id) }
 
   /// A requirement that this design meets and another one misses.
-  package func meets(missedBy other: Score) -> Miss? {
-    other.misses.first { $0.size > 0 && score.meets($0.requirement) }
+  package func meets(missedBy other: Score) -> Shortfall? {
+    other.shortfalls.first { $0.size > 0 && score.meets($0.requirement) }
   }
 }

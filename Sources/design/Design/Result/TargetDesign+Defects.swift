@@ -25,10 +25,11 @@ extension TargetDesign {
 
   /// The first stated guarantee that the vendor-free stores give and the products do not, as a sentence.
   private func lostGuarantee(of approach: Score) -> String? {
-    let lost = score.misses.first { miss in
-      miss.size > 0 && !miss.stated.isEmpty && source.description.operations[miss.subject] != nil
-        && Self.guarantees.contains { $0.rawValue == miss.requirement }
-        && !approach.misses.contains { $0.isSame(as: miss) && $0.size > 0 }
+    let lost = score.shortfalls.first { shortfall in
+      shortfall.size > 0 && !shortfall.stated.isEmpty
+        && source.description.operations[shortfall.subject] != nil
+        && Self.guarantees.contains { $0.rawValue == shortfall.requirement }
+        && !approach.shortfalls.contains { $0.isSame(as: shortfall) && $0.size > 0 }
     }
     return lost.map {
       "With \(English.list(unique(stores.map(\.product)))), which ranks best, \($0.clause)."

@@ -45,7 +45,8 @@ extension CostEstimate {
       return .notShown(
         "the estimate of \(dollarText(total)) a month is above the budget, but \(dollarText(guess.dollars)) of it assumes \(guess.text). \(guess.remedy)"
       ).with(
-        ratio: total / budget, attained: dollarText(total), basis: .estimate, caveat: .assumedMiss)
+        ratio: total / budget, attained: dollarText(total), basis: .estimate,
+        caveat: .assumedShortfall)
     }
     let largest = lines.max { $0.dollars < $1.dollars }.map {
       " The largest part is \(dollarText($0.dollars)) for \($0.name.isEmpty ? "the servers" : code($0.name))."

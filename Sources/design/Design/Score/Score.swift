@@ -21,7 +21,7 @@ package struct Score: Sendable {
   }
 
   package private(set) var flaws: [Flaw]
-  package private(set) var misses: [Miss]
+  package private(set) var shortfalls: [Shortfall]
   package let cost: CostEstimate
   /// The other findings of high severity, including those to verify.
   private(set) var concerns: [Finding]
@@ -91,7 +91,7 @@ package struct Score: Sendable {
     let results =
       findings.count == analysis.findings.count
       ? analysis.requirements : analysis.requirements.counting(findings)
-    misses = Miss.all(
+    shortfalls = Shortfall.all(
       in: analysis, results: results, outlines: outlines, costing: cost)
     priorities = PriorityOrder(analysis.description)
   }
@@ -119,22 +119,22 @@ package struct Score: Sendable {
     score.concerns += checked.concerns.filter { own in
       !(quick.concerns + concerns).contains { $0.rule.id == own.rule.id }
     }
-    score.misses += checked.misses.filter { miss in
-      !(quick.misses + misses).contains(where: miss.isSame)
+    score.shortfalls += checked.shortfalls.filter { shortfall in
+      !(quick.shortfalls + shortfalls).contains(where: shortfall.isSame)
     }
     return score
   }
 
   /// Whether the design has no known defect and meets its requirements.
   package var isSound: Bool {
-    flaws.isEmpty && concerns.isEmpty && misses.allSatisfy { $0.size + $0.risk == 0 }
+    flaws.isEmpty && concerns.isEmpty && shortfalls.allSatisfy { $0.size + $0.risk == 0 }
   }
 
   /// Whether every operation meets a requirement, without any condition. A design that stops in a
   /// failure that it must survive says nothing about how soon it returns.
   package func meets(_ requirement: String) -> Bool {
     let isUptime = [.recoveryTime, .availability].contains(RequirementKind(rawValue: requirement))
-    return !misses.contains {
+    return !shortfalls.contains {
       $0.requirement == requirement
         || isUptime && $0.requirement == RequirementKind.survive.rawValue && $0.size > 0
     }
@@ -143,7 +143,7 @@ package struct Score: Sendable {
   /// The names of the subjects with a flaw, a missed requirement or a concern.
   var troubled: Set<String> {
     Set(
-      flaws.map(\.subject) + misses.filter { $0.size + $0.risk > 0 }.map(\.subject)
+      flaws.map(\.subject) + shortfalls.filter { $0.size + $0.risk > 0 }.map(\.subject)
         + concerns.map(\.subject.name) + misplacements.map(\.item))
   }
 
@@ -153,8 +153,8 @@ package struct Score: Sendable {
       Dictionary(flaws.filter { $0.kind == kind }.map { ($0.key, $0.size) }, uniquingKeysWith: max)
         .values.reduce(0, +)
     }
-    func sizes(_ size: (Miss) -> Int) -> [Int] {
-      priorities.goals.map { goal in misses.filter { $0.goal == goal }.map(size).reduce(0, +) }
+    func sizes(_ size: (Shortfall) -> Int) -> [Int] {
+      priorities.goals.map { goal in shortfalls.filter { $0.goal == goal }.map(size).reduce(0, +) }
     }
     let open = Set(concerns.map(\.rule.id)).count + unspecified.count
     // A rough estimate comes after the distance, so that it never rules out the default store.
@@ -227,9 +227,9 @@ package struct Score: Sendable {
       return codes(ports.map(\.use)).map { "The protocol of \($0) is not tested on it." }
         ?? new.map { "No limit or requirement calls for \($0.product)." } ?? ""
     }
-    let worse = misses.filter { miss in
-      miss.goal == goals[rank % (goals.count + 3)] && miss.size > 0
-        && !other.misses.contains { $0.isSame(as: miss) && $0.size >= miss.size }
+    let worse = shortfalls.filter { shortfall in
+      shortfall.goal == goals[rank % (goals.count + 3)] && shortfall.size > 0
+        && !other.shortfalls.contains { $0.isSame(as: shortfall) && $0.size >= shortfall.size }
     }
     return worse.max { $0.size < $1.size }.map { English.capitalized($0.clause) + "." } ?? ""
   }

@@ -103,7 +103,7 @@ struct Search {
   /// together, although moving either group alone makes the design worse.
   mutating func mergeStores() {
     guard let best,
-      !best.score.flaws.isEmpty || best.score.misses.contains(where: { $0.size > 0 })
+      !best.score.flaws.isEmpty || best.score.shortfalls.contains(where: { $0.size > 0 })
     else { return }
     budget = Self.budget(for: brief, within: Self.combinationLimit)
     evaluate(Array(neighbors(of: best, by: best.sketch.merges).prefix(budget)))

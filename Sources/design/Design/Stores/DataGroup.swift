@@ -269,13 +269,14 @@ struct DataGroup {
       }
     }
     func cost(_ region: String) -> [Double] {
-      let misses = (layout.has(.localReads) ? writers : users).flatMap { operation in
+      let shortfalls = (layout.has(.localReads) ? writers : users).flatMap { operation in
         entries[operation.name, default: []].filter {
           brief.roundTrip($0, region) > operation.latencyTarget ?? .infinity
         }
       }
       return [
-        brief.zones(of: region).count < 2 ? 1 : 0, Double(misses.count), distance(region, writers),
+        brief.zones(of: region).count < 2 ? 1 : 0, Double(shortfalls.count),
+        distance(region, writers),
         distance(region, users), distance(region, workload.graph.operations),
       ]
     }

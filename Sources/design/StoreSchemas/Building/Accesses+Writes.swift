@@ -17,7 +17,8 @@ extension Accesses {
 
   /// - Parameter failure: What follows if a bound or a unique key rejects the write.
   func write(
-    _ write: OperationPlan.ItemAccess, in step: OperationPlan.Step, failure: Statement.Miss = .stop
+    _ write: OperationPlan.ItemAccess, in step: OperationPlan.Step,
+    failure: Statement.NoRowAction = .stop
   )
     -> [Procedure.Action]
   {
@@ -34,11 +35,11 @@ extension Accesses {
   }
 
   private func update(
-    _ write: OperationPlan.ItemAccess, in step: OperationPlan.Step, failure: Statement.Miss
+    _ write: OperationPlan.ItemAccess, in step: OperationPlan.Step, failure: Statement.NoRowAction
   ) -> [Statement] {
     let change = change(write)
     var statement = Statement(
-      .update, rows.name, key: rows.key, miss: Statement.Miss(write.otherwise))
+      .update, rows.name, key: rows.key, onNoRow: Statement.NoRowAction(write.otherwise))
     let states =
       known(write.states).isEmpty && isFirst(write, in: step) ? polledStates : known(write.states)
     statement.conditions = Condition.status(states) + timeliness(states)
@@ -52,11 +53,11 @@ extension Accesses {
     }
     if rows.comparesVersion(write, by: operation) {
       statement.conditions.append(Condition(.version, .equal, .computed(rows.parameter("version"))))
-      statement.miss = .retry
+      statement.onNoRow = .retry
     }
     if change == .delete {
       statement.kind = .delete
-      if statement.conditions.isEmpty { statement.miss = nil }
+      if statement.conditions.isEmpty { statement.onNoRow = nil }
       return [statement]
     }
     statement.assignments =
@@ -79,16 +80,16 @@ extension Accesses {
       statement.assignments += dueTime(orElse: nil)
     }
     var credit: [Statement] = []
-    let bound = statement.miss == .stop && states.isEmpty ? failure : statement.miss
+    let bound = statement.onNoRow == .stop && states.isEmpty ? failure : statement.onNoRow
     let quantity = quantity(in: step)
     switch change {
     case .increment, .decrement:
-      add(quantity, to: &statement, subtracts: change == .decrement, miss: bound)
+      add(quantity, to: &statement, subtracts: change == .decrement, onNoRow: bound)
     case .transfer:
       var other = Statement(.update, rows.name, key: toKey)
-      add(quantity, to: &other, miss: failure)
+      add(quantity, to: &other, onNoRow: failure)
       statement.key = fromKey
-      add(quantity, to: &statement, subtracts: true, miss: bound)
+      add(quantity, to: &statement, subtracts: true, onNoRow: bound)
       credit = [touched(other)]
     case _
     where setsAmount(write)
@@ -97,7 +98,7 @@ extension Accesses {
       statement.assignments.append(Binding(.amount, .computed(rows.parameter("new_amount"))))
     case _ where rewritesAmount(write):
       let delta = Value.parameter(rows.parameter("change"))
-      add(delta, to: &statement, miss: bound)
+      add(delta, to: &statement, onNoRow: bound)
       if rows.has(.nonNegative) {
         statement.conditions.append(Condition(.amount, .atLeast, .difference(.number(0), delta)))
       }
@@ -109,9 +110,9 @@ extension Accesses {
       statement.conditions.append(Condition(.version, .less, version))
       statement.note =
         "The version must start at 1 and grow with each change, like an event's outbox ID or log position."
-      statement.miss = .continue
+      statement.onNoRow = .continue
     }
-    if statement.kind == .upsert, statement.conditions.isEmpty { statement.miss = nil }
+    if statement.kind == .upsert, statement.conditions.isEmpty { statement.onNoRow = nil }
     return [touched(statement)] + credit
   }
 
@@ -132,7 +133,7 @@ extension Accesses {
       .run(
         touched(
           Statement(.update, rows.name, key: key).with {
-            add(quantity(in: step), to: &$0, subtracts: subtracts, miss: .retry)
+            add(quantity(in: step), to: &$0, subtracts: subtracts, onNoRow: .retry)
           }))
     }
     return switch change(write) {
@@ -166,7 +167,9 @@ extension Accesses {
   }
 
   /// The two entries of a balanced posting take an amount from one key and give it to another.
-  private func inserts(_ write: OperationPlan.ItemAccess, failure: Statement.Miss) -> [Statement] {
+  private func inserts(_ write: OperationPlan.ItemAccess, failure: Statement.NoRowAction)
+    -> [Statement]
+  {
     let entry = insert(write, failure: failure)
     guard rows.has(.balanced) else { return [entry] }
     guard write.rows.value == 2 else {
@@ -189,7 +192,9 @@ extension Accesses {
     }
   }
 
-  private func insert(_ write: OperationPlan.ItemAccess, failure: Statement.Miss) -> Statement {
+  private func insert(_ write: OperationPlan.ItemAccess, failure: Statement.NoRowAction)
+    -> Statement
+  {
     let isPlain = change(write) == .insert
     var statement = Statement(isPlain ? .insert : .insertIfAbsent, rows.name, key: rows.key)
     // The application makes up the identity of a new row.
@@ -206,8 +211,9 @@ extension Accesses {
     }
     guard !isPlain else { return statement }
     let isRepeat = operation.value.idempotent?.value == true && !rows.layout.hasUniqueField
-    statement.miss =
-      !write.states.isEmpty ? Statement.Miss(write.otherwise) : isRepeat ? .continue : failure
+    statement.onNoRow =
+      !write.states.isEmpty
+      ? Statement.NoRowAction(write.otherwise) : isRepeat ? .continue : failure
     if rows.lacksUniqueIndex {
       statement.note =
         "This refuses a value that is taken only once the missing unique index exists."
@@ -295,7 +301,8 @@ extension Accesses {
   }
 
   private func add(
-    _ quantity: Value, to statement: inout Statement, subtracts: Bool = false, miss: Statement.Miss?
+    _ quantity: Value, to statement: inout Statement, subtracts: Bool = false,
+    onNoRow: Statement.NoRowAction?
   ) {
     statement.assignments.append(
       Binding(.amount, subtracts ? .difference(amount, quantity) : .sum(amount, quantity)))
@@ -305,7 +312,7 @@ extension Accesses {
       statement.conditions.append(
         Condition(.amount, .atMost, .difference(.column(Column.capacity.name), quantity)))
     }
-    statement.miss = miss
+    statement.onNoRow = onNoRow
   }
 
   /// Every change of a row advances its version and its change time, if it has them.

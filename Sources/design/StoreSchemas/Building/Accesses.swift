@@ -54,7 +54,7 @@ struct Accesses {
 
   /// Reads the parameters that the row carries, so that a request settles what the row recorded.
   func recall(_ parameters: [String]) -> Statement {
-    Statement(.select, rows.name, key: rows.key, miss: .stop).with {
+    Statement(.select, rows.name, key: rows.key, onNoRow: .stop).with {
       $0.outputs = carriedOutputs.filter { parameters.contains($0.name) }
       $0.lock = .wait
     }
@@ -62,7 +62,7 @@ struct Accesses {
 
   /// The query of a poll with a cursor.
   var changes: Statement {
-    Statement(.select, rows.name, miss: .end).with {
+    Statement(.select, rows.name, onNoRow: .end).with {
       $0.conditions = [Condition(.updatedAt, .greater, .computed("since_at"))]
       $0.selectsAll = true
       $0.order = [Column.updatedAt.name]
@@ -120,7 +120,7 @@ struct Accesses {
     } else if !read.states.isEmpty {
       query.conditions.removeAll { $0.column == Column.status.name }
       query.conditions += Condition.status(known(read.states))
-      query.miss = Statement.Miss(read.otherwise)
+      query.onNoRow = Statement.NoRowAction(read.otherwise)
     }
     let isLocked = ([step.guardKind] + ownWrites.map(\.guardKind)).contains { $0.value == .rowLock }
     if isLocked, query.selectsAll, !ownWrites.isEmpty || step.listed?.guardKind != nil {
@@ -140,7 +140,7 @@ struct Accesses {
       query.outputs.append(Binding(rows.parameter("old_amount"), amount))
     }
     if ownWrites.contains(where: { [.update, .transfer].contains(change($0)) }) {
-      query.miss = .stop
+      query.onNoRow = .stop
     }
     if ownWrites.contains(where: { change($0) == .transfer }) {
       query.key = []
@@ -151,7 +151,7 @@ struct Accesses {
   }
 }
 
-extension Statement.Miss {
+extension Statement.NoRowAction {
   init(_ handling: MismatchHandling) {
     switch handling {
     case .stop: self = .stop

@@ -39,19 +39,19 @@ struct Attempts {
 
   var procedures: [Procedure] {
     let step = hasSteps ? [Binding(.nextStep, .computed(Column.nextStep.name))] : []
-    let opening = Statement(.insertIfAbsent, name, key: key, miss: .stop).with {
+    let opening = Statement(.insertIfAbsent, name, key: key, onNoRow: .stop).with {
       $0.assignments =
         [Binding(.status, .text(Self.open)), Binding(.payload, .computed(Column.payload.name))]
         + step
         + [Binding(.dueAt, .time(outlined.wait))]
       $0.note = "The outline says from what to derive the ID, and which key a call gets."
     }
-    let advancing = Statement(.update, name, key: key, miss: .end).with {
+    let advancing = Statement(.update, name, key: key, onNoRow: .end).with {
       $0.assignments = step + [Binding(.dueAt, .time(outlined.lease))]
       $0.conditions =
         Condition.status([Self.open]) + [Condition(.nextStep, .equal, .computed("finished_step"))]
     }
-    let closing = Statement(.update, name, key: key, miss: .end).with {
+    let closing = Statement(.update, name, key: key, onNoRow: .end).with {
       $0.assignments = [Binding(.status, .computed("outcome"))]
       $0.conditions = Condition.status([Self.open, Self.unknown])
       $0.note =

@@ -60,7 +60,7 @@ struct Outbox {
   }
 
   var acknowledgment: Statement {
-    Statement(.delete, name, key: key, miss: .end).with { $0.conditions = [Lease.fence] }
+    Statement(.delete, name, key: key, onNoRow: .end).with { $0.conditions = [Lease.fence] }
   }
 
   func backOff(_ step: String) -> Procedure.Step {
@@ -68,7 +68,7 @@ struct Outbox {
   }
 
   var deadLetter: Statement {
-    Statement(.update, name, key: key, miss: .end).with {
+    Statement(.update, name, key: key, onNoRow: .end).with {
       $0.assignments = [Binding(.status, .text(Self.dead))]
       $0.conditions = [Lease.fence]
     }
@@ -112,7 +112,7 @@ struct IdempotencyKeys {
     let key = [
       Binding(.idempotencyKey, .computed(Names.identifier(key))), Binding(.operation, .text(scope)),
     ]
-    return Statement(.insertIfAbsent, name, key: key, miss: .stop).with {
+    return Statement(.insertIfAbsent, name, key: key, onNoRow: .stop).with {
       $0.assignments =
         (keepsResponse ? [Binding(.response, .computed(Column.response.name))] : [])
         + (expires ? [Binding(.expiresAt, .time(window?.inSeconds ?? Self.usualWindow))] : [])
@@ -133,7 +133,7 @@ struct IdempotencyKeys {
 extension Procedure {
   /// Deletes old rows in batches, so that no transaction holds many locks.
   static func pruning(_ table: String, where conditions: [Condition]) -> Procedure {
-    let statement = Statement(.delete, table, miss: .end).with {
+    let statement = Statement(.delete, table, onNoRow: .end).with {
       $0.conditions = conditions
       $0.limit = 1000
     }

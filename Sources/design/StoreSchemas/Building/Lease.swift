@@ -86,7 +86,7 @@ extension Statement {
   )
     -> Statement
   {
-    Statement(.select, table, miss: .end).with {
+    Statement(.select, table, onNoRow: .end).with {
       $0.conditions = conditions
       $0.order = [order.name]
       $0.limit = 1

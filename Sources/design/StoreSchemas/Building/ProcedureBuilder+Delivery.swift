@@ -66,7 +66,7 @@ extension ProcedureBuilder {
     } else {
       procedure.steps[index].lead(with: outbox.acknowledgment)
     }
-    if procedure.statements.contains(where: { $0.miss == .stop }) {
+    if procedure.statements.contains(where: { $0.onNoRow == .stop }) {
       procedure.steps.append(
         .init(
           name: procedure.unusedName("discard"), actions: [.run(outbox.acknowledgment)],
@@ -119,7 +119,9 @@ extension ProcedureBuilder {
           }
           if !needed.isEmpty {
             procedure.steps[index].lead(
-              with: accesses.recall(needed).with { $0.miss = Statement.Miss(write.otherwise) })
+              with: accesses.recall(needed).with {
+                $0.onNoRow = Statement.NoRowAction(write.otherwise)
+              })
           }
         }
       }
@@ -151,7 +153,7 @@ extension ProcedureBuilder {
         !["none", "no", "false"].contains(name),
         tabled.isEmpty || !isLast || Names.identifier(name) != Outbox.eventID,
         procedure.steps[index].statements.contains(where: {
-          $0.kind != .select && ($0.kind != .insertIfAbsent || $0.miss != .continue)
+          $0.kind != .select && ($0.kind != .insertIfAbsent || $0.onNoRow != .continue)
         })
       else { continue }
       var record = model.keys.insert(
@@ -159,7 +161,7 @@ extension ProcedureBuilder {
         of: index == first ? operation.name : "\(operation.name).\(procedure.steps[index].name)",
         window: step.key?.window?.value,
         keepsResponse: isLast && trigger == .request && operation.value.calledBy.isEmpty)
-      if !isOnce, !isLast { record.miss = .skip }
+      if !isOnce, !isLast { record.onNoRow = .skip }
       if trigger == .schedule {
         record.note = "If a run commits each row separately, add the row's ID to the key."
       }

@@ -218,7 +218,7 @@ struct ProcedureBuilder {
     }
     actions += remote.filter(\.item.isBlob).map { sentence(verb($0), $0) }
     let handlesFailure = !plan.errorSteps.isEmpty || plan.steps.contains { $0.listed?.undo != nil }
-    let failure: Statement.Miss =
+    let failure: Statement.NoRowAction =
       step.listed?.retriable?.value == true || operation.leasesRows || !plan.consumes.isEmpty
         || !operation.value.calledBy.isEmpty
       ? .retry : handlesFailure && !isFirst ? .reject : .stop

@@ -44,13 +44,13 @@ struct Saga {
     let undoing = addCompensations(to: &procedure)
     for index in groups.indices.dropFirst() { link(index, in: &procedure, undoing: undoing) }
     guard isDurable else { return nil }
-    if procedure.steps.dropFirst().flatMap(\.statements).contains(where: { $0.miss == .stop }) {
+    if procedure.steps.dropFirst().flatMap(\.statements).contains(where: { $0.onNoRow == .stop }) {
       let end = Statement(.delete, table, key: key)
       procedure.steps.append(
         Step(
           name: procedure.unusedName("abandon"), actions: [.run(end)], outcomes: [.stop],
           handled: procedure.steps.dropFirst().filter {
-            $0.statements.contains { $0.miss == .stop }
+            $0.statements.contains { $0.onNoRow == .stop }
           }.map(\.name)))
     }
     let carried = builder.model.inputs(of: Array(procedure.steps.dropFirst())).filter {
@@ -89,7 +89,7 @@ struct Saga {
 
   /// Moves the row from one step to the next, or deletes it after the last.
   private func advance(from step: String, to next: String?) -> Statement {
-    Statement(next == nil ? .delete : .update, table, key: key, miss: .end).with {
+    Statement(next == nil ? .delete : .update, table, key: key, onNoRow: .end).with {
       $0.conditions = [Condition(.nextStep, .equal, .text(step))]
       $0.assignments =
         next.map { [Binding(.nextStep, .text($0)), Binding(.dueAt, .time(lease.seconds))] } ?? []
@@ -199,7 +199,7 @@ struct Saga {
     }
     if listed.contains(where: { $0.retriable?.value == true }) {
       if isUnsafe { handle(.rejected, by: "repeat", at: step.name, goesOn: false) }
-    } else if !calls.isEmpty || step.statements.contains(where: { $0.miss == .reject }) {
+    } else if !calls.isEmpty || step.statements.contains(where: { $0.onNoRow == .reject }) {
       handle(.rejected, by: "abort", at: undoing.first { $0.index < index }?.name)
     }
     if listed.contains(where: { $0.onTimeout?.value == .undo }) {

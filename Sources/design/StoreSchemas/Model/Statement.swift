@@ -72,7 +72,7 @@ struct Statement {
   enum Lock { case wait, skipLocked }
 
   /// What the run does if the statement matches or inserts no row.
-  enum Miss: String, CaseIterable {
+  enum NoRowAction: String, CaseIterable {
     case `continue`, skip, stop, retry, reject, end
   }
 
@@ -86,7 +86,7 @@ struct Statement {
   var assignments: [Binding] = []
   /// The values that an upsert writes only into a new row.
   var initial: [Binding] = []
-  var miss: Miss?
+  var onNoRow: NoRowAction?
   var note: String?
   /// The conditions that replace an earlier row lock in a store that has no locks.
   var lockSubstitute: [Condition] = []
@@ -104,11 +104,11 @@ struct Statement {
   /// If not empty, a row matches only if it is the first of those that agree in these columns.
   var firstOf: [String] = []
 
-  init(_ kind: Kind, _ table: String, key: [Binding] = [], miss: Miss? = nil) {
+  init(_ kind: Kind, _ table: String, key: [Binding] = [], onNoRow: NoRowAction? = nil) {
     self.kind = kind
     self.table = table
     self.key = key
-    self.miss = miss
+    self.onNoRow = onNoRow
   }
 
   func with(_ edit: (inout Statement) -> Void) -> Statement {

@@ -24,8 +24,8 @@ struct SQLScript {
   }
 
   private var legend: String {
-    let used = Set(model.procedures.flatMap(\.statements).compactMap(\.miss))
-    let misses = Statement.Miss.allCases.filter(used.contains).map {
+    let used = Set(model.procedures.flatMap(\.statements).compactMap(\.onNoRow))
+    let noRowActions = Statement.NoRowAction.allCases.filter(used.contains).map {
       "--   \($0.rawValue)\(String(repeating: " ", count: 10 - $0.rawValue.count))\($0.meaning)"
     }
     let connection =
@@ -39,9 +39,10 @@ struct SQLScript {
       "Repeat a transaction after a deadlock or a serialization failure.",
       "Steps run in order. A step marked \"on\" runs only after that outcome, or if a \"then\" names it.",
       "A failed call ends the run, after those steps. An undo must be safe to repeat.",
-      misses.isEmpty ? "" : "If a statement finds no row:",
+      noRowActions.isEmpty ? "" : "If a statement finds no row:",
     ])
-    return misses.isEmpty ? String(text.dropLast()) : text + misses.joined(separator: "\n")
+    return noRowActions.isEmpty
+      ? String(text.dropLast()) : text + noRowActions.joined(separator: "\n")
   }
 
   private func text(of procedure: Procedure) -> String {
@@ -81,9 +82,9 @@ struct SQLScript {
       case .run(let statement):
         let name = Names.unused("\(statement.verb)_\(statement.table)", names.contains)
         names.insert(name)
-        let miss = statement.miss.map { ", no row: \($0.rawValue)" } ?? ""
+        let onNoRow = statement.onNoRow.map { ", no row: \($0.rawValue)" } ?? ""
         lines.append(
-          "-- name: \(Names.word(procedure.name)).\(step.name).\(name)\(miss)\n"
+          "-- name: \(Names.word(procedure.name)).\(step.name).\(name)\(onNoRow)\n"
             + comment([statement.note].compactMap(\.self))
             + dialect.text(statement, in: model.table(statement.table)))
       case .call(let call):
@@ -114,7 +115,7 @@ extension Statement {
   }
 }
 
-extension Statement.Miss {
+extension Statement.NoRowAction {
   fileprivate var meaning: String {
     switch self {
     case .continue: "Go on with the next statement."

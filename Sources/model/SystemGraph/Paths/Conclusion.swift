@@ -21,7 +21,7 @@ package struct Conclusion: Sendable {
   package enum Caveat: Sendable {
     case unenforcedLag, needsOperator
     /// It is missed with the default of a value that the spec omits.
-    case assumedMiss
+    case assumedShortfall
     /// A limit on its path is exceeded.
     case overloaded
     /// The miss is within the error of an estimate.
@@ -132,8 +132,8 @@ package struct Conclusion: Sendable {
 
   package func isBetter(than other: Conclusion) -> Bool {
     func rank(_ conclusion: Conclusion) -> (Status, Int, Double) {
-      let isCertainMiss = conclusion.status == .notMet && conclusion.basis != .estimate
-      return (conclusion.status, isCertainMiss ? 1 : 0, conclusion.ratio)
+      let isCertainlyUnmet = conclusion.status == .notMet && conclusion.basis != .estimate
+      return (conclusion.status, isCertainlyUnmet ? 1 : 0, conclusion.ratio)
     }
     return rank(self) < rank(other)
   }

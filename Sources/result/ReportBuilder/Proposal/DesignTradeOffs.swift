@@ -99,7 +99,7 @@ package struct DesignTradeOffs {
     // Only the chosen design has a table of needs, which can show more misses than its score.
     let needs = (target.verdict?.rows ?? []).filter { $0.answer.status == .missed }.map(\.need.key)
     func row(_ title: String, _ score: Score, _ verdict: String, also: [String] = []) -> [String] {
-      let missed = unique(score.misses.filter(\.isNotMet).map(\.requirement) + also).map(
+      let missed = unique(score.shortfalls.filter(\.isNotMet).map(\.requirement) + also).map(
         MarkdownText.code)
       let status =
         !missed.isEmpty

@@ -60,7 +60,7 @@ package struct VerdictText {
   }
 
   /// A line for each answer that is a miss.
-  package var misses: [String] {
+  package var shortfalls: [String] {
     verdict.rows.filter { $0.answer.status == .missed }.groups(by: \.answer.how).map {
       "**It does not meet** \(Self.needs($0)). \($0[0].answer.how)"
     }

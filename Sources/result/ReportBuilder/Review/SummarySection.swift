@@ -76,7 +76,7 @@ struct SummarySection {
       condition("Schedule %.") { !blocks($0) },
       hasMore ? "Do the same for the further problems in the JSON report." : nil,
     ].compactMap(\.self)
-      + builder.report.blueprintMisses.map {
+      + builder.report.blueprintShortfalls.map {
         "\($0) Have a named owner accept that, or change the requirement."
       }
   }

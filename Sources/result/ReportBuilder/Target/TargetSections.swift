@@ -16,7 +16,7 @@ package struct TargetSections: Sendable {
   /// The fingerprints of the findings that the report lists.
   private let listed: Set<String>
   private let status: Verdict.Status
-  private let blueprintMisses: [String]
+  private let blueprintShortfalls: [String]
   /// The decisions of a proposal.
   let approach: Once<ApproachText>
   /// The numbered steps of the plan that the target follows; empty if it follows none.
@@ -27,7 +27,7 @@ package struct TargetSections: Sendable {
     self.target = target
     source = report.sourceName
     status = report.verdict.status
-    blueprintMisses = report.blueprintMisses
+    blueprintShortfalls = report.blueprintShortfalls
     approach = Once {
       target.isProposal && !report.describesTarget
         ? ApproachText(target.approach, of: target.analysis) : report.approach
@@ -193,7 +193,7 @@ package struct TargetSections: Sendable {
       if !fixes.isEmpty || !open.isEmpty {
         sentences.append(
           "**\(isKept && !fixes.isEmpty ? "Keep the architecture, and fix" : "Fix") \(changed).**")
-      } else if !blueprintMisses.isEmpty {
+      } else if !blueprintShortfalls.isEmpty {
         sentences.append("**Accept what the design misses, or change the figures behind it.**")
       } else if status == .incomplete {
         sentences.append("**Complete the analysis before you rely on this design.**")
@@ -205,7 +205,7 @@ package struct TargetSections: Sendable {
         sentences.append("**\(foundation).**")
       }
     }
-    sentences += blueprintMisses
+    sentences += blueprintShortfalls
     if fixes.contains(where: \.isConditional) {
       sentences.append("A fix for a finding to verify is needed only if its safeguard is missing.")
     }
@@ -234,20 +234,20 @@ package struct TargetSections: Sendable {
   }
 
   /// The requirements that the design misses.
-  var misses: [Miss] {
+  var shortfalls: [Shortfall] {
     guard isUnbuilt || !target.stores.isEmpty else { return [] }
-    return target.score.misses.filter { miss in
+    return target.score.shortfalls.filter { shortfall in
       let isAdded =
-        analysis.description.operations[miss.subject] != nil
-        && target.source.description.operations[miss.subject] == nil
-      return miss.isNotMet && !isAdded
+        analysis.description.operations[shortfall.subject] != nil
+        && target.source.description.operations[shortfall.subject] == nil
+      return shortfall.isNotMet && !isAdded
     }
   }
 
   /// What the design gives up, and why.
   package var relaxations: [String] {
-    if let verdict = target.verdict { return VerdictText(verdict).misses }
-    return misses.groups { $0.requirement }.map { alike in
+    if let verdict = target.verdict { return VerdictText(verdict).shortfalls }
+    return shortfalls.groups { $0.requirement }.map { alike in
       let worst = alike.max { $0.size < $1.size }!
       let same = alike.filter { $0.reason == worst.reason }.map(\.subject).filter { !$0.isEmpty }
       let others = alike.filter { $0.reason != worst.reason }.map(\.subject)
@@ -264,7 +264,7 @@ package struct TargetSections: Sendable {
 
   /// The requirements that hold only under a condition.
   package var atRisk: [String] {
-    (isUnbuilt ? target.score.misses.filter { !$0.isNotMet } : []).groups { $0.reason }.map {
+    (isUnbuilt ? target.score.shortfalls.filter { !$0.isNotMet } : []).groups { $0.reason }.map {
       alike in
       let names = Phrasing.subjects(alike.map(\.subject), limit: 4, style: MarkdownText.code)
       return

@@ -196,7 +196,7 @@ struct ProposalTextTests {
     let analysis = sample.result.analysis
     let found = analysis.findings.filter { $0.rule.category == "stale-read" }
     #expect(found.contains { $0.subject.name == "find" } == isStale)
-    let misses = Score(analysis).misses.filter { $0.size > 0 }.map(\.requirement)
+    let misses = Score(analysis).shortfalls.filter { $0.size > 0 }.map(\.requirement)
     #expect(misses.contains("staleness") == isStale)
   }
 }

@@ -9,7 +9,7 @@ extension LatencyFigures {
 
 extension AvailabilityEstimate {
   /// Whether an estimate misses an SLO by more than errors in the assumptions could explain.
-  package static func isClearMiss(_ estimate: Double, of target: Double) -> Bool {
+  package static func isClearShortfall(_ estimate: Double, of target: Double) -> Bool {
     1 - estimate > 1.5 * (1 - target)
   }
 }

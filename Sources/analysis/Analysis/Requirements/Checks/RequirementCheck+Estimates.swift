@@ -86,7 +86,7 @@ extension RequirementCheck {
         return .notShown(
           "it depends on a round trip that `topology.links` omits. With the assumed one, \(reason)"
         )
-        .with(ratio: ratio, attained: attained, basis: .estimate, caveat: .assumedMiss)
+        .with(ratio: ratio, attained: attained, basis: .estimate, caveat: .assumedShortfall)
       }
       if let service = untimed.first, estimate.floorMilliseconds ?? 0 <= limit * 1000,
         seconds - Double(untimed.count) * assumed[.externalTail] <= limit
@@ -303,7 +303,7 @@ extension RequirementCheck {
     let unrated = services.filter { $0.isExternal && $0.value.availability == nil }
     let usual = 1 - unrated.reduce(1) { product, _ in product * assumed[.externalAvailability] }
     let own = estimate / (1 - usual)
-    if AvailabilityEstimate.isClearMiss(own, of: target) {
+    if AvailabilityEstimate.isClearShortfall(own, of: target) {
       return .notMet(
         "the estimate is \(attained), which is below \(NumberText.percent(target))", fix: nil
       )
@@ -328,7 +328,9 @@ extension RequirementCheck {
         usual: usual,
         breakEven: 1 - target / own,
         remedy: "state the `availability` of \(unrated.labels)"
-      ).with(caveat: AvailabilityEstimate.isClearMiss(estimate, of: target) ? .assumedMiss : nil)
+      ).with(
+        caveat: AvailabilityEstimate.isClearShortfall(estimate, of: target)
+          ? .assumedShortfall : nil)
     }
     return .met("the estimate is \(attained)").with(
       ratio: ratio, attained: attained, basis: .estimate)

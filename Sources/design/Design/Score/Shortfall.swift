@@ -6,7 +6,7 @@ import SystemModel
 import TextFormatting
 
 /// The weight of a result in the ranking of designs. The team and a year of growth count too, although they have no result.
-package struct Miss: Sendable {
+package struct Shortfall: Sendable {
   /// The operation or store, or an empty string for the whole system.
   package let subject: String
   /// The requirement's key in the spec.
@@ -34,7 +34,7 @@ package struct Miss: Sendable {
   /// 13 minutes that four nines allow in a quarter.
   private static let availabilityWithoutOperator = 0.9999
 
-  func isSame(as other: Miss) -> Bool {
+  func isSame(as other: Shortfall) -> Bool {
     (subject, requirement) == (other.subject, other.requirement)
   }
 
@@ -46,58 +46,60 @@ package struct Miss: Sendable {
   static func all(
     in analysis: Analysis, results: RequirementResults, outlines: [TargetDesign.Choice],
     costing cost: CostEstimate
-  ) -> [Miss] {
+  ) -> [Shortfall] {
     let spec = analysis.description
-    var misses = analysis.facts.graph.operations.flatMap { node in
+    var shortfalls = analysis.facts.graph.operations.flatMap { node in
       let own = results[node].filter { outlines.answering($0, of: node) == nil }
-      return own.compactMap { Miss($0, of: node, analysis.knowledge) }.groups(by: \.requirement)
-        .compactMap {
-          $0.max { $0.size < $1.size }
-        }
+      return own.compactMap { Shortfall($0, of: node, analysis.knowledge) }.groups(
+        by: \.requirement
+      )
+      .compactMap {
+        $0.max { $0.size < $1.size }
+      }
     }
     for store in analysis.facts.graph.stores {
       guard let (factor, load) = store.loadFactor, factor <= 1, isOverCapacity(factor * spec.growth)
       else { continue }
-      misses.append(
-        Miss(
+      shortfalls.append(
+        Shortfall(
           subject: store.name, requirement: "growth", stated: "\(countText(spec.growth))x/year",
           reason: "it has \(load), and a year of growth exceeds that", goal: .availability,
           size: atRisk * doublings(factor * spec.growth), isNotMet: false))
     }
     // What a new system costs, and who operates it, depends on its products.
     if spec.isNew, spec.stores.contains(where: { $0.value.product?.value == "custom" }) {
-      return misses
+      return shortfalls
     }
     if let budget = spec.constraints?.value.budget?.value.dollars,
       let price = cost.conclusion(in: analysis.facts), price.ratio > 1
     {
-      misses.append(
-        Miss(
+      shortfalls.append(
+        Shortfall(
           subject: "", requirement: "budget", stated: dollarText(budget), attained: price.attained,
           reason: price.reason,
           goal: .cost, size: price.caveat == .rough ? atRisk : notMet * doublings(price.ratio),
           isRough: price.caveat != nil, isNotMet: price.status == .notMet))
     }
     if spec.team?.value.operators?.value == 0, let line = cost.lines.first(where: \.needsOperator) {
-      misses.append(
-        Miss(
+      shortfalls.append(
+        Shortfall(
           subject: "", requirement: "team", stated: "no operators",
           reason: "\(code(line.name)) is self-hosted, and the team has no operators",
           goal: .simplicity, size: notMet))
     }
     if let engineers = spec.team?.value.engineers?.value, engineers < cost.engineers {
-      misses.append(
-        Miss(
+      shortfalls.append(
+        Shortfall(
           subject: "", requirement: "team", stated: "\(engineers) engineers",
           attained: "\(cost.engineers) engineers",
           reason: "it needs about \(cost.engineers) engineers, and the team has \(engineers)",
           goal: .simplicity, size: notMet))
     }
-    return misses
+    return shortfalls
   }
 }
 
-extension Miss {
+extension Shortfall {
   /// Weighs a result for the ranking of designs. Returns `nil` if it does not count against one.
   fileprivate init?(_ result: RequirementResult, of node: OperationNode, _ knowledge: KnowledgeBase)
   {
@@ -109,7 +111,7 @@ extension Miss {
     let category = result.finding.flatMap { $0.isPresumed ? nil : knowledge.category(of: $0.rule) }
     let isThreatened = category.map { !$0.isUsual && $0.id != "requirements-conflict" } == true
     let isConditional =
-      result.hasGap || checked.caveat == .assumedMiss
+      result.hasGap || checked.caveat == .assumedShortfall
       || kind == .survive && checked.caveat == .needsOperator
       || kind == .deadline && checked.status == .notShown
     // An overload is a flaw already.
@@ -126,7 +128,7 @@ extension Miss {
       * (kind == .recoveryTime || checked.ratio <= 1 ? 1 : doublings(checked.ratio))
     if checked.status == .notMet {
       size = full
-    } else if checked.caveat == .assumedMiss {
+    } else if checked.caveat == .assumedShortfall {
       (risk, size) = (full, 0)
     } else if checked.caveat == .needsOperator, required.recoveryTime == nil,
       required.availability?.value.fraction ?? 0 >= Self.availabilityWithoutOperator
