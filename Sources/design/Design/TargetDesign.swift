@@ -96,7 +96,7 @@ package struct TargetDesign: Sendable {
 
   /// The conflicts of requirements: those that the design has settled, and then the open ones.
   package var choicesOfRequirements: [[Finding]] {
-    (settled?.ways.map(\.findings) ?? [])
+    (settled?.resolutions.map(\.findings) ?? [])
       + analysis.choices.filter { settled?.isSettled($0[0], in: analysis) != true }
   }
 

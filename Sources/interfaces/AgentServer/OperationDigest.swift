@@ -4,7 +4,7 @@ import JSONDocument
 struct OperationDigest {
   let operation: JSONValue
   /// The operation's entry in `numbers.ways`.
-  let way: JSONValue
+  let route: JSONValue
 
   var latency: String? {
     let latency = operation.at("latency")
@@ -24,7 +24,7 @@ struct OperationDigest {
   }
 
   var protocols: [String] {
-    way.at("options").items.compactMap { option in
+    route.at("options").items.compactMap { option in
       let name =
         option.at("protocol").plainText + (option.at("in_use") == .bool(true) ? " (current)" : "")
       return percentiles(option).map { "\(name): \($0)" }
@@ -32,7 +32,7 @@ struct OperationDigest {
   }
 
   var downtime: [String] {
-    way.at("availability", "factors").items.compactMap { factor in
+    route.at("availability", "factors").items.compactMap { factor in
       let basis = factor.at("stated") == .bool(true) ? "" : " (assumed)"
       return factor.at("minutes_down_per_month").number.map {
         "\(factor.at("name").plainText): \(Self.short($0)) min per month\(basis)"
@@ -44,8 +44,8 @@ struct OperationDigest {
   func failureLines(naming limit: Int) -> [String] {
     var groups: [(key: String, members: [String])] = []
     // With only two regions, isolating one is the same as losing the link between them.
-    let cuts = way.at("cut_off").items
-    for loss in way.at("losses").items + (cuts.count > 2 ? cuts : []) {
+    let cuts = route.at("cut_off").items
+    for loss in route.at("losses").items + (cuts.count > 2 ? cuts : []) {
       let (kind, outcome) = (loss.at("kind").plainText, outcome(loss))
       if kind == "node", outcome == Self.noImpact { continue }
       let name =

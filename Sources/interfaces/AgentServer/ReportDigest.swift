@@ -164,11 +164,13 @@ struct ReportDigest {
   }
 
   private func conflict(_ conflict: JSONValue) -> JSONValue {
-    let ways = conflict.at("relaxations").items.map { $0.at("to") }
-    let recommended = ways.enumerated().first { Double($0.offset) == conflict.at("settled").number }
+    let options = conflict.at("relaxations").items.map { $0.at("to") }
+    let recommended = options.enumerated().first {
+      Double($0.offset) == conflict.at("settled").number
+    }
     return .record([
       "about": conflict.at("subject"), "because": conflict.at("because"),
-      "ways_out": .array(ways), "recommended": recommended?.element ?? .null,
+      "ways_out": .array(options), "recommended": recommended?.element ?? .null,
     ])
   }
 
@@ -204,14 +206,14 @@ struct ReportDigest {
     ])
   }
 
-  private func way(of operation: JSONValue) -> JSONValue {
-    let ways = report.at("numbers", "ways").items
-    return ways.first { $0.at("operations").items.contains(operation.at("name")) } ?? .null
+  private func route(of operation: JSONValue) -> JSONValue {
+    let routes = report.at("numbers", "ways").items
+    return routes.first { $0.at("operations").items.contains(operation.at("name")) } ?? .null
   }
 
   private func summary(_ operation: JSONValue) -> JSONValue {
     let consistency = operation.at("consistency")
-    let figures = OperationDigest(operation: operation, way: way(of: operation))
+    let figures = OperationDigest(operation: operation, route: route(of: operation))
     return .record([
       "name": operation.at("name"), "needs": .string(consistency.at("required").listed),
       "gets": .string(consistency.at("provided").listed),
@@ -228,8 +230,8 @@ struct ReportDigest {
     }
     var object: JSONObject = [:]
     if let operation = report.at("operations").items.first(where: isAbout) {
-      let way = way(of: operation)
-      let figures = OperationDigest(operation: operation, way: way)
+      let route = route(of: operation)
+      let figures = OperationDigest(operation: operation, route: route)
       object = JSONObject(summary(operation).members.map { (key: $0.key, value: $0.value) })
       object["when_lost"] = .texts(figures.failureLines(naming: 100))
       object["needs_because"] = .texts(
@@ -239,7 +241,7 @@ struct ReportDigest {
       object["latency_by_protocol"] = .texts(figures.protocols)
       object["downtime_from"] = .texts(figures.downtime)
       let assumed = report.at("numbers", "assumptions").items.filter {
-        way.at("assumes").items.contains($0.at("id"))
+        route.at("assumes").items.contains($0.at("id"))
       }
       object["estimates_assume"] = .string(
         assumed.map { "\($0.at("id").plainText) \($0.at("value").plainText)" }.joined(

@@ -68,11 +68,11 @@ public struct QuestionText: Sendable {
 /// A topic with resources for learning it.
 public struct LearningTopic: Sendable {
   public let id: String
-  let way: Once<Syllabus>
+  let syllabus: Once<Syllabus>
 
-  public var title: String { way.value.title }
+  public var title: String { syllabus.value.title }
   /// The resources, in the recommended order.
-  public var resources: [LearningResource] { way.value.resources }
+  public var resources: [LearningResource] { syllabus.value.resources }
 
   struct Syllabus: Sendable {
     let title: String

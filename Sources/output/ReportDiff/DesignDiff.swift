@@ -115,9 +115,9 @@ package struct DesignDiff {
   }
 
   private static func operations(_ report: RecordedReport) -> [RecordedOperation] {
-    let ways = report.document["numbers"]?["ways"]?.items ?? []
+    let routes = report.document["numbers"]?["ways"]?.items ?? []
     return (report.document["operations"]?.items ?? []).map {
-      RecordedOperation($0, ways: ways)
+      RecordedOperation($0, routes: routes)
     }
   }
 

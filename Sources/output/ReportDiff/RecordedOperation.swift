@@ -21,7 +21,7 @@ struct RecordedOperation {
   let value: JSONValue
 
   /// - Parameter ways: The report's `numbers.ways`.
-  init(_ value: JSONValue, ways: [JSONValue]) {
+  init(_ value: JSONValue, routes: [JSONValue]) {
     let consistency = value["consistency"] ?? .null
     self.value = value
     name = value["name"]?.text ?? ""
@@ -30,10 +30,10 @@ struct RecordedOperation {
     missing = consistency["missing"]?.texts ?? []
     survives = value["survives"]?["losses"]?.texts ?? []
     requirements = Self.needs(value, consistency)
-    let way = value["way"]?.number.map { Int($0) } ?? -1
+    let route = value["way"]?.number.map { Int($0) } ?? -1
     losses =
-      ways.indices.contains(way)
-      ? (ways[way]["losses"]?.items ?? []).compactMap(RecordedFailure.init) : []
+      routes.indices.contains(route)
+      ? (routes[route]["losses"]?.items ?? []).compactMap(RecordedFailure.init) : []
   }
 
   var needs: String { requirements.joined(separator: " · ") }

@@ -20,7 +20,7 @@ package struct DecisionSections {
     self.notes = notes
     relaxedFacts = Set(
       report.analysis.findings.filter { !$0.isAccepted }.flatMap { finding in
-        let kinds = finding.choice?.way.gives ?? []
+        let kinds = finding.choice?.recommendedOption.gives ?? []
         let fields =
           kinds.map { "requirements.\($0.rawValue)" }
           + (kinds.contains(.onPartition) ? ["needs.partition"] : [])

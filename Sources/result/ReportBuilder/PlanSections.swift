@@ -188,15 +188,15 @@ package struct SagaText {
 extension DecisionGroup {
   /// Splits the group by migration, because the steps can depend on the subject.
   package var migrationGroups: [DecisionGroup] {
-    var ways: [[Decision]] = []
+    var groups: [[Decision]] = []
     for decision in decisions {
       let steps = decision.migration?.steps ?? []
-      let same = ways.firstIndex { way in
-        (way[0].migration?.steps ?? []).elementsEqual(steps) { $0.words.isWritten(as: $1.words) }
+      let same = groups.firstIndex { group in
+        (group[0].migration?.steps ?? []).elementsEqual(steps) { $0.words.isWritten(as: $1.words) }
       }
-      if let same { ways[same].append(decision) } else { ways.append([decision]) }
+      if let same { groups[same].append(decision) } else { groups.append([decision]) }
     }
-    return ways.map { .init(topic: topic, choice: choice, current: current, decisions: $0) }
+    return groups.map { .init(topic: topic, choice: choice, current: current, decisions: $0) }
   }
 }
 

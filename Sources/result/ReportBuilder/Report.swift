@@ -85,7 +85,7 @@ package struct Report: Sendable {
     let first = Once {
       PlanSearch.plan(
         steps.value.major.map(\.step), checker: checker, fixes: major.value,
-        ways: decisions.value.filter { $0.value.fix.finding.choice != nil })
+        conflictFixes: decisions.value.filter { $0.value.fix.finding.choice != nil })
     }
     plans = (
       first,

@@ -113,11 +113,11 @@ extension ProjectKnowledge {
       found.append("is guaranteed to see the last write, but is estimated to be stale")
     }
     let read = operation.access(to: operation.stores[0]).read
-    if let quorum = staleness.quorum, quorum.read > 1, read.way != .quorumRead {
+    if let quorum = staleness.quorum, quorum.read > 1, read.accessProtocol != .quorumRead {
       found.append("reads one replica, but the staleness estimate uses \(quorum.read)")
     }
     let ages = analysis.numbers.operations[index].losses.contains { $0.outcome.state == .ageing }
-    if ages, read.way != .followerRead {
+    if ages, read.accessProtocol != .followerRead {
       found.append("does not use follower reads, but serves stale data")
     }
     return found

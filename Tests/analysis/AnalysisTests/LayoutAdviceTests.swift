@@ -62,17 +62,17 @@ struct LayoutAdviceTests {
         (choice != nil) == isImpossible(product, surviving: level, losing: loss),
         "data_loss: \(loss)")
       if let choice {
-        #expect(choice.ways.count > 1)
-        for way in choice.ways {
-          guard let change = way.advice.layout else { continue }
-          let relaxed = way.gives.map {
+        #expect(choice.options.count > 1)
+        for option in choice.options {
+          guard let change = option.advice.layout else { continue }
+          let relaxed = option.gives.map {
             SpecEdit(["requirements", $0.rawValue], to: $0 == .survive ? "zone" : nil)
           }
           let missed = try results(of: before, after: change, and: relaxed).filter {
             !$0.conclusion.holds
           }
           #expect(
-            missed.isEmpty, "\(way.summary.text) \(missed.map(\.reason))"
+            missed.isEmpty, "\(option.summary.text) \(missed.map(\.reason))"
           )
         }
       } else if !before.requirements.stated.allSatisfy(\.conclusion.holds) {
@@ -87,8 +87,8 @@ struct LayoutAdviceTests {
   @Test(arguments: ["dynamodb", "etcd", "patroni"])
   func `a layout that needs a third region is a choice`(product: String) throws {
     let before = try analysis(product, requiring: "survive: region, data_loss: none", regions: 2)
-    let way = try #require(before.choices.first?.first?.choice?.ways.first)
-    #expect(Set(way.advice.layout?.places.map(\.region) ?? []).count == 3)
+    let option = try #require(before.choices.first?.first?.choice?.options.first)
+    #expect(Set(option.advice.layout?.places.map(\.region) ?? []).count == 3)
   }
 
   @Test func `a service without a listed layout is told the property`() throws {

@@ -31,7 +31,7 @@ import Testing
           "required": texts(needs), "provided": gives.map(texts) ?? .null, "missing": [],
         ],
         "survives": ["losses": texts(survives)], "way": 0,
-      ], ways: [["losses": .array(losses)]])
+      ], routes: [["losses": .array(losses)]])
   }
 
   private static func changes(_ old: RecordedOperation, _ new: RecordedOperation)
@@ -325,8 +325,8 @@ import Testing
       ]
     }
     func change(_ old: Double, _ new: Double) -> [NumberChange] {
-      let before = RecordedOperation(pair(old), ways: [])
-      let after = RecordedOperation(pair(new), ways: [])
+      let before = RecordedOperation(pair(old), routes: [])
+      let after = RecordedOperation(pair(new), routes: [])
       return NumberComparison.changes([(old: before, new: after)], .null, .null)
     }
     #expect(change(100.01, 100.02).isEmpty)

@@ -57,7 +57,8 @@ struct RemedyChoiceTests {
     let choices = report.analysis.choices.compactMap(\.[0].choice)
     #expect(choices.count == 1)
     #expect(
-      choices.first?.way.gives.contains(.dataLoss) == (first == "latency" && dataClass != "money"))
+      choices.first?.recommendedOption.gives.contains(.dataLoss)
+        == (first == "latency" && dataClass != "money"))
   }
 
   @Test(arguments: ["EACH_QUORUM", "ALL", "LOCAL_QUORUM"])

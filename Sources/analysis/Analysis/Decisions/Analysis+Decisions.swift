@@ -46,11 +46,11 @@ extension Analysis {
     var result = storage.results
     result.clashes = clashes.map { clash in
       let keys = missed(clash.subject)
-      let way = clash.relaxations.firstIndex { $0.gives.allSatisfy(keys.contains) }
+      let relaxationIndex = clash.relaxations.firstIndex { $0.gives.allSatisfy(keys.contains) }
       return FeasibilityConflict(
         operation: clash.operation, subject: clash.subject, requirements: clash.requirements,
-        because: clash.because, relaxations: clash.relaxations, settled: way,
-        settledBy: way.map { _ in "target" }, isDecided: way != nil)
+        because: clash.because, relaxations: clash.relaxations, settled: relaxationIndex,
+        settledBy: relaxationIndex.map { _ in "target" }, isDecided: relaxationIndex != nil)
     }
     return Analysis(result)
   }

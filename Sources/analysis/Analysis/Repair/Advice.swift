@@ -20,7 +20,7 @@ package struct Advice: Sendable {
 
 /// Requirements that no setting meets together, and the ways out.
 package struct RequirementChoice: Sendable {
-  package struct Way: Sendable {
+  package struct Option: Sendable {
     package var summary: BoundText
     package var advice: Advice
     package let favours: String
@@ -35,19 +35,19 @@ package struct RequirementChoice: Sendable {
   /// The paths of the keys that conflict.
   package let keys: [String]
   /// The array is never empty.
-  package var ways: [Way]
+  package var options: [Option]
   /// The rules and categories whose findings about the same subject follow from the conflict.
   var explains: [String] = []
   /// The path of the store whose layout it decides, for all findings that state it.
   package var store: String?
-  /// An index into `ways`.
+  /// An index into `options`.
   package var recommended = 0
   /// The priority or decision topic that selects that way. It is `nil` for the default.
   package var reason: String?
   /// Whether the decision on network partitions has excluded a way.
   var isNarrowed = false
 
-  package var way: Way { ways[recommended] }
+  package var recommendedOption: Option { options[recommended] }
 }
 
 extension Finding {
@@ -60,7 +60,9 @@ extension Finding {
     guard other.subject.path == subject.path else {
       return isListed && other.subject.kind == .data && partsWorkedOn.contains(other.subject.path)
     }
-    if let component = choice.way.advice.component, let own = other.violation?.component {
+    if let component = choice.recommendedOption.advice.component,
+      let own = other.violation?.component
+    {
       return isListed && component == own
     }
     // A race or a lost write is a defect under any requirement.
@@ -68,7 +70,8 @@ extension Finding {
       category.harm != .lostWrites
     else { return isListed }
     return isListed
-      || knowledge.threatened(by: other.rule).contains(where: choice.way.gives.contains)
+      || knowledge.threatened(by: other.rule).contains(
+        where: choice.recommendedOption.gives.contains)
   }
 }
 
@@ -105,7 +108,7 @@ extension Analysis {
   /// Whether the recommended way out of a conflict relaxes this requirement of an operation.
   package func givesUp(_ requirement: String, of operation: String) -> Bool {
     (storage.results.lazyConflictRoots.value["operations.\(operation)"] ?? []).contains {
-      $0.choice?.way.gives.contains { $0.rawValue == requirement } == true
+      $0.choice?.recommendedOption.gives.contains { $0.rawValue == requirement } == true
     }
   }
 
@@ -115,7 +118,7 @@ extension Analysis {
       .groups { finding in
         [
           finding.choice.map {
-            $0.title?.text ?? finding.rule.id + $0.because.text + $0.way.summary.text
+            $0.title?.text ?? finding.rule.id + $0.because.text + $0.recommendedOption.summary.text
           } ?? ""
         ]
           + ["\(finding.choice?.recommended ?? 0)"]

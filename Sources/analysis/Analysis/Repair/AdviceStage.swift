@@ -77,9 +77,9 @@ struct AdviceStage {
     // The computed conflict knows how far a target must be relaxed.
     for relaxation in clashes[finding.subject.path]?.relaxations ?? []
     where relaxation.gives == ["availability"] {
-      for index in choice.ways.indices where choice.ways[index].gives == [.availability] {
-        choice.ways[index].summary = sentence(relaxation.text, of: finding)
-        choice.ways[index].advice = Advice(text: choice.ways[index].summary)
+      for index in choice.options.indices where choice.options[index].gives == [.availability] {
+        choice.options[index].summary = sentence(relaxation.text, of: finding)
+        choice.options[index].advice = Advice(text: choice.options[index].summary)
       }
     }
     return settled(choice, for: finding)
@@ -99,18 +99,19 @@ struct AdviceStage {
   }
 
   private func choice(of clash: FeasibilityConflict, for finding: Finding) -> RequirementChoice? {
-    var ways = clash.relaxations.map { relaxation in
+    var options = clash.relaxations.map { relaxation in
       let summary = sentence(relaxation.text, of: finding)
-      return RequirementChoice.Way(
+      return RequirementChoice.Option(
         summary: summary, advice: Advice(text: summary), favours: relaxation.favours,
         stance: relaxation.gives == ["on_partition"] ? .refuses : nil,
         gives: relaxation.gives.compactMap(RequirementKind.init))
     }
-    if let first = clash.settled { ways.insert(ways.remove(at: first), at: 0) }
-    guard !ways.isEmpty else { return nil }
+    if let first = clash.settled { options.insert(options.remove(at: first), at: 0) }
+    guard !options.isEmpty else { return nil }
     var choice = RequirementChoice(
       because: sentence(clash.because, of: finding),
-      keys: clash.requirements.map { "\(finding.subject.path).requirements.\($0)" }, ways: ways)
+      keys: clash.requirements.map { "\(finding.subject.path).requirements.\($0)" },
+      options: options)
     choice.reason = clash.settledBy
     return choice
   }
@@ -125,21 +126,21 @@ struct AdviceStage {
   /// among the rest. If they do not, the first one is the default.
   private mutating func settled(_ choice: RequirementChoice?, for finding: Finding) -> Finding {
     guard var choice else { return finding }
-    let (ways, subject) = (choice.ways, finding.subject)
+    let (options, subject) = (choice.options, finding.subject)
     let topic = knowledge.topic(deciding: .partition)?.id
     let stance = stances[subject.path] ?? topic.flatMap { decidedStance(of: subject, topic: $0) }
-    let safe = ways.indices.filter { !risksMoney(ways[$0], in: subject) }
-    let fitting = safe.filter { stance == nil || [nil, stance].contains(ways[$0].stance) }
+    let safe = options.indices.filter { !risksMoney(options[$0], in: subject) }
+    let fitting = safe.filter { stance == nil || [nil, stance].contains(options[$0].stance) }
     let open = [fitting, safe].first { !$0.isEmpty } ?? [0]
     choice.isNarrowed = open.count < safe.count
     if choice.reason == nil || open[0] != 0 {
       let favored = priorities.choose(
-        keeping: open.map { [Priority(rawValue: ways[$0].favours)].compactMap(\.self) })
+        keeping: open.map { [Priority(rawValue: options[$0].favours)].compactMap(\.self) })
       choice.recommended = open[favored?.index ?? 0]
       choice.reason = favored?.by.rawValue ?? (choice.isNarrowed ? topic : nil)
     }
-    if let stance = choice.way.stance { stances[subject.path] = stance }
-    return finding.with([choice.way.advice], choice: choice)
+    if let stance = choice.recommendedOption.stance { stances[subject.path] = stance }
+    return finding.with([choice.recommendedOption.advice], choice: choice)
   }
 
   private func decidedStance(of subject: Subject, topic: String) -> CAPChoice? {
@@ -150,10 +151,10 @@ struct AdviceStage {
   }
 
   /// Whether a way could repeat a payment or lose acknowledged money. Any call could be a payment.
-  private func risksMoney(_ way: RequirementChoice.Way, in subject: Subject) -> Bool {
+  private func risksMoney(_ option: RequirementChoice.Option, in subject: Subject) -> Bool {
     let items = subject.record.records(subject.kind == .store ? "data" : "writes")
-    return way.gives.contains(.exactlyOnce)
-      || way.gives.contains { [.dataLoss, .consistency].contains($0) }
+    return option.gives.contains(.exactlyOnce)
+      || option.gives.contains { [.dataLoss, .consistency].contains($0) }
         && items.contains { $0.string("class") == "money" }
   }
 }
@@ -186,15 +187,15 @@ private struct Site {
 
   /// Returns `nil` if no way applies.
   func choice(_ conflict: ConflictText, of finding: Finding) -> RequirementChoice? {
-    let ways = conflict.options.filter { meets($0.when) }.map {
-      RequirementChoice.Way(
+    let options = conflict.options.filter { meets($0.when) }.map {
+      RequirementChoice.Option(
         summary: bind($0.text), advice: advice($0), favours: $0.favours, stance: $0.stance,
         gives: $0.gives)
     }
-    guard !ways.isEmpty else { return nil }
+    guard !options.isEmpty else { return nil }
     return RequirementChoice(
       title: conflict.title.map(bind), because: conflict.because.map(bind) ?? finding.message,
-      keys: conflict.between.map(path), ways: ways, explains: conflict.explains)
+      keys: conflict.between.map(path), options: options, explains: conflict.explains)
   }
 
   /// Turns `operation.requirements.staleness` into `operations.view.requirements.staleness`.

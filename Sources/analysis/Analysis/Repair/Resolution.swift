@@ -53,7 +53,7 @@ extension Resolution {
 extension Finding {
   /// What closes it: the recommended way out, its remedies, or its rule's advice.
   package var resolution: Resolution {
-    if let choice { return resolution(of: choice.way) }
+    if let choice { return resolution(of: choice.recommendedOption) }
     let all = advice.map { resolution(of: $0) }
     let candidates = [
       Resolution(edits: all.flatMap(\.edits), needs: all.flatMap(\.needs)), Resolution(ruleAdvice),
@@ -69,18 +69,19 @@ extension Finding {
     return decision("how to apply this advice", under: paths.isEmpty ? [own] : paths)
   }
 
-  package func resolution(of way: RequirementChoice.Way) -> Resolution {
-    guard way.advice.text.isLiteral else { return Resolution(way.advice.text) }
+  package func resolution(of option: RequirementChoice.Option) -> Resolution {
+    guard option.advice.text.isLiteral else { return Resolution(option.advice.text) }
     let owner =
       subject.kind == .operation && choice?.store == nil ? ["operations", subject.name] : []
-    let relaxed = way.gives.map { owner + ["requirements", $0.rawValue] }
+    let relaxed = option.gives.map { owner + ["requirements", $0.rawValue] }
     guard relaxed.isEmpty else {
       return decision(
-        "how far to relax \(codes(way.gives.map(\.rawValue)) ?? "")", placement(of: way.advice),
+        "how far to relax \(codes(option.gives.map(\.rawValue)) ?? "")",
+        placement(of: option.advice),
         under: relaxed)
     }
-    if way.advice.layout != nil { return resolution(of: way.advice) }
-    guard let store = way.advice.component else {
+    if option.advice.layout != nil { return resolution(of: option.advice) }
+    guard let store = option.advice.component else {
       let stores = subject.names(of: "stores").map { ["stores", $0, "replicas"] }
       return decision("where its data is placed", under: stores)
     }

@@ -11,7 +11,7 @@ struct ResolutionCheck {
 
   /// Each problem, as a clause.
   var problems: [String] {
-    let remedies = (finding.choice?.ways.map(\.advice) ?? finding.advice).map(\.text).filter {
+    let remedies = (finding.choice?.options.map(\.advice) ?? finding.advice).map(\.text).filter {
       !$0.isLiteral
     }
     guard finding.choice == nil else {

@@ -126,7 +126,7 @@ struct GuaranteeGap {
   /// replica contacts no other node.
   private static func contactsOtherNodes(_ store: StoreNode, _ operation: OperationNode) -> Bool {
     operation.writtenStores.contains { $0 === store }
-      || [.quorumRead, .confirmedRead].contains(operation.access(to: store).read.way)
+      || [.quorumRead, .confirmedRead].contains(operation.access(to: store).read.accessProtocol)
   }
 
   /// The facts about an operation that `fill` sets.

@@ -29,8 +29,8 @@ package struct PriorityOrder: Sendable {
   func choose(keeping kept: [[Priority]]) -> (index: Int, by: Priority)? {
     guard !stated.isEmpty else { return nil }
     for goal in goals {
-      let ways = kept.indices.filter { kept[$0].contains(goal) }
-      if let first = ways.first, ways.count < kept.count { return (first, goal) }
+      let keeping = kept.indices.filter { kept[$0].contains(goal) }
+      if let first = keeping.first, keeping.count < kept.count { return (first, goal) }
     }
     return nil
   }

@@ -65,10 +65,11 @@ extension ComparisonPlanner {
 
   /// The recommended way to survive a region outage with two regions: five replicas in three.
   func thirdRegion(_ finding: Finding) -> PlannedComparison? {
-    guard finding.subject.kind == .store, finding.choice?.way.favours == "availability",
+    guard finding.subject.kind == .store,
+      finding.choice?.recommendedOption.favours == "availability",
       finding.choice?.keys.contains("topology.regions") == true,
       graph.store(finding.subject.name)?.isService == false,
-      case let change = finding.choice?.way.advice.layout,
+      case let change = finding.choice?.recommendedOption.advice.layout,
       change?.layout.shape.has(.remoteCommit) != false,
       let nodes = inputs.store(finding.subject.name)?.nodes, let leader = nodes.first,
       let remote = nodes.first(where: { $0.region != leader.region })

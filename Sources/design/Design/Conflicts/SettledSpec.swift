@@ -9,7 +9,7 @@ import YAMLDocument
 /// The requirements of a new system, with the recommended way out of each of their conflicts.
 package struct SettledSpec: Sendable {
   /// A conflict, and the way that is taken.
-  package struct Way: Sendable {
+  package struct ResolvedConflict: Sendable {
     /// The findings that state the conflict.
     package let findings: [Finding]
     /// The array is empty if the way changes a flow, which an outline then follows.
@@ -18,7 +18,7 @@ package struct SettledSpec: Sendable {
 
   let original: Analysis
   private(set) var analysis: Analysis
-  package private(set) var ways: [Way] = []
+  package private(set) var resolutions: [ResolvedConflict] = []
 
   /// One way can uncover or remove another conflict, so the spec is analyzed after each, up to this many times.
   private static let limit = 12
@@ -35,24 +35,28 @@ package struct SettledSpec: Sendable {
       tried.formUnion(findings.map(\.fingerprint))
       take(findings)
     }
-    if ways.isEmpty { return nil }
+    if resolutions.isEmpty { return nil }
   }
 
   /// A change of a flow or of the topology can make a relaxation unnecessary. But no new region is close to
   /// clients in several others.
   private func rank(_ finding: Finding) -> Int {
-    if finding.choice?.way.gives.isEmpty == true { return finding.subject.kind == .system ? 2 : 0 }
+    if finding.choice?.recommendedOption.gives.isEmpty == true {
+      return finding.subject.kind == .system ? 2 : 0
+    }
     return finding.subject.record.list("client_regions").count > 1 ? 1 : 3
   }
 
   /// The operations that respond with `pending`, and make their calls afterward.
   var pending: Set<String> {
-    Set(ways.filter(\.edits.isEmpty).flatMap(\.findings).map(\.subject.name))
+    Set(resolutions.filter(\.edits.isEmpty).flatMap(\.findings).map(\.subject.name))
   }
 
   /// Whether the ways only add to the topology.
   var keepsRequirements: Bool {
-    ways.allSatisfy { !$0.edits.isEmpty && $0.findings[0].choice?.way.gives.isEmpty == true }
+    resolutions.allSatisfy {
+      !$0.edits.isEmpty && $0.findings[0].choice?.recommendedOption.gives.isEmpty == true
+    }
   }
 
   private mutating func take(_ findings: [Finding]) {
@@ -65,8 +69,8 @@ package struct SettledSpec: Sendable {
           $0.lacksProtocol && !$0.effects.isEmpty
         } == true
       }
-      if first.isAboutWaiting, isOutlined, first.choice?.way.gives.isEmpty == true {
-        ways.append(Way(findings: findings, edits: []))
+      if first.isAboutWaiting, isOutlined, first.choice?.recommendedOption.gives.isEmpty == true {
+        resolutions.append(ResolvedConflict(findings: findings, edits: []))
       }
       return
     }
@@ -74,7 +78,7 @@ package struct SettledSpec: Sendable {
       !next.findings.contains(where: { $0.fingerprint == first.fingerprint && $0.choice != nil })
     else { return }
     analysis = next
-    ways.append(Way(findings: findings, edits: edits))
+    resolutions.append(ResolvedConflict(findings: findings, edits: edits))
   }
 
   /// The edits of a finding's recommended way; empty if it needs more than an example.
@@ -85,10 +89,11 @@ package struct SettledSpec: Sendable {
       ? analysis.facts.graph.operation(finding.subject.name) : nil
     guard !resolution.edits.isEmpty || resolution.needs.flatMap(\.record).allSatisfy(\.hasValue)
     else {
-      return finding.choice?.way.gives == [.latency] ? operation.map(relaxedLatency) ?? [] : []
+      return finding.choice?.recommendedOption.gives == [.latency]
+        ? operation.map(relaxedLatency) ?? [] : []
     }
     // Writes that wait for one leader or majority are no longer made independently in each region.
-    let shared = finding.choice?.way.stance == .refuses ? operation?.writes ?? [] : []
+    let shared = finding.choice?.recommendedOption.stance == .refuses ? operation?.writes ?? [] : []
     return resolution.example
       + shared.filter { item in
         item.writingRegions.count > 1 && item.value.home == nil && item.value.conflict == nil
@@ -158,8 +163,8 @@ package struct SettledSpec: Sendable {
     guard let tree = SpecTree(original.facts.file) else { return [] }
     let stated = StatedNeed.all(in: tree)
     var relaxed: [StatedNeed] = []
-    for way in ways {
-      for keys in way.edits.filter(\.isRequirement).map(\.keys) {
+    for resolved in resolutions {
+      for keys in resolved.edits.filter(\.isRequirement).map(\.keys) {
         let path = Array(keys.prefix(keys[0] == "requirements" ? 2 : 4))
         let inherited = Array(path.suffix(2))
         guard !relaxed.contains(where: { $0.path == path }),

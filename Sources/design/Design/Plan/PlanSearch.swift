@@ -12,7 +12,7 @@ package struct PlanSearch {
   private var plan: RepairPlan
   private let check: Check
   /// The recommended ways out, by step. No other patch may contradict them.
-  private var ways: [(step: Int, checked: CheckedFix)] = []
+  private var conflictFixes: [(step: Int, checked: CheckedFix)] = []
   /// A finding that returns after its patch gets no second one, so two patches cannot undo each other.
   private var patched: Set<String> = []
   private var round = 0
@@ -28,17 +28,17 @@ package struct PlanSearch {
   ///   - ways: The result of checking the recommended way out of each conflict.
   package static func plan(
     _ steps: [RepairPlan.Step], checker: FixChecker, fixes: [String: CheckedFix],
-    ways: [String: CheckedFix]
+    conflictFixes: [String: CheckedFix]
   ) -> RepairPlan {
     var search = PlanSearch(RepairPlan(steps, checker: checker))
     for (index, step) in steps.enumerated() {
-      for way in step.findings.compactMap({ ways[$0.fingerprint] })
-      where !way.fix.finding.resolution.edits.isEmpty {
+      for conflictFix in step.findings.compactMap({ conflictFixes[$0.fingerprint] })
+      where !conflictFix.fix.finding.resolution.edits.isEmpty {
         // The user weighs the side effects of a way, so its step lists them.
-        if way.failure?.isSideEffect != false, search.admits(way, in: index) {
-          search.ways.append((index, way))
+        if conflictFix.failure?.isSideEffect != false, search.admits(conflictFix, in: index) {
+          search.conflictFixes.append((index, conflictFix))
         } else {
-          search.plan.rejected[way.fix.finding.fingerprint] = way
+          search.plan.rejected[conflictFix.fix.finding.fingerprint] = conflictFix
         }
       }
     }
@@ -63,7 +63,7 @@ package struct PlanSearch {
       isGrowing = addPatches(to: plan.steps.indices, FixChecker(plan.result))
     }
     dropUnnecessaryPatches()
-    addWays()
+    addConflictFixes()
     return plan
   }
 
@@ -106,7 +106,7 @@ package struct PlanSearch {
   private func admits(_ checked: CheckedFix, in step: Int) -> Bool {
     let edits = checked.fix.edits
     func conflicts(_ old: SpecEdit) -> [SpecEdit] { edits.filter(old.conflicts) }
-    return ways.flatMap(\.checked.fix.edits).flatMap(conflicts).isEmpty
+    return conflictFixes.flatMap(\.checked.fix.edits).flatMap(conflicts).isEmpty
       && plan.steps.enumerated().allSatisfy { index, other in
         other.patches.allSatisfy { patch in
           checked.fix.replaces(patch)
@@ -201,9 +201,9 @@ package struct PlanSearch {
   }
 
   /// The other patches were found without the ways, so they hold whatever the user chooses.
-  private mutating func addWays() {
+  private mutating func addConflictFixes() {
     var next = plan
-    let open = ways.filter { !plan.open(in: $0.step).isEmpty }
+    let open = conflictFixes.filter { !plan.open(in: $0.step).isEmpty }
     for (step, checked) in open {
       next.steps[step].patches.append(.init(checked: checked, round: 0))
     }

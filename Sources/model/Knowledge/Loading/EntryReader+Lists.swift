@@ -189,7 +189,7 @@ extension EntryReader {
   func learning(_ node: YAMLNode) -> [LearningTopic] {
     pairs(node, "the list of learning topics").compactMap { pair in
       pair.key.scalarText.map { id in
-        LearningTopic(id: id, way: parseLazily { $0.syllabus(pair.value, id: id) })
+        LearningTopic(id: id, syllabus: parseLazily { $0.syllabus(pair.value, id: id) })
       }
     }
   }

@@ -176,7 +176,7 @@ extension EntryReader {
       examples: texts(fields["examples"], "examples").compactMap { text($0, "a value") },
       type: word(fields["type"], "type of setting", as: SettingType.self) ?? .text,
       cost: text(fields["cost"], "cost"), noEffect: text(fields["no_effect"], "no_effect"),
-      ways: ways(fields["how"]),
+      instructions: instructions(fields["how"]),
       spellings: pairs(fields["spellings"], "spellings").map { ($0.0, $0.1) },
       sources: sources(fields["sources"]))
     guard !isTrusted else { return setting }
@@ -205,7 +205,7 @@ extension EntryReader {
     return (version, names[0].1)
   }
 
-  private func ways(_ node: YAMLNode?) -> [(value: String?, text: String)] {
+  private func instructions(_ node: YAMLNode?) -> [(value: String?, text: String)] {
     if let text = node?.scalarText { return [(nil, text)] }
     return pairs(node, "how").map { ($0.0 == "other" ? nil : $0.0, $0.1) }
   }

@@ -266,7 +266,7 @@ public struct ProductSetting: Sendable {
   public let noEffect: String?
   /// Instructions for getting each value, if the product has no actual setting with this name. The
   /// `nil` entry covers all other values, with `VALUE` as a placeholder.
-  let ways: [(value: String?, text: String)]
+  let instructions: [(value: String?, text: String)]
   /// Alternative spellings, each with its canonical value.
   let spellings: [(spelling: String, value: String)]
   public let sources: [Source]

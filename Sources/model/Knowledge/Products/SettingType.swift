@@ -109,7 +109,8 @@ extension ProductSetting {
   /// Instructions in Markdown for getting the value; `nil` if the product has an actual setting
   /// with this name.
   public func how(to value: String) -> String? {
-    let instruction = ways.first { $0.value == canonical(value) } ?? ways.first { $0.value == nil }
+    let instruction =
+      instructions.first { $0.value == canonical(value) } ?? instructions.first { $0.value == nil }
     return instruction?.text.replacing("VALUE", with: value)
   }
 

@@ -81,10 +81,10 @@ package struct LatencyFloor {
   ) -> Duration? {
     var best: Duration?
     for entry in entries.isEmpty ? [client] : entries {
-      guard let way = entries.isEmpty ? .zero : between(client, entry),
+      guard let networkTime = entries.isEmpty ? .zero : between(client, entry),
         let work = work(operation, at: entry, callees)
       else { continue }
-      best = min(best ?? way + work, way + work)
+      best = min(best ?? networkTime + work, networkTime + work)
     }
     return best
   }
@@ -121,8 +121,10 @@ package struct LatencyFloor {
     for call in step.calls
     where call.hitRatio.map({ $0.value.fraction == 0 }) ?? (call.cache == nil) {
       guard let sites = callees[ObjectIdentifier(call.service)], !sites.isEmpty else { continue }
-      let ways = sites.compactMap { site in hop(place, site.place).map { $0 + site.work } }
-      guard let time = ways.min() ?? (call.service.places.isEmpty ? .zero : nil) else { return nil }
+      let networkTimes = sites.compactMap { site in hop(place, site.place).map { $0 + site.work } }
+      guard let time = networkTimes.min() ?? (call.service.places.isEmpty ? .zero : nil) else {
+        return nil
+      }
       times.append(time)
     }
     let isParallel = step.calls.contains { $0.fanOut.value != nil }
@@ -169,11 +171,12 @@ package struct LatencyFloor {
     let read = operation.access(to: store).read
     if store.value.per != nil || read.method == .followerRead { return nearest(store, place) }
     if read.method == .quorumRead { return quorum(read.quorum, of: store, from: place) }
-    guard let leader = leader(store, operation, near: place), let way = hop(place, leader) else {
+    guard let leader = leader(store, operation, near: place), let networkTime = hop(place, leader)
+    else {
       return nil
     }
     return read.method == .confirmedRead
-      ? commit(operation.effectiveStore(store), leader).map { way + $0 } : way
+      ? commit(operation.effectiveStore(store), leader).map { networkTime + $0 } : networkTime
   }
 
   /// Returns the location of the leader that serves the operation. Items with a home region have
@@ -183,8 +186,8 @@ package struct LatencyFloor {
       !store.nodes.nodes.contains(where: { $0.role == .leader })
     else { return store.nodes.leader }
     return store.nodes.voters.filter(\.holdsData).compactMap { node in
-      hop(place, node.place).map { (place: node.place, way: $0) }
-    }.min { $0.way < $1.way }?.place ?? store.nodes.leader
+      hop(place, node.place).map { (place: node.place, networkTime: $0) }
+    }.min { $0.networkTime < $1.networkTime }?.place ?? store.nodes.leader
   }
 
   /// The time that an operation waits for coordination between a store's nodes.
@@ -206,8 +209,8 @@ package struct LatencyFloor {
     guard own.scheme.hasLeader, let leader = leader(store, operation, near: place) else {
       return quorum(write.quorum, of: store, from: place)
     }
-    guard let way = hop(place, leader), let commit = commit(own, leader) else { return nil }
-    return way + max(commit, write.minimumDelay ?? .zero)
+    guard let networkTime = hop(place, leader), let commit = commit(own, leader) else { return nil }
+    return networkTime + max(commit, write.minimumDelay ?? .zero)
   }
 
   /// The time that a write waits for replication from the leader to the rest of its quorum.
@@ -251,8 +254,8 @@ package struct LatencyFloor {
       let counted = quorum.inRegion == nil ? holders : holders.filter { $0.region == asking.region }
       let answers = quorum.answers(of: min(quorum.inRegion ?? .max, counted.count))
       let times = counted.compactMap { hop(asking, $0) }.sorted()
-      guard times.count >= answers, let way = hop(place, asking) else { return nil }
-      return way + times[answers - 1] * quorum.rounds
+      guard times.count >= answers, let networkTime = hop(place, asking) else { return nil }
+      return networkTime + times[answers - 1] * quorum.rounds
     }.min()
   }
 
@@ -278,13 +281,14 @@ extension ByzantineCommit {
     var counts: [Place: Int] = [:]
     for place in voters { counts[place, default: 0] += 1 }
     let places = counts.keys.sorted()
-    let ways = places.map { from in
+    let networkTimes = places.map { from in
       places.compactMap { to in from == to ? 0 : trip(from, to).map { $0 / 2 } }
     }
-    guard let index = places.firstIndex(of: leader), ways.allSatisfy({ $0.count == places.count })
+    guard let index = places.firstIndex(of: leader),
+      networkTimes.allSatisfy({ $0.count == places.count })
     else { return nil }
     self.init(
-      voters: places.map { counts[$0] ?? 0 }, oneWayMilliseconds: ways, leader: index,
+      voters: places.map { counts[$0] ?? 0 }, oneWayMilliseconds: networkTimes, leader: index,
       quorum: quorum)
   }
 }

@@ -125,9 +125,9 @@ package struct DecisionTable {
 
   private func decision(_ change: Change) -> String {
     let root = analysis.conflict(explaining: change.finding) ?? change.finding
-    guard let way = root.choice?.way else { return change.direction.decision }
+    guard let option = root.choice?.recommendedOption else { return change.direction.decision }
     return English.lowercasingFirst(
-      String(Sentences.first(prose.full(way.summary)).trimmingSuffix(".")))
+      String(Sentences.first(prose.full(option.summary)).trimmingSuffix(".")))
   }
 
   /// The topics of the user's own decision files.
@@ -165,7 +165,7 @@ extension Analysis {
   /// What the fix of a finding decides; `nil` if it concerns no topic of the table.
   package func direction(of finding: Finding, patch: [SpecEdit] = []) -> Direction? {
     // Whatever rule reports it, a choice between CP and AP is about partitions.
-    if finding.choice?.ways.contains(where: { $0.stance != nil }) == true {
+    if finding.choice?.options.contains(where: { $0.stance != nil }) == true {
       return knowledge.allDirections.first { $0.topic == .partitions }
     }
     let all = knowledge.directions(for: finding.rule).filter { direction in

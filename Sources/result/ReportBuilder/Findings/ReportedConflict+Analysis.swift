@@ -17,9 +17,10 @@ extension ReportedConflict {
         ReportedConflict(letter, $0, findings, prose: prose, namesKeys: !report.isProposal)
       }
     }
-    for (index, way) in (report.isProposal ? report.target?.settled?.ways ?? [] : []).enumerated()
-    where !way.edits.isEmpty {
-      stated[index].options[0].change = ResolutionText.list(way.edits)
+    for (index, resolved) in (report.isProposal ? report.target?.settled?.resolutions ?? [] : [])
+      .enumerated()
+    where !resolved.edits.isEmpty {
+      stated[index].options[0].change = ResolutionText.list(resolved.edits)
     }
     if !report.isProposal, !stated.isEmpty {
       let numbers = FindingSummary(report: report, prose: prose).stepNumbers
@@ -45,7 +46,7 @@ extension ReportedConflict {
 
   private static func treatment(at index: Int, in report: Report) -> Treatment {
     let choices = report.analysis.choices
-    if report.isProposal, index < report.target?.settled?.ways.count ?? 0 { return .taken }
+    if report.isProposal, index < report.target?.settled?.resolutions.count ?? 0 { return .taken }
     if report.isProposal, !choices.isEmpty { return .open }
     guard let finding = choices.dropFirst(index).first?[0], report.steps.major.count > 1 else {
       return .followed
@@ -91,12 +92,12 @@ extension ReportedConflict {
         ? " This affects \(Phrasing.subjects(subjects, limit: 4, style: MarkdownText.code))." : "")
       + (findings[0].assumesClients
         ? " It arises only if there are clients in every region." : "")
-    let isByPriority = choice.ways.contains { $0.favours == choice.reason }
+    let isByPriority = choice.options.contains { $0.favours == choice.reason }
     self.init(letter: letter, title: title, reason: reason, subjects: subjects, keys: keys)
-    priority = isByPriority ? choice.way.favours : nil
-    let others = choice.ways.indices.filter { $0 != choice.recommended }
+    priority = isByPriority ? choice.recommendedOption.favours : nil
+    let others = choice.options.indices.filter { $0 != choice.recommended }
     options = ([choice.recommended] + others).map { index in
-      let option = choice.ways[index]
+      let option = choice.options[index]
       return Option(
         action: prose.full(option.summary),
         cost: Self.cost(relaxing: choice.store == nil ? [] : option.gives.map(\.rawValue))

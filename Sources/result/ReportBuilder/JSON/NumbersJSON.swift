@@ -100,7 +100,7 @@ final class NumbersJSON: Sendable {
       ("assumptions", JSONSection(numbers.assumedKeys, assumption)),
       ("distances", JSONSection(numbers.distances, distance)),
       ("clock", .value(clock)),
-      ("ways", JSONSection(details.ways, way)),
+      ("ways", JSONSection(details.ways, route)),
       ("leases", JSONSection(details.leases, lease)),
       ("detectors", JSONSection(details.detectors, detector)),
       ("elections", JSONSection(details.elections, election)),
@@ -179,10 +179,10 @@ final class NumbersJSON: Sendable {
     if outcome.lacksMajority { object["no_majority"] = true }
   }
 
-  private func way(_ way: NumberDetails.RouteDetails) -> JSONValue {
-    let operation = numbers.operations[way.operations[0]]
+  private func route(_ route: NumberDetails.RouteDetails) -> JSONValue {
+    let operation = numbers.operations[route.operations[0]]
     var view: JSONObject = [:]
-    view["operations"] = texts(way.operations.map { analysis.operations[$0].subject.name })
+    view["operations"] = texts(route.operations.map { analysis.operations[$0].subject.name })
     view["latency"] = .array(
       operation.latencies.map {
         [
@@ -193,7 +193,7 @@ final class NumbersJSON: Sendable {
         ]
       })
     view["options"] = .array(
-      way.options.map {
+      route.options.map {
         [
           "protocol": .string($0.id), "in_use": .bool($0.isInUse),
           "p50_ms": time($0.p50Milliseconds), "p99_ms": time($0.p99Milliseconds),
@@ -217,9 +217,9 @@ final class NumbersJSON: Sendable {
           return .object(object)
         })
     }
-    view["fatal_pairs"] = pairs(way.pairs)
+    view["fatal_pairs"] = pairs(route.pairs)
     let leftOut =
-      (operation.areLinksLeftOut ? ["links"] : []) + (way.arePairsLeftOut ? ["fatal_pairs"] : [])
+      (operation.areLinksLeftOut ? ["links"] : []) + (route.arePairsLeftOut ? ["fatal_pairs"] : [])
       + (operation.isAvailabilityLeftOut ? ["availability"] : [])
     if !leftOut.isEmpty { view["left_out"] = texts(leftOut) }
     view["availability"] =

@@ -12,29 +12,29 @@ extension NumbersSections {
   /// the index of its first operation and the indices of all its operations.
   package var operationGroups: [(first: Int, alike: [Int])] {
     struct Key: Hashable {
-      let way: Int
+      let route: Int
       let budget: Double?
       let target: Double?
       let bound: Double?
     }
     var places: [Key: Int] = [:]
-    var ways: [(first: Int, alike: [Int])] = []
+    var groups: [(first: Int, alike: [Int])] = []
     for (index, operation) in analysis.operations.enumerated()
     where numbers.operations.indices.contains(index)
       && (numbers.operations[index].latency != nil || numbers.operations[index].availability != nil)
     {
       let key = Key(
-        way: details.wayOfOperation[index],
+        route: details.wayOfOperation[index],
         budget: operation.budget.map { $0 / .milliseconds(1) },
         target: operation.availabilityTarget, bound: operation.stalenessMilliseconds)
       if let place = places[key] {
-        ways[place].alike.append(index)
+        groups[place].alike.append(index)
       } else {
-        places[key] = ways.count
-        ways.append((index, [index]))
+        places[key] = groups.count
+        groups.append((index, [index]))
       }
     }
-    return ways
+    return groups
   }
 
   /// The estimates table, in the same order as the operations table.

@@ -45,12 +45,12 @@ extension NumbersSections {
     } else {
       names = Set(subjects.map(\.name))
     }
-    let way = details.ways.first { way in
-      way.operations.contains { names.contains(analysis.operations[$0].subject.name) }
-        && way.options.count > 1
+    let route = details.ways.first { route in
+      route.operations.contains { names.contains(analysis.operations[$0].subject.name) }
+        && route.options.count > 1
     }
-    guard let way,
-      let operation = way.operations.first(where: {
+    guard let route,
+      let operation = route.operations.first(where: {
         names.contains(analysis.operations[$0].subject.name)
       })
     else { return nil }
@@ -59,7 +59,7 @@ extension NumbersSections {
       ? { ["2pc", "saga-orchestration"].contains($0.id) }
       : { !["2pc", "saga-orchestration"].contains($0.id) }
     let budget = analysis.operations[operation].budget
-    let options = way.options.filter(wanted)
+    let options = route.options.filter(wanted)
     // With only one figure there is nothing to compare, and the estimates table already shows that
     // figure.
     guard Set(options.map(\.p99Milliseconds)).count > 1 else { return nil }

@@ -40,7 +40,7 @@ package struct PlanText {
     let direction = report.analysis.direction(of: step.first, patch: step.edits)
     let subject = Phrasing.subjects(step.culprits, limit: 3, style: MarkdownText.code)
     let action =
-      step.first.choice.map { Prose(report.analysis).full($0.way.summary) }
+      step.first.choice.map { Prose(report.analysis).full($0.recommendedOption.summary) }
       ?? (isConcrete ? nil : direction).map {
         step.first.subject.kind == .system ? $0.decision : "For \(subject), \($0.decision)"
       } ?? step.briefFix

@@ -70,7 +70,8 @@ package struct TargetSections: Sendable {
     let open =
       target.verdict.map {
         VerdictText($0).sentences(
-          conflicts: target.choicesOfRequirements.dropFirst(target.settled?.ways.count ?? 0).count)
+          conflicts: target.choicesOfRequirements.dropFirst(target.settled?.resolutions.count ?? 0)
+            .count)
       }
       ?? []
     let stance = approach.value.stance.map { " (\($0))" } ?? ""
@@ -93,9 +94,9 @@ package struct TargetSections: Sendable {
 
   private var condition: String? {
     target.settled.map {
-      $0.ways.count == 1
+      $0.resolutions.count == 1
         ? "Your requirements conflict, and this design takes the option that is recommended below."
-        : "Your requirements have \($0.ways.count) conflicts, and this design takes the options that are recommended below."
+        : "Your requirements have \($0.resolutions.count) conflicts, and this design takes the options that are recommended below."
     }
   }
 
@@ -326,7 +327,7 @@ package struct TargetSections: Sendable {
   /// The sentence that says how to get the target spec, or `nil` if it is the spec itself.
   package var command: String? {
     guard target.isChanged else { return nil }
-    if target.settled?.ways.contains(where: { !$0.edits.isEmpty }) == true {
+    if target.settled?.resolutions.contains(where: { !$0.edits.isEmpty }) == true {
       return
         "Make the edits of the options that you choose. Then run \(MarkdownText.code("dsdesign design \(fileName)")) to get the target spec of this design."
     }

@@ -17,7 +17,7 @@ struct HardCaseLaws {
       verdict.rows.filter { $0.answer.status == .missed && !$0.isRelaxed }.map(\.answer.how) == [],
       "\(body)")
     #expect(verdict.findings.filter { $0.rule.severity >= .high }.map(\.shortName) == [], "\(body)")
-    return (target, target.settled?.ways.map { $0.findings[0].rule.id } ?? [])
+    return (target, target.settled?.resolutions.map { $0.findings[0].rule.id } ?? [])
   }
 
   @Test(arguments: runsFullTests ? Array(2...8) : [3, 5], [1, 2])

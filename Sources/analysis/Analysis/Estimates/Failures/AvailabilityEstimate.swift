@@ -311,11 +311,11 @@ struct AvailabilityModel {
     guard let client else { return shape.instances }
     let place = Place(region: client)
     let near = shape.instances.min { left, right in
-      func way(_ nodes: [StoreShape.Node]) -> Double {
+      func distance(_ nodes: [StoreShape.Node]) -> Double {
         nodes[0].place.region == client
           ? 0 : distances.expected(place, nodes[0].place).milliseconds
       }
-      return way(left) < way(right)
+      return distance(left) < distance(right)
     }
     return near.map { [$0] } ?? []
   }
@@ -335,11 +335,12 @@ struct AvailabilityModel {
     let holders = nodes.filter(\.0.holdsData)
     let (read, write) = (shape.access.read, shape.access.write)
     // If a replica rejects reads during a partition, a read has the same dependencies as a write.
-    let isLikeWrite = isWrite || read.way == .followerRead && read.partitionBehavior == .refuses
-    let way = isLikeWrite ? write.way : read.way
+    let isLikeWrite =
+      isWrite || read.accessProtocol == .followerRead && read.partitionBehavior == .refuses
+    let accessProtocol = isLikeWrite ? write.accessProtocol : read.accessProtocol
     // A health check needs the leader, and tolerates a failover that is fast enough.
     let isPaused = probe?.failsOverTooSlowly ?? true
-    switch probe != nil && shape.scheme.hasLeader ? AccessProtocol.leaderRead : way {
+    switch probe != nil && shape.scheme.hasLeader ? AccessProtocol.leaderRead : accessProtocol {
     case .followerRead, .quorumRead: return [quorum(read.quorum, of: shape, holders)]
     case .quorumWrite: return [quorum(write.quorum, of: shape, holders)]
     case .localWrite where !shape.isConsensus || write.partitionBehavior == .staysAvailable:
@@ -469,9 +470,9 @@ struct AvailabilityModel {
         !shape.access.hasClientReplicas, !shape.isHomed, shape.per == nil, !origins.isEmpty,
         !origins.contains(leader.place.region)
       else { continue }
-      let way = shape.access.read.way
+      let accessProtocol = shape.access.read.accessProtocol
       let isWritten = route.writtenStores.contains(index)
-      guard isWritten || way != .followerRead else { continue }
+      guard isWritten || accessProtocol != .followerRead else { continue }
       let region = leader.place.region
       structures.append(link("to \(region)", origins, [region], &elements))
     }

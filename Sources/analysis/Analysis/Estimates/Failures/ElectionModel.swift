@@ -30,20 +30,20 @@ struct ElectionModel {
     let trips = places.flatMap { left in
       places.map { graph.distances.expected(left, $0).milliseconds }
     }
-    let way = (trips.max() ?? 0) / 2 + flush.latency.milliseconds(atQuantile: 0.5)
+    let oneWayDelay = (trips.max() ?? 0) / 2 + flush.latency.milliseconds(atQuantile: 0.5)
     let shortest = inputs.electionTimeout.milliseconds
     let beat = inputs.heartbeat.milliseconds
     guard
       let timing = try? ElectionTiming(
         shortestMilliseconds: shortest, longestMilliseconds: 2 * shortest,
-        oneWayMilliseconds: way, eligible: voters.count - 1, heartbeatMilliseconds: beat,
+        oneWayMilliseconds: oneWayDelay, eligible: voters.count - 1, heartbeatMilliseconds: beat,
         tickMilliseconds: inputs.countsTicks ? min(beat, shortest) : 0)
     else { return nil }
     var keys = flush.keys
     if !inputs.isElectionKnown {
       keys.formUnion(AssumedKeySet([.electionTimeout, .electionHeartbeat]))
     }
-    return Election(timing: timing, oneWayMilliseconds: way, keys: keys)
+    return Election(timing: timing, oneWayMilliseconds: oneWayDelay, keys: keys)
   }
 
   /// Returns the mean time without a leader after a crash, based on the product's profile or the

@@ -111,7 +111,7 @@ struct PlacementModel {
         }
       }
     }
-    let confirms = Access(store).read.way
+    let confirms = Access(store).read.accessProtocol
     let reads: PlacementProblem.Reads =
       confirms == .confirmedRead
       ? .leaderConfirmed : confirms == .followerRead ? .nearest : .leaderLease

@@ -35,14 +35,14 @@ struct RemoteReplicaFallbackModel {
     else { return nil }
     var places = holders.map(\.place)
     places.remove(at: own)
-    let ways = places.map {
+    let networkTimes = places.map {
       (place: $0, milliseconds: graph.distances.expected(leader, $0).milliseconds)
     }.sorted { ($0.milliseconds, $0.place) < ($1.milliseconds, $1.place) }
-    let (now, then) = (ways[others - 1], ways[others])
+    let (now, then) = (networkTimes[others - 1], networkTimes[others])
     guard then.milliseconds >= max(2 * now.milliseconds, now.milliseconds + Self.leastMilliseconds)
     else { return nil }
     return RemoteReplicaFallback(
-      store: store.name, near: unique(ways[..<others].map(\.place.description)),
+      store: store.name, near: unique(networkTimes[..<others].map(\.place.description)),
       next: then.place.description, nowMilliseconds: now.milliseconds,
       thenMilliseconds: then.milliseconds)
   }

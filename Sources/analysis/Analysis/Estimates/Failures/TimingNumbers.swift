@@ -289,10 +289,10 @@ struct TimingModel {
       let places = store.nodes.zones
       let ends =
         store.nodes.regions.count > 1 ? store.nodes.regions.map { Place(region: $0) } : places
-      let way = farthest(ends, ends) / 2
+      let oneWayDelay = farthest(ends, ends) / 2
       // Asynchronous replicas add replication lag.
       let isBehind = store.scheme.replication == "async"
-      let spread = way + (isBehind ? assumed.milliseconds(.lag) : 0)
+      let spread = oneWayDelay + (isBehind ? assumed.milliseconds(.lag) : 0)
       let isByClock = ![.logical, .hybrid].contains(node.value.timestamps?.value)
       let skew = isByClock ? clockMilliseconds ?? 0 : 0
       let rates = node.writers.compactMap { $0.value.rate?.value.perSecond }
@@ -307,7 +307,8 @@ struct TimingModel {
       if isBehind { keys.formUnion(AssumedKeySet([.lag, .lagTail])) }
       return DroppedWrites(
         data: node.name, windowMilliseconds: model.lossWindowMilliseconds,
-        slowWindowMilliseconds: isBehind ? way + assumed.milliseconds(.lagTail) + skew : nil,
+        slowWindowMilliseconds: isBehind
+          ? oneWayDelay + assumed.milliseconds(.lagTail) + skew : nil,
         isUnbounded: isByClock && clockMilliseconds == nil,
         writesPerSecondPerItem: perItem,
         concurrentProbability: perItem.map { _ in model.concurrentProbability },

@@ -13,7 +13,7 @@ final class AccessLatency: Sendable {
   private struct AccessKey: Hashable {
     let shape: Int
     let place: Place
-    let way: AccessProtocol
+    let accessProtocol: AccessProtocol
     let isStatement: Bool
   }
 
@@ -142,34 +142,40 @@ final class AccessLatency: Sendable {
   /// - Returns: The latency, or `nil` if the protocol needs a leader that the store lacks or more
   ///   nodes than the store has.
   func access(
-    _ index: Int, _ shape: StoreShape, from place: Place, _ way: AccessProtocol,
+    _ index: Int, _ shape: StoreShape, from place: Place, _ accessProtocol: AccessProtocol,
     isStatement: Bool = false
   ) -> LatencyTerm? {
-    let key = AccessKey(shape: index, place: place, way: way, isStatement: isStatement)
+    let key = AccessKey(
+      shape: index, place: place, accessProtocol: accessProtocol, isStatement: isStatement)
     if let known = accesses.withLock({ $0[key] }) { return known }
-    let part = compute(shape, from: place, way, isStatement)
+    let part = compute(shape, from: place, accessProtocol, isStatement)
     accesses.withLock { $0[key] = part }
     return part
   }
 
   private func compute(
-    _ shape: StoreShape, from place: Place, _ way: AccessProtocol, _ isStatement: Bool
+    _ shape: StoreShape, from place: Place, _ accessProtocol: AccessProtocol, _ isStatement: Bool
   ) -> LatencyTerm? {
-    if way == shape.access.write.way, !shape.access.write.isAwaited { return .zero }
+    if accessProtocol == shape.access.write.accessProtocol, !shape.access.write.isAwaited {
+      return .zero
+    }
     guard var nodes = instance(shape, near: place) else { return nil }
-    if let leader = leader(shape, nodes, near: place), way.isWrite || way == .confirmedRead {
+    if let leader = leader(shape, nodes, near: place),
+      accessProtocol.isWrite || accessProtocol == .confirmedRead
+    {
       nodes = quorumMembers(shape, nodes, with: leader)
     }
     var time = stated(
-      way.isWrite ? shape.write : shape.read, else: shape.isObjectStore ? .objectTime : .storeTime)
-    if isStatement, way != .localWrite, way != .quorumWrite {
+      accessProtocol.isWrite ? shape.write : shape.read,
+      else: shape.isObjectStore ? .objectTime : .storeTime)
+    if isStatement, accessProtocol != .localWrite, accessProtocol != .quorumWrite {
       guard let leader = leader(shape, nodes, near: place) else { return nil }
       return table.sum(hop(place, leader.place), time)
     }
-    if way.isWrite, let delay = shape.access.write.batchingDelay {
+    if accessProtocol.isWrite, let delay = shape.access.write.batchingDelay {
       time = table.sum(time, table.part(.constant(milliseconds: delay.inMilliseconds)))
     }
-    switch way {
+    switch accessProtocol {
     case .followerRead:
       guard let near = nearest(nodes.filter(\.holdsData).map(\.place), to: place) else {
         return nil
@@ -220,11 +226,13 @@ final class AccessLatency: Sendable {
       return table.sum(hop(place, near), time, flush(shape), rest)
     case .quorumRead:
       let own = shape.access.read
-      return quorum(shape, nodes, from: place, own.way == way ? own.quorum : nil, time)
+      return quorum(
+        shape, nodes, from: place, own.accessProtocol == accessProtocol ? own.quorum : nil, time)
     case .quorumWrite:
       let own = shape.access.write
       return quorum(
-        shape, nodes, from: place, own.way == way ? own.quorum : nil, table.sum(time, flush(shape)))
+        shape, nodes, from: place, own.accessProtocol == accessProtocol ? own.quorum : nil,
+        table.sum(time, flush(shape)))
     }
   }
 

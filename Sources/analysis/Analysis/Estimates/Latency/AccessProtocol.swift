@@ -77,9 +77,9 @@ extension AccessProtocol {
 }
 
 extension Access.Read {
-  var way: AccessProtocol { AccessProtocol(method) }
+  var accessProtocol: AccessProtocol { AccessProtocol(method) }
 }
 
 extension Access.Write {
-  var way: AccessProtocol { AccessProtocol(method) }
+  var accessProtocol: AccessProtocol { AccessProtocol(method) }
 }

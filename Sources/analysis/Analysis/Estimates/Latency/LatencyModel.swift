@@ -244,8 +244,9 @@ final class LatencyModel: Sendable {
     var found: [LatencyTerm] = []
     for component in stage.reads where stage.misses[component] != 0 {
       guard let (index, shape) = placed(component, route) else { continue }
-      let way = forced ?? route.leaderReads[component] ?? shape.access.read.way
-      guard let part = parts.access(index, shape, from: place, way) else { return nil }
+      let accessProtocol =
+        forced ?? route.leaderReads[component] ?? shape.access.read.accessProtocol
+      guard let part = parts.access(index, shape, from: place, accessProtocol) else { return nil }
       found.append(repeated(part, component, stage))
     }
     return found.isEmpty ? [] : [parts.table.slowest(found)]
@@ -259,9 +260,9 @@ final class LatencyModel: Sendable {
       guard let (index, shape) = placed(component, route),
         isAwaited(component, shape, among: stores, route)
       else { continue }
-      let way = forced ?? shape.access.write.way
+      let accessProtocol = forced ?? shape.access.write.accessProtocol
       guard
-        let part = parts.access(index, shape, from: place, way, isStatement: isStatement)
+        let part = parts.access(index, shape, from: place, accessProtocol, isStatement: isStatement)
       else { return nil }
       found.append(part)
     }

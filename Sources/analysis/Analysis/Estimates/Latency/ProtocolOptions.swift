@@ -30,21 +30,24 @@ extension LatencyModel {
       if shape.scheme.tolerance == .byzantine { isByzantine = true }
       used.insert(
         route.writtenStores.contains(index)
-          ? shape.access.write.way.rawValue
-          : shape.access.read.way.rawValue)
+          ? shape.access.write.accessProtocol.rawValue
+          : shape.access.read.accessProtocol.rawValue)
     }
     var forced: [(id: String, forced: ProtocolOverrides)] = []
     let isWrite = !route.writtenStores.isEmpty
     let asked = (isWrite ? route.writtenStores : route.readStores).compactMap { index in
       if case .store(let shape) = shapes[route.components[index]] { shape } else { nil }
     }.filter { !$0.nodes.isEmpty }
-    for way in AccessProtocol.allCases
-    where way.isWrite == isWrite
-      && (used.contains(way.rawValue) || asked.allSatisfy(way.isOffered(by:)))
-      && (!isByzantine || way.toleratesByzantineNodes || used.contains(way.rawValue))
+    for candidate in AccessProtocol.allCases
+    where candidate.isWrite == isWrite
+      && (used.contains(candidate.rawValue) || asked.allSatisfy(candidate.isOffered(by:)))
+      && (!isByzantine || candidate.toleratesByzantineNodes || used.contains(candidate.rawValue))
     {
       forced.append(
-        (way.rawValue, isWrite ? ProtocolOverrides(write: way) : ProtocolOverrides(read: way)))
+        (
+          candidate.rawValue,
+          isWrite ? ProtocolOverrides(write: candidate) : ProtocolOverrides(read: candidate)
+        ))
     }
     if route.stages.count > 1 || route.writtenStores.count > 1 {
       // An external service cannot take part in a two-phase commit.
@@ -55,10 +58,10 @@ extension LatencyModel {
           true
         }
       }
-      let ways: [StepCoordination] =
+      let coordinations: [StepCoordination] =
         isAlone ? [.twoPhaseCommit, .sagaOrchestration] : [.sagaOrchestration]
-      for way in ways {
-        forced.append((way.rawValue, ProtocolOverrides(coordination: way)))
+      for coordination in coordinations {
+        forced.append((coordination.rawValue, ProtocolOverrides(coordination: coordination)))
       }
     }
     // If the stores use different protocols, none of their protocols is marked as in use.

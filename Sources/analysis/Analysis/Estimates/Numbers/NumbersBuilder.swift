@@ -18,13 +18,13 @@ struct NumbersBuilder {
     var indices: [Route: Int] = [:]
     var routes: [(route: Route, operation: OperationNode)] = []
     var operations: [(route: Int, names: [String])] = []
-    let ways = Chunks.map(graph.operations) { part in
+    let namedRoutes = Chunks.map(graph.operations) { part in
       part.map { operation in
         let (route, nodes) = table.route(operation)
         return (route: route, names: nodes.map(\.name))
       }
     }.flatMap(\.self)
-    for (operation, (route, names)) in zip(graph.operations, ways) {
+    for (operation, (route, names)) in zip(graph.operations, namedRoutes) {
       let index = indices[route] ?? routes.count
       if index == routes.count {
         indices[route] = index
@@ -38,11 +38,13 @@ struct NumbersBuilder {
     let found = Chunks.map(routes, count: max(8, min(routes.count, 64)), smallest: 4) { chunk in
       chunk.map { self.numbers(of: $0.route, like: $0.operation, latency, floors) }
     }.flatMap(\.self)
-    let all = zip(graph.operations, operations).map { node, way in
-      OperationNumbers(numbers: found[way.route], names: way.names, of: node)
+    let all = zip(graph.operations, operations).map { node, entry in
+      OperationNumbers(numbers: found[entry.route], names: entry.names, of: node)
     }
     let least = Chunks.map(routes) { $0.map { floors.floor(of: $0.operation) } }.flatMap(\.self)
-    for (operation, way) in zip(graph.operations, operations) { operation.floor = least[way.route] }
+    for (operation, entry) in zip(graph.operations, operations) {
+      operation.floor = least[entry.route]
+    }
     let builder = self
     let wayOfOperation = operations.map(\.route)
     let distinct = routes.map(\.route)
@@ -53,10 +55,10 @@ struct NumbersBuilder {
   }
 
   private func details(
-    _ routes: [Route], _ ways: [Int], _ all: [OperationNumbers], _ latency: LatencyModel
+    _ routes: [Route], _ routeIndices: [Int], _ all: [OperationNumbers], _ latency: LatencyModel
   ) -> NumberDetails {
     var members = routes.map { _ in [Int]() }
-    for (operation, way) in ways.enumerated() { members[way].append(operation) }
+    for (operation, route) in routeIndices.enumerated() { members[route].append(operation) }
     let hasOptions = routes.count <= NumberDetails.optionLimit
     let details = zip(routes, members).map { route, members in
       NumberDetails.RouteDetails(
@@ -69,7 +71,7 @@ struct NumbersBuilder {
       graph: graph, latency: latency.parts, clockMilliseconds: clockMilliseconds,
       clockKey: clockKey)
     return NumberDetails(
-      ways: details, wayOfOperation: ways, leases: timing.leases(),
+      ways: details, wayOfOperation: routeIndices, leases: timing.leases(),
       detectors: timing.detectors(), elections: timing.elections(),
       droppedWrites: timing.droppedWrites(), retries: timing.retries(),
       timeouts: timing.timeouts(all), placements: PlacementModel(graph: graph).numbers(),

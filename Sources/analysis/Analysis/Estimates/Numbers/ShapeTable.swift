@@ -160,7 +160,7 @@ struct ShapeTable: Sendable {
     if operation.value.sessionKind?.value == .leader, !operation.value.follows.values.isEmpty {
       for store in read where store.scheme.hasLeader {
         route.leaderReads[local(store)] =
-          Access(operation.effectiveStore(store), target: .leader).read.way
+          Access(operation.effectiveStore(store), target: .leader).read.accessProtocol
       }
     }
     if !read.isEmpty { route.origins = operation.origins }

@@ -62,11 +62,11 @@ public struct OperationInputs: Sendable {
   public var ratePerSecond: Double? { node.value.rate?.value.perSecond }
   /// Whether the operation reads from the nearest replica, which may be stale.
   public var readsAtCopies: Bool {
-    read.map { $0.way == .followerRead && !$0.avoidsLeader } ?? false
+    read.map { $0.accessProtocol == .followerRead && !$0.avoidsLeader } ?? false
   }
   /// Whether the operation reads only from followers.
   public var readsAtFollowers: Bool {
-    read.map { $0.way == .followerRead && $0.avoidsLeader } ?? false
+    read.map { $0.accessProtocol == .followerRead && $0.avoidsLeader } ?? false
   }
   /// The way in which the operation reads from its source of truth, or `nil` if that is not
   /// specified.

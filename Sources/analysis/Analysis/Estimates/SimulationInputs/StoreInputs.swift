@@ -51,7 +51,7 @@ public struct StoreInputs: Sendable {
   public var isElected: Bool { ["raft", "zab", "paxos"].contains(replication ?? "") }
   /// The number of responses that a read waits for.
   public var readQuorum: Int? {
-    access.read.way == .quorumRead ? access.read.quorum.answers : node.count(.readQuorum)
+    access.read.accessProtocol == .quorumRead ? access.read.quorum.answers : node.count(.readQuorum)
   }
   /// The replication factor.
   public var copies: Int? { node.copies }

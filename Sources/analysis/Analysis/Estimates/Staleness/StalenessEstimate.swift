@@ -194,7 +194,7 @@ struct StalenessModelBuilder {
       ) { $0 >= age ? 1 : 0 }
     }
     let listed: StalenessEstimate =
-      switch read.way {
+      switch read.accessProtocol {
       case .followerRead where shape.scheme.tolerance == .quorum, .quorumRead: quorum(shape)
       case .followerRead: follower(shape)
       default: .none
@@ -260,16 +260,17 @@ struct StalenessModelBuilder {
     if shape.access.write.waitsForAll, shape.showsAfterMilliseconds != nil { return .none }
     var worst: Double?
     for origin in readers(of: shape) {
-      func way(_ node: StoreShape.Node) -> Double {
+      func distance(_ node: StoreShape.Node) -> Double {
         distances.expected(origin, node.place).milliseconds
       }
-      let nearest = shape.holders.map(way).min() ?? 0
+      let nearest = shape.holders.map(distance).min() ?? 0
       // An item with a home region has its leader near the caller.
-      let leader = shape.isHomed ? shape.holders.first { way($0) <= nearest } ?? leader : leader
+      let leader =
+        shape.isHomed ? shape.holders.first { distance($0) <= nearest } ?? leader : leader
       let followers = shape.holders.filter { $0 != leader }
       // A follower read goes to a follower even if the leader is closer.
-      let near = shape.access.read.avoidsLeader ? followers.map(way).min() ?? 0 : nearest
-      for copy in followers where way(copy) <= near {
+      let near = shape.access.read.avoidsLeader ? followers.map(distance).min() ?? 0 : nearest
+      for copy in followers where distance(copy) <= near {
         worst = max(worst ?? 0, distances.expected(leader.place, copy.place).milliseconds / 2)
       }
     }
@@ -282,7 +283,7 @@ struct StalenessModelBuilder {
   /// replicas when they arrive.
   private func peer(_ shape: StoreShape) -> StalenessEstimate {
     let copies = shape.holders.map(\.place)
-    let ways = readers(of: shape).compactMap { origin -> Double? in
+    let delays = readers(of: shape).compactMap { origin -> Double? in
       let near = copies.min {
         distances.expected(origin, $0).milliseconds < distances.expected(origin, $1).milliseconds
       }
@@ -290,7 +291,7 @@ struct StalenessModelBuilder {
         copies.map { distances.expected($0, near).milliseconds / 2 }.max()
       }
     }
-    guard let worst = ways.max(), worst > 0 else { return .none }
+    guard let worst = delays.max(), worst > 0 else { return .none }
     return lag(behind: worst, isAsynchronous: true, cause: .replicationLag)
   }
 
@@ -298,7 +299,7 @@ struct StalenessModelBuilder {
   /// assumed apply delay. A consensus follower learns of a commit from the next message, or at the
   /// latest from the next heartbeat.
   private func lag(
-    behind way: Double, isAsynchronous: Bool, cause: StalenessEstimate.Cause
+    behind delay: Double, isAsynchronous: Bool, cause: StalenessEstimate.Cause
   ) -> StalenessEstimate {
     let keys = AssumedKeySet(isAsynchronous ? [.lag, .lagTail] : [.electionHeartbeat])
     let model: DelayModel =
@@ -310,7 +311,7 @@ struct StalenessModelBuilder {
           milliseconds: max(assumed.milliseconds(.lag), assumed.milliseconds(.lagTail))),
       ])
       : .uniform(lowMilliseconds: 0, highMilliseconds: assumed.milliseconds(.electionHeartbeat))
-    guard let lag = try? LatencyDistribution(model).shifted(byMilliseconds: way) else {
+    guard let lag = try? LatencyDistribution(model).shifted(byMilliseconds: delay) else {
       return .none
     }
     return StalenessEstimate(

@@ -12,11 +12,13 @@ struct LayoutAdvisor {
     var change: LayoutChange?
   }
 
-  private typealias Way = (summary: String, step: Step, favours: Priority, gives: [RequirementKind])
+  private typealias Option = (
+    summary: String, step: Step, favours: Priority, gives: [RequirementKind]
+  )
 
   private enum Answer {
     case step(Step)
-    case choice(title: String, because: String, keys: [String], ways: [Way])
+    case choice(title: String, because: String, keys: [String], options: [Option])
   }
 
   /// The most stores for which one analysis tries layouts.
@@ -57,17 +59,18 @@ struct LayoutAdvisor {
       switch answers[key] ?? nil {
       case .step(let step): all.append(advice(step))
       case .choice where stopsService: deferred.append(store.name)
-      case .choice(let title, let because, let keys, let ways):
-        let isMoved = ways[0].step.change == nil
-        let ways = ways.map {
-          RequirementChoice.Way(
+      case .choice(let title, let because, let keys, let options):
+        let isMoved = options[0].step.change == nil
+        let options = options.map {
+          RequirementChoice.Option(
             summary: finding.text($0.summary), advice: advice($0.step),
             favours: $0.favours.rawValue, stance: nil, gives: $0.gives)
         }
         return (
           [],
           RequirementChoice(
-            title: finding.text(title), because: finding.text(because), keys: keys, ways: ways,
+            title: finding.text(title), because: finding.text(because), keys: keys,
+            options: options,
             explains: finding.subject.kind == .store
               ? ["copies-fall-to-one-silently"] + (isMoved ? ["no-durable-flush"] : []) : [],
             store: store.record.path), []
@@ -228,7 +231,7 @@ struct LayoutAdvisor {
         title: "The topology has too few regions for \(store.label)",
         because: "\(title) needs \(best.regions.count) regions to meet \(names).",
         keys: ["\(store.record.path).replicas", "topology.regions"],
-        ways: [
+        options: [
           (
             "Add \(more), and run \(store.label) as \(search.name(of: best.layout)).",
             step(to: best, for: needs, by: search), .availability, []
@@ -261,12 +264,12 @@ struct LayoutAdvisor {
       because:
         "\(title) cannot meet \(names)\(kinds.count > 1 ? " together" : "")\(tried.isEmpty ? "" : ", even as " + tried.joined(separator: " or ")).",
       keys: ["\(store.record.path).product"] + keys,
-      ways: [("Move \(store.label) to \(target).", move, .correctness, [])] + relaxations)
+      options: [("Move \(store.label) to \(target).", move, .correctness, [])] + relaxations)
   }
 
   /// The fewest bounds to give up, and then the smaller failure that the store can survive.
-  private func relaxations(of needs: [LayoutNeed], by search: LayoutSearch) -> [Way] {
-    func way(_ action: String, _ needs: [LayoutNeed], _ gives: [RequirementKind]) -> Way? {
+  private func relaxations(of needs: [LayoutNeed], by search: LayoutSearch) -> [Option] {
+    func option(_ action: String, _ needs: [LayoutNeed], _ gives: [RequirementKind]) -> Option? {
       guard let candidate = search.candidates(for: needs).first,
         candidate.newRegions == 0 || candidate.regions.count == 2
       else {
@@ -285,7 +288,7 @@ struct LayoutAdvisor {
     let bounds = subsets.filter {
       $0.allSatisfy { kind in needs.contains { $0.values[kind] != nil } }
     }.lazy.compactMap { kinds in
-      way(
+      option(
         "Relax \(English.list(kinds.map { code($0.rawValue) }))", needs.map { $0.without(kinds) },
         kinds)
     }.first
@@ -294,8 +297,10 @@ struct LayoutAdvisor {
       if need.level == .region { need.values[.survive] = "zone" }
       return need
     }
-    return [bounds, local == needs ? nil : way("Require only `survive: zone`", local, [.survive])]
-      .compactMap(\.self)
+    return [
+      bounds, local == needs ? nil : option("Require only `survive: zone`", local, [.survive]),
+    ]
+    .compactMap(\.self)
   }
 }
 

@@ -5,7 +5,7 @@ extension Analysis {
       finding.choice.map { choice in
         Conflict(
           finding: index, requirements: choice.keys, because: choice.because,
-          relaxations: choice.ways.map { ($0.summary, $0.favours) }, settled: choice.recommended,
+          relaxations: choice.options.map { ($0.summary, $0.favours) }, settled: choice.recommended,
           settledBy: choice.reason, isNarrowed: choice.isNarrowed)
       }
     }
@@ -30,13 +30,15 @@ extension [FeasibilityConflict] {
     let roots = findings.conflictRoots
     return map { clash in
       guard let choice = roots["operations.\(clash.subject)"]?.first?.choice else { return clash }
-      let given = choice.way.gives.map(\.rawValue)
-      let way = clash.relaxations.firstIndex { $0.gives.filter { $0 != "from" } == given }
-      guard way != clash.settled else { return clash }
+      let given = choice.recommendedOption.gives.map(\.rawValue)
+      let relaxationIndex = clash.relaxations.firstIndex {
+        $0.gives.filter { $0 != "from" } == given
+      }
+      guard relaxationIndex != clash.settled else { return clash }
       return FeasibilityConflict(
         operation: clash.operation, subject: clash.subject, requirements: clash.requirements,
-        because: clash.because, relaxations: clash.relaxations, settled: way,
-        settledBy: way == nil ? nil : choice.reason, isDecided: way != nil)
+        because: clash.because, relaxations: clash.relaxations, settled: relaxationIndex,
+        settledBy: relaxationIndex == nil ? nil : choice.reason, isDecided: relaxationIndex != nil)
     }
   }
 }

@@ -31,13 +31,13 @@ struct FeasibilityStage {
   private func decided(_ clash: FeasibilityConflict, _ decision: Decision) -> FeasibilityConflict? {
     let given: [FeasibilityRequirements.Kind] =
       decision.stance == .refuses ? [.partition] : [.consistency, .staleness]
-    let way = given.lazy.compactMap { kind in
+    let relaxationIndex = given.lazy.compactMap { kind in
       clash.relaxations.firstIndex { $0.gives == [kind.rawValue] }
     }.first
-    guard let way else { return nil }
+    guard let relaxationIndex else { return nil }
     return FeasibilityConflict(
       operation: clash.operation, subject: clash.subject, requirements: clash.requirements,
-      because: clash.because, relaxations: clash.relaxations, settled: way,
+      because: clash.because, relaxations: clash.relaxations, settled: relaxationIndex,
       settledBy: decision.topic.id, isDecided: true)
   }
 
