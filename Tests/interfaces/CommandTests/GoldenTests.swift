@@ -87,6 +87,16 @@ import TestScale
     }
   }
 
+  @Test func `the README quotes the report of its new system`() throws {
+    let readme = try String(contentsOf: Tool.root.appending(path: "README.md"), encoding: .utf8)
+    let section = try #require(readme.firstMatch(of: #/(?s)```yaml\n(.*?)```(.*?)\n## /#))
+    let report = try Tool.run(["analyze", "-", "--evidence", "quick"], input: Data(section.1.utf8))
+    let quotes = section.2.components(separatedBy: "\n").filter { $0.hasPrefix("> ") }
+      .flatMap { $0.dropFirst(2).components(separatedBy: " … ") }
+    #expect(!quotes.isEmpty)
+    for quote in quotes { #expect(report.output.contains(quote), "\(quote)") }
+  }
+
   @Test func `repeated runs produce identical output`() throws {
     for format in ["markdown", "json", "html"] {
       let runs = try (0..<scaled(3, quick: 2)).map { _ in
