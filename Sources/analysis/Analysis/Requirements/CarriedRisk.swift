@@ -12,7 +12,7 @@ package struct CarriedRisk: Sendable {
   package let title: String
   package let subject: String
   package let severity: Severity
-  /// Its entry in `accepted_risks`; `nil` if it is only tolerated or ignored.
+  /// The risk's entry in `accepted_risks`; `nil` if the risk is only tolerated or ignored.
   package let acceptance: AcceptedRisk?
 
   package var lacksOwner: Bool {

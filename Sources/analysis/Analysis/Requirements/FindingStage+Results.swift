@@ -6,11 +6,10 @@ import SystemModel
 import TextFormatting
 
 extension FindingStage {
-  /// Gives each stated requirement that is not met a finding. Its severity is at least high, or medium
-  /// if the result depends on an estimate.
-  ///
-  /// - Parameter isProposal: A proposal lists what it misses, and gets no further finding unless an
-  ///   external service is the cause.
+  /// Adds a finding for each stated requirement that is not met. The severity is at least high, or
+  /// medium if the result depends on an estimate.
+  /// - Parameter isProposal: Whether the spec is a proposal. A proposal already lists its
+  ///   shortfalls, so a finding is added only if an external service is the cause.
   func reporting(
     _ results: [RequirementResult], in found: FindingFilter.Found, _ knowledge: KnowledgeBase,
     isProposal: Bool

@@ -21,11 +21,10 @@ package struct PriorityOrder: Sendable {
 
   package func rank(of goal: Priority) -> Int { goals.firstIndex(of: goal) ?? goals.count }
 
-  /// Chooses among the ways out of a conflict.
-  ///
-  /// - Parameter kept: For each way, the goals in conflict that it keeps.
-  /// - Returns: The first way that keeps the most important goal, and that goal. The result is `nil`
-  ///   if the spec has no priorities, or if they do not separate the ways.
+  /// Chooses among the options that resolve a conflict.
+  /// - Parameter kept: For each option, the conflicting goals that it preserves.
+  /// - Returns: The first option that preserves the most important goal, and that goal. The result
+  ///   is `nil` if the spec has no priorities, or if they do not distinguish the options.
   func choose(keeping kept: [[Priority]]) -> (index: Int, by: Priority)? {
     guard !stated.isEmpty else { return nil }
     for goal in goals {

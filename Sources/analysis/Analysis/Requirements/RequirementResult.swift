@@ -8,9 +8,10 @@ package struct RequirementResult: Sendable {
   package enum Origin: Hashable, Sendable {
     /// The path of a `StatedRequirement`.
     case stated([String])
-    /// Another operation states it, and its result includes this one.
+    /// Another operation states the requirement, and that operation's result includes this result.
     case passedOn
-    /// The data suggests it, or the system states it for another kind of operation.
+    /// The requirement is inferred from the data, or stated system-wide for another kind of
+    /// operation.
     case inferred
   }
 
@@ -25,7 +26,7 @@ package struct RequirementResult: Sendable {
     }
   }
 
-  /// What findings and accepted risks add. Most results have none of it.
+  /// The effect of findings and accepted risks on a result. It is empty for most results.
   private struct Review: Sendable {
     var conclusion: Conclusion?
     var finding: Finding?
@@ -45,7 +46,7 @@ package struct RequirementResult: Sendable {
   package var checked: Conclusion { check.conclusion }
   /// The result. A finding can make it worse than `checked`, but never better.
   package var conclusion: Conclusion { review.conclusion ?? checked }
-  /// The finding that reports, refutes or questions it.
+  /// The finding that reports, refutes or questions this result.
   package var finding: Finding? { review.finding }
   /// Whether the team accepts or ignores its shortfall. That changes only the approval.
   package var isAccepted: Bool { review.isAccepted }
@@ -70,7 +71,7 @@ package struct RequirementResult: Sendable {
 
   package var isStated: Bool { origin != .inferred }
 
-  /// The names of its subject, and of the entry that states it.
+  /// The names of the subject and of the operation or item that states the requirement.
   var names: [String] {
     if case .stated(let path) = origin, path.count > 2 {
       [subject.name, path[1]]
@@ -79,7 +80,8 @@ package struct RequirementResult: Sendable {
     }
   }
 
-  /// Whether the design falls short of it, or nothing enforces its bound. An overload has its own rules.
+  /// Whether the design falls short of the requirement, or nothing enforces its bound. Overloads
+  /// are excluded, because separate rules report them.
   package var hasGap: Bool {
     checked.status == .notMet && checked.caveat != .overloaded
       || kind == .staleness && checked.caveat == .unenforcedLag
@@ -95,7 +97,7 @@ package struct RequirementResult: Sendable {
     case notMet = "not-met"
   }
 
-  /// Whether it holds, or the data only suggests it and no finding questions it.
+  /// Whether the requirement holds, or is only inferred and no finding questions it.
   package var isUnchallenged: Bool { conclusion.holds || conclusion.caveat == .unchecked }
 
   package var projection: Projection {
@@ -110,7 +112,7 @@ package struct RequirementResult: Sendable {
 }
 
 extension OperationAnalysis {
-  /// Whether the estimate for an SLO misses it.
+  /// Whether the operation's estimate falls short of its SLO of this kind.
   package func misses(_ kind: RequirementKind) -> Bool {
     results.contains { $0.kind == kind && $0.hasGap && !$0.checked.attained.isEmpty }
   }

@@ -40,12 +40,12 @@ package struct RequirementResults: Sendable {
     }
     let byOrigin = Dictionary(grouping: all.lazy.filter(\.isStated), by: \.origin)
     stated = requirements.filter { !overridden.contains($0.path) }.compactMap { requirement in
-      // Of equal results, the one with a critical finding gives the reason.
+      // If results tie, the one with a critical finding supplies the reason.
       let results = byOrigin[.stated(requirement.path)] ?? []
       func isCritical(_ result: RequirementResult) -> Bool {
         result.finding?.rule.severity == .critical
       }
-      // The design of each blueprint answers it.
+      // Each blueprint's design reports on this requirement instead.
       if results.isEmpty, requirement.kind.dependsOnProtocol, !index.graph.description.uses.isEmpty
       {
         return nil
@@ -66,7 +66,8 @@ package struct RequirementResults: Sendable {
     bySubject[path, default: []].map { all[$0] }
   }
 
-  /// The results that only some findings bear on. An outline replaces the steps that the others are about.
+  /// Recomputes the results using only `findings`. Use this when an outline replaces the steps that
+  /// the other findings refer to.
   package func counting(_ findings: [Finding]) -> RequirementResults {
     let checked = all.map { RequirementResult($0.kind, of: $0.subject, $0.origin, $0.checked) }
     return RequirementResults(checked, ThreatIndex(findings, in: index.graph, index.knowledge))

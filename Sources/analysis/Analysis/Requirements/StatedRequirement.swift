@@ -6,7 +6,7 @@ import TextFormatting
 
 /// A requirement, invariant or constraint as the spec states it, with the result of its worst subject.
 package struct StatedRequirement: Sendable {
-  /// The keys that lead to it. An invariant ends with its own name.
+  /// The requirement's key path in the spec. An invariant's path ends with the invariant's name.
   package let path: [String]
   package let kind: RequirementKind
   /// The key with its value, such as `survive: zone`.
@@ -17,7 +17,7 @@ package struct StatedRequirement: Sendable {
     didSet { worst = results.max { $0.conclusion.isBetter(than: $1.conclusion) } }
   }
   var worst: RequirementResult?
-  /// Whether it applies to nothing, and the team accepts that it is not shown.
+  /// Whether the requirement applies to no subject, and `accepted_risks` accepts it as not shown.
   var isWaived = false
 
   package var conclusion: Conclusion {
@@ -36,10 +36,10 @@ package struct StatedRequirement: Sendable {
   package var reason: String { conclusion.reason }
   /// The operation or item that states it; `nil` for the whole system.
   package var owner: String? { path.count > 2 ? path[1] : nil }
-  /// The results that have its status.
+  /// The results whose status equals the requirement's overall status.
   package var deciding: [RequirementResult] { results.filter { $0.conclusion.status == status } }
   package var finding: Finding? { deciding.lazy.compactMap(\.finding).first }
-  /// Whether the team has accepted or ignored every way in which it falls short.
+  /// Whether the team has accepted or ignored every shortfall of this requirement.
   package var isAccepted: Bool {
     isWaived
       || !conclusion.holds && !results.isEmpty

@@ -133,7 +133,7 @@ extension RequirementKind {
 }
 
 extension OperationNode {
-  /// Whether a problem in the part can break such a requirement of this operation.
+  /// Whether a problem in `part` can violate this operation's requirement of the given kind.
   fileprivate func relies(on part: Node, for kind: RequirementKind) -> Bool {
     if part === self || part === service || part === plan.lock.value { return true }
     if let item = part as? DataNode { return writes.contains(identical: item) }

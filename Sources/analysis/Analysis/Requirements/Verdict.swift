@@ -31,7 +31,8 @@ package struct Verdict: Sendable {
   package private(set) var status = Status.nothingFound
   /// The stated requirements and the checks that fail, or that a stated finding threatens.
   package private(set) var failing: [Claim] = []
-  /// Those that fail only if a safeguard that the spec omits is missing, unless a finding is serious.
+  /// The claims that fail only if an unmentioned safeguard is missing. The array is empty if there
+  /// is a serious finding.
   package private(set) var unverified: [Claim] = []
   /// The stated requirements that are not shown.
   package private(set) var undecided: [Claim] = []
@@ -45,9 +46,8 @@ package struct Verdict: Sendable {
   /// The calls whose handler must meet the caller's requirements, but is not identified.
   package let ambiguousCalls: [(caller: String, service: String)]
 
-  /// - Parameters:
-  ///   - notMet: What the designs of its blueprints do not meet.
-  ///   - notShown: What they do not show.
+  /// - Parameter notMet: The claims that the blueprint designs do not meet.
+  /// - Parameter notShown: The claims that the blueprint designs leave undecided.
   package init(_ analysis: Analysis, notMet: [Claim] = [], notShown: [Claim] = []) {
     (failing, undecided) = (notMet, notShown)
     // Deployment files show no operations.
@@ -69,7 +69,7 @@ package struct Verdict: Sendable {
 
     let open = analysis.findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }
     let serious = open.filter(\.isSeriousProblem)
-    // A serious finding to verify says what is in doubt.
+    // A serious finding already tells the user what to verify.
     if !serious.isEmpty { unverified = [] }
     let isDecided =
       undecidedChecks == 0 && unknownGuarantees.isEmpty && undecided.isEmpty

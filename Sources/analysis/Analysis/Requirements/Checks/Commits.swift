@@ -5,9 +5,9 @@ import TextFormatting
 
 /// The effects of one request that become durable separately.
 struct Commits {
-  /// Each certain commit, as a noun phrase.
+  /// The commits that are known to be separate, each as a noun phrase.
   private(set) var parts: [String] = []
-  /// Why there may be more.
+  /// The reasons why there may be more commits than `parts` lists.
   private(set) var caveats: [Conclusion] = []
   private(set) var causes: [String] = []
   private let isOutboxUsual: Bool
@@ -15,7 +15,8 @@ struct Commits {
   /// The most callees that are followed, which bounds the recursion.
   private static let callLimit = 32
 
-  /// - Parameter isCounted: The items to count alone, without events and external calls.
+  /// - Parameter isCounted: If given, only writes to matching items count, and events and external
+  ///   calls are ignored.
   init(
     of node: OperationNode, practices: [String: Bool], only isCounted: ((DataNode) -> Bool)? = nil
   ) {
@@ -159,7 +160,7 @@ extension OperationNode {
     if flag(.commitsInPart, of: store) == true || flag(.oneSlotTransactions, of: store) == true {
       return true
     }
-    // Otherwise the application routes to the shards of a product that has none of its own.
+    // If the product has no native sharding, the application routes requests to independent shards.
     let hasOwnShards =
       store.provided.has(.splitsItself)
       || store.product?.profiles.contains { $0.set.contains { $0.fact == .commitsInPart } } == true
@@ -167,7 +168,8 @@ extension OperationNode {
       && !hasOwnShards
   }
 
-  /// The transactions in which it reads or writes. A step that only reads joins the step after it.
+  /// The number of transactions in which the operation reads or writes. A read-only step counts as
+  /// part of the next step.
   var transactionCount: Int {
     let steps = plan.steps.filter { !$0.reads.isEmpty || !$0.writes.isEmpty }
     return Set(steps.compactMap(\.transaction.value)).count

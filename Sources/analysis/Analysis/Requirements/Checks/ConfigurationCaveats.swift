@@ -35,7 +35,8 @@ struct ConfigurationCaveats: Sendable {
       "dsdesign does not know the effect of \(names) in the settings of \(owner.label)", at: owner)
   }
 
-  /// Any other doubt ranks first, so that accepting the setting does not accept that doubt too.
+  /// The negative ratio ranks any other caveat first, so that accepting the setting as a risk does
+  /// not also accept the other caveat.
   private mutating func addCaveat(_ reason: String, at owner: Node) {
     unknown[ObjectIdentifier(owner)] = .notShown(reason, at: owner).with(
       ratio: -1, caveat: .setting)

@@ -5,9 +5,9 @@ import TextFormatting
 
 /// Tests the lag of background work against the outages, pauses and loads that the spec states.
 extension RequirementCheck {
-  /// The condition under which lags that nothing bounds fit into the time that is left.
-  ///
-  /// - Parameter outlasting: Whether they go on while a link is down or a process pauses.
+  /// Concludes whether unbounded lags fit within `slack` seconds. The result is conditional at
+  /// best.
+  /// - Parameter outlasting: Whether to count the lag during link outages and process pauses.
   func condition(on lags: [DataAge.Lag], within slack: Double, outlasting: Bool, remedy: String)
     -> Conclusion
   {
@@ -25,7 +25,7 @@ extension RequirementCheck {
       ).with(caveat: .unenforcedLag)
   }
 
-  /// What the spec states that keeps a scheduled job from refreshing a copy on time.
+  /// Checks whether a run time limit, outage or pause keeps a job from refreshing a copy on time.
   func stall(of job: OperationNode, beyond slack: Double) -> Conclusion {
     let overrun = budgets(of: job).first {
       $0.kind == .runTime && $0.bound == .platform && $0.status == .over
@@ -36,7 +36,8 @@ extension RequirementCheck {
       ?? .satisfied
   }
 
-  /// Not met, if a broker deletes the end of a burst before its consumer gets there.
+  /// Not met if the broker's retention is shorter than the time that its consumer needs for a
+  /// burst.
   func expiry(on edge: FlowEdge) -> Conclusion {
     guard case .deliver(let consumer, let taken) = edge, let broker = taken.store,
       let seconds = facts.budgets.drainTimes[consumer.name],
@@ -48,7 +49,7 @@ extension RequirementCheck {
       fix: "Raise the retention of \(broker.label), or the throughput of \(consumer.label).")
   }
 
-  /// A stated outage or pause that lasts too long.
+  /// Not met if a stated link outage or process pause lasts longer than `slack` seconds.
   private func interruption(of lag: DataAge.Lag, beyond slack: Double, fix: String) -> Conclusion? {
     if let (ends, seconds) = graph.outage(among: lag.regions), seconds > slack {
       return .notMet(

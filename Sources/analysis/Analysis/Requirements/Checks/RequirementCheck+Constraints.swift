@@ -124,7 +124,7 @@ extension RequirementCheck {
     }
     let carriers = item.carriers(in: graph)
     let holders = unique(item.stores + carriers.flatMap(\.edges).flatMap(\.stores))
-    // The spec does not say what an operation passes on of the data that it has seen.
+    // The spec does not say which data an operation forwards, so any destination may get the item.
     let users = unique(
       item.copies(in: graph).flatMap { $0.readers + $0.writers } + carriers.flatMap(\.operations))
     func targets(of user: OperationNode) -> [DataNode] {
@@ -222,7 +222,7 @@ extension RequirementCheck {
 }
 
 extension Graph {
-  /// The stores that run a product, or a service that runs it.
+  /// The stores that use the named product, directly or through a managed service.
   package func stores(using name: String, _ knowledge: KnowledgeBase) -> [StoreNode] {
     stores.filter { store in
       store.product.map { knowledge.name(name, covers: $0, engine: store.engineSetting) } ?? false

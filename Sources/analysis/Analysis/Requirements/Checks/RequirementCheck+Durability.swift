@@ -39,9 +39,8 @@ extension RequirementCheck {
     return results
   }
 
-  /// Follows an acknowledged request to the stores that keep it.
-  ///
-  /// - Parameter item: The only item to follow; otherwise, all that have no RPO of their own.
+  /// Checks the RPO in each store that an acknowledged request reaches.
+  /// - Parameter item: The item to check. If `nil`, checks all items without an RPO of their own.
   func dataLoss(of node: OperationNode, within bound: Double, item: DataNode? = nil) -> Conclusion?
   {
     let level = node.plan.requirements.survive?.value
@@ -122,7 +121,7 @@ extension RequirementCheck {
     return worst(kept, dropped, edges.map(expiry), [batched, paths.truncation])
   }
 
-  /// Whether a store keeps an operation's acknowledged writes, except for those of the last seconds.
+  /// Checks that a store loses at most `bound` seconds of an operation's acknowledged writes.
   ///
   /// - Parameter level: The failure to survive; by default, the loss of a node.
   func durability(
@@ -228,7 +227,7 @@ extension RequirementCheck {
     .max()
   }
 
-  /// What remains of a store that has lost every replica.
+  /// Checks whether backups meet the RPO after a store has lost every replica.
   ///
   /// - Parameter isCertain: Whether backups are unlikely unless the spec has them.
   private func restore(

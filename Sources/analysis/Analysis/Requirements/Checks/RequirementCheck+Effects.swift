@@ -37,7 +37,8 @@ extension RequirementCheck {
     return conclusion
   }
 
-  /// Two-phase commit needs participants that can prepare, and that still know of it after a failover.
+  /// Two-phase commit needs participants that can prepare a transaction and keep it through a
+  /// failover.
   private func preparation(by node: OperationNode, giving conclusion: Conclusion?) -> Conclusion? {
     let items = path(of: node).flatMap(\.writes)
     let stores = unique(items.compactMap(\.home).filter(\.isSourceOfTruth))
@@ -83,7 +84,7 @@ extension RequirementCheck {
         "the compensation of \(code(step.name.value)) can fail", at: node,
         fix: "Retry the compensation until it succeeds, or add a job that `repairs` \(node.label).")
     }
-    // The next run of a job rewrites values, but it has its own increments.
+    // A job's next run repairs overwritten values, but does not apply a crashed run's increments.
     if commits.parts.count > 1, node.value.every != nil, !node.isResumed,
       node.value.progress != nil,
       node.plan.writes.contains(where: { [.increment, .decrement].contains($0.update.value) })
@@ -134,7 +135,7 @@ extension RequirementCheck {
         || node.plan.calls.contains(where: \.mayHaveSideEffect)
     else { return nil }
     let before = flow.upstream(from: .operation(node)) { _ in true }
-    // A requirement of the whole system reaches each later operation directly.
+    // A system-wide requirement is checked separately for each downstream operation.
     let after = node.states(.exactlyOnce) ? effects(of: node, .exactlyOnce) : nil
     let actors = [node] + (after?.operations ?? [])
     let edges = before.edges + (after?.edges ?? flow.edges(outOf: .operation(node)))
@@ -143,7 +144,7 @@ extension RequirementCheck {
       actors.map(keyLifetime), edges.map(loss),
       (actors + before.operations).map(\.abandonment),
       actors.map { checks.objection(to: .noLostMessage, of: $0) },
-      // An effect that a crash drops for good happens less than once.
+      // An effect that is permanently lost in a crash also violates exactly-once.
       actors.map { checks.objection(to: .atomicity, of: $0) }.filter { $0?.status == .notMet },
       [before.truncation, after?.truncation])
     return resting(checked, on: histories(of: actors.flatMap(\.writes)))
@@ -167,7 +168,7 @@ extension RequirementCheck {
     return kept.status == .notMet ? kept.with(caveat: .lostWrite) : .satisfied
   }
 
-  /// A call that times out must be repeated or given up, unless its callee can tell a duplicate.
+  /// After a timeout, the caller risks a duplicate or a loss unless the callee deduplicates calls.
   private func unknownOutcome(of node: OperationNode) -> Conclusion {
     let steps = node.plan.steps.filter { step in
       step.tolerates.isEmpty && step.listed?.idempotent?.value != true
@@ -205,7 +206,7 @@ extension RequirementCheck {
     }
     guard write.update.value == .append, regions.count > 1, let key = node.plan.idempotencyKey.value
     else { return .satisfied }
-    // Two rows with one identity become one when the regions exchange them.
+    // Replication merges rows that have the same key, so no duplicate remains.
     let isOneRow =
       item.value.key?.value == key || item.value.type?.value == .set
       || node.value.idempotent?.value == true
@@ -278,7 +279,7 @@ extension RequirementCheck {
       ? .met("a duplicate of \(node.label) changes nothing") : .omitted("idempotency_key", of: node)
   }
 
-  /// Whether the keys that detect a duplicate outlast the latest one.
+  /// Checks that idempotency keys are retained until the last possible duplicate arrives.
   private func keyLifetime(of node: OperationNode) -> Conclusion {
     let windows = node.plan.steps.filter { $0.listed?.onTimeout?.value != .escalate }.flatMap {
       step in
@@ -324,7 +325,7 @@ extension Commits {
 }
 
 extension OperationNode {
-  /// Whether the spec shows that it can publish one piece of work as two messages.
+  /// Whether the spec shows that the operation can publish duplicate messages for the same work.
   fileprivate var sendsAgain: Bool {
     !publishes.isEmpty && plan.isSafeToRepeat != true
       && (value.retries.map { $0.value.attempts?.value.count != 1 } == true

@@ -12,7 +12,8 @@ extension RequirementCheck {
   /// The quantile that stands in for higher ones, because an estimated latency has no maximum.
   private static let highestQuantile = 0.9999
 
-  /// The estimates have no term for a queue, so they hold only within every limit on the path.
+  /// The capacity limits that the path exceeds at peak load. Estimates ignore queueing, so they are
+  /// valid only if there are none.
   func overloads(of node: OperationNode) -> [Conclusion?] {
     guard !facts.budgets.budgets.isEmpty else { return [] }
     let items: [Node] = path(of: node).flatMap(\.writes)
@@ -65,7 +66,7 @@ extension RequirementCheck {
       return missingLocation(of: node) ?? .omitted("from", of: node)
     }
     let seconds = estimate.milliseconds(atQuantile: quantile) / 1000
-    // A narrow miss must not read as the limit itself.
+    // Round up a latency just above the limit, so that the two are not printed as the same value.
     let isNarrow = seconds > limit && durationText(seconds) == durationText(limit)
     let time = durationText(isNarrow ? rounded(seconds, .up) : seconds)
     let (attained, estimated) = ("\(name) \(time)", "the estimated \(name) is \(time)")
@@ -121,7 +122,8 @@ extension RequirementCheck {
       ratio: ratio, attained: attained, basis: .estimate)
   }
 
-  /// A row that is overloaded if its lock is held for a plausible time. Batches take the lock in turn.
+  /// Not shown if a hot row could be overloaded at a plausible lock hold time. Batches are exempt,
+  /// because they take the lock in turn.
   private func busyRow(of node: OperationNode) -> Conclusion {
     guard !facts.budgets.budgets.isEmpty, node.value.batch == nil else { return .satisfied }
     let row = path(of: node).flatMap(\.writes).flatMap(budgets).first {
@@ -155,7 +157,8 @@ extension RequirementCheck {
       }) ?? .satisfied
   }
 
-  /// The estimate assumes that each row is written from its home. Returns `nil` if it need not be.
+  /// The estimate's assumption that each row is written from its home region, or `nil` if the
+  /// result does not depend on that assumption.
   private func homeCondition(of node: OperationNode, spare: Double) -> String? {
     let homed = node.writes.filter { $0.value.home != nil }
     guard !homed.isEmpty else { return nil }
@@ -218,7 +221,8 @@ extension RequirementCheck {
       path(of: node).flatMap { failedCalls(by: $0, for: node, target) })
   }
 
-  /// The estimate has no term for a dependency of other operations that takes all shared workers.
+  /// Not shown if another operation's dependency can hang and exhaust the shared worker pool. The
+  /// estimate does not model this.
   private func starvation(of node: OperationNode) -> Conclusion {
     guard let service = node.service,
       let limits = facts.faultMatrix.workerLimits[ObjectIdentifier(service)]
@@ -283,7 +287,7 @@ extension RequirementCheck {
       ?? rated.reduce(1) { $0 * ($1.value.availability?.value.fraction ?? 1) }
     let estimate = numbers.availability?.availability ?? ceiling
     let ratio = (1 - estimate) / max(1 - target, 1e-12)
-    // A narrow miss must not round to its target.
+    // An estimate just below the target must not be rounded up to the target.
     let attained = NumberText.percent(
       estimate < target ? max(0, 1 - rounded(1 - estimate, .up)) : estimate)
     if ceiling < target - 1e-12 {
@@ -354,7 +358,7 @@ extension RequirementCheck {
     }) {
       return Conclusion(exceeding: row).with(caveat: .overloaded)
     }
-    // The backlog of an earlier consumer that never catches up has no length to add.
+    // An upstream consumer that never catches up adds an unbounded delay.
     let relays = flow.upstream(from: .operation(node)) {
       $0.passesWork && $0.from.operation?.states(.deadline) != true
     }

@@ -193,7 +193,8 @@ extension RequirementCheck {
       [(node.reads + node.writes).first(where: \.stores.isEmpty).map { .omitted("store", of: $0) }])
   }
 
-  /// The faulty parties, and each domain that must be survived, hold under a third of the validators.
+  /// Checks that the faulty parties hold less than a third of the validators, and likewise each
+  /// failure domain whose loss must be tolerated.
   private func shares(in store: StoreNode, faults: Int, surviving level: SystemModel.Loss?)
     -> Conclusion
   {

@@ -2,19 +2,20 @@ import Knowledge
 import SystemGraph
 import SystemModel
 
-/// The premise of every safety result: each store that it uses keeps one history through its failovers.
+/// Checks the premise of every safety result: no failover loses writes or causes split brain.
 extension RequirementCheck {
-  /// What an automatic failover does to the history of a store. A manual one is the operator's decision.
+  /// The effect of an automatic failover on a store's write history. Manual failovers are left to
+  /// the operator's judgment.
   enum History {
     case kept
-    /// It loses the latest writes, which the spec's `data_loss` accepts.
+    /// A failover loses the latest writes, which the spec's `data_loss` allows.
     case lossAccepted(StoreNode)
     case broken(Conclusion)
     /// The spec declares a failover, but not whether a replica has each acknowledged write.
     case notExamined(Conclusion)
   }
 
-  /// The history of each store that holds one of some items.
+  /// The effect of a failover on each store that is the source of truth for any of `items`.
   ///
   /// - Parameter acceptsLoss: Whether `data_loss` can excuse a lost write.
   func histories(of items: [DataNode], acceptsLoss: Bool = true) -> [History] {
@@ -32,7 +33,7 @@ extension RequirementCheck {
     }
   }
 
-  /// A lock that a failover forgets has two holders, and they can get the same token.
+  /// If a failover loses a lock, two clients can hold the lock with the same fencing token.
   func history(ofLockOf user: OperationNode) -> History {
     guard let store = user.plan.lock.stated?.value.store, store.failsOverByItself else {
       return .kept
@@ -51,7 +52,7 @@ extension RequirementCheck {
     return acceptsLoss ? .lossAccepted(store) : .broken(kept.with(caveat: .lostWrite))
   }
 
-  /// A conclusion that holds only as far as some histories do.
+  /// Downgrades or qualifies `conclusion` if a failover can break any of `histories`.
   func resting(_ conclusion: Conclusion?, on histories: [History]) -> Conclusion? {
     guard var conclusion, conclusion.status != .notMet else { return conclusion }
     var lossy: [StoreNode] = []

@@ -49,7 +49,7 @@ extension RequirementCheck {
       isSum ? sum(of: item, by: $0.writer) : self.guard(of: $0.write, by: $0.writer, for: invariant)
     }
     let checked = worst(races, guards, histories) ?? .notShown("dsdesign cannot decide it")
-    // A sum or a reference holds after any whole commit, so it outlasts the loss of the latest ones.
+    // Every commit preserves sums and references, so losing the latest commits violates neither.
     guard !isSum, invariant != .referential, item.value.conflict?.value != .merge else {
       return checked
     }
@@ -81,7 +81,7 @@ extension RequirementCheck {
     if invariant.isOrdered, let store = item.home, store.copies ?? 1 > 1 || store.isInProcess,
       item.value.conflict?.value != .merge
     {
-      // A lost write takes back a value that a client has seen.
+      // Losing a write rolls back a value that a client has already seen.
       all.append(
         durability(in: store, for: writer, within: 0, surviving: nil).with(caveat: .lostWrite))
     }
@@ -312,7 +312,7 @@ extension RequirementCheck {
       "a \(kind == .constraint ? "constraint" : "unique key") in \(store.label) enforces it")
   }
 
-  /// A guard protects the application's check only if that reads the guarded rows.
+  /// A guard protects the application's check only if the check reads the guarded rows.
   private func check(
     of invariant: Invariant, before write: OperationPlan.ItemAccess, by writer: OperationNode,
     under kind: GuardKind

@@ -43,7 +43,8 @@ extension RequirementCheck {
   /// Whether the events of an operation reach their consumers in order.
   func orderDownstream(of node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
     let paths = flow.downstream(from: .operation(node)) { edge in
-      // A consumer that stores the event ends the path, and one with its own requirement is judged by that.
+      // Stop at a consumer that stores the event. Skip consumers with their own `ordering`, which
+      // are checked separately.
       edge.passesWork
         && edge.from.operation.map { $0 === node || $0.consumes.isEmpty || $0.writes.isEmpty }
           != false
@@ -77,7 +78,7 @@ extension RequirementCheck {
         "\(sender.label) can send its calls in any order; declare `guard: version`", at: node)
     }
     let routes = flow.routes(to: node) { edge in
-      // An operation that stores an original gives the change a new place in the order.
+      // An operation that writes non-derived data establishes a new order.
       edge.to.operation.map {
         $0 === node
           || $0.writes.allSatisfy { !$0.value.derivedFrom.isEmpty }

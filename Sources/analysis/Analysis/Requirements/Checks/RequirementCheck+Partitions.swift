@@ -17,7 +17,7 @@ extension RequirementCheck {
           "a request that cannot reach the leader or a quorum of \(user.stores.labels) fails")
         guard user.writes.isEmpty else {
           return user.plan.writes.filter { $0.primary?.isSourceOfTruth != false }.map { write in
-            // A download stops with its source, and adds nothing that the source lacks.
+            // A polled copy cannot diverge: it stops updating while its source is unreachable.
             if case .poll(let source, _) = user.plan.trigger,
               write.item.value.derivedFrom.values == [source.name], !source.isStoredPerSite
             {

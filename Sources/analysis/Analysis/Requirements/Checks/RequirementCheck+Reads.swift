@@ -31,7 +31,8 @@ extension RequirementCheck {
       })
   }
 
-  /// The models that an operation's data suggests. They hold only for that data, so its stores decide them.
+  /// Checks the consistency models inferred from an operation's data. They apply only to that data,
+  /// so only the guarantees of its stores matter.
   func inferredConsistency(of node: OperationNode, _ gap: GuaranteeGap) -> Conclusion? {
     let isInferred = gap.needs.because.contains { requirement in
       switch requirement.need {
@@ -151,7 +152,7 @@ extension RequirementCheck {
     )
   }
 
-  /// What happens to a value before it reaches the store that serves it.
+  /// Checks `model` on the path that a value takes to the store from which it is read.
   private func provision(
     of model: ConsistencyModel, by read: OperationPlan.ItemAccess, of user: OperationNode,
     after entry: OperationNode
@@ -224,7 +225,7 @@ extension RequirementCheck {
     in read: OperationPlan.ItemAccess, of user: OperationNode, after entry: OperationNode
   ) -> Conclusion {
     let (view, sources) = (read.item, read.item.value.derivedFrom.values)
-    // A reader of the source can use that while the view is behind.
+    // An operation that also reads the source can fall back to the source while the view lags.
     guard !sources.isEmpty, !view.isOnlyCached,
       !user.reads.contains(where: { sources.contains($0.name) })
     else { return .satisfied }
@@ -291,7 +292,7 @@ extension RequirementCheck {
   ) -> Bool {
     let sources = copy.value.derivedFrom.values.compactMap(graph.item)
     let writers = (sources + [copy]).flatMap(\.writers)
-    // A request that leads to no write of the copy or its sources leaves nothing to miss.
+    // Ignore requests that cause no write to the copy or its sources.
     let isIndirect = sources.contains {
       !$0.value.derivedFrom.isEmpty || $0.writers.contains { $0.period != nil }
     }

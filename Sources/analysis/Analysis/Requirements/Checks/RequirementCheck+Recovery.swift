@@ -15,8 +15,8 @@ extension RequirementCheck {
   /// The longest failover that a provider in the catalog documents, in seconds.
   private static let slowestManagedFailover = 600.0
 
-  /// The failures that the operation must survive, or else those of a node. A site fails together
-  /// with its own clients.
+  /// The outcomes of the failures that the operation must survive (by default, node failures). Site
+  /// outages are excluded, because a site's clients fail with it.
   private func outcomes(of node: OperationNode) -> [Outcome] {
     let kinds = node.plan.requirements.survive?.value.failureKinds ?? [.node]
     return numbers(of: node).losses(of: kinds).filter {
@@ -144,7 +144,8 @@ extension RequirementCheck {
     }
   }
 
-  /// The components that an operator must promote or restore; `nil` if one of them has nowhere to go.
+  /// The components that an operator must promote or restore; `nil` if any of them has no standby
+  /// or backup.
   private func movedByOperator(for node: OperationNode, from loss: FailureCase) -> [ComponentNode]?
   {
     let parts = components(of: node)
@@ -167,7 +168,7 @@ extension RequirementCheck {
     return canMove && !moved.isEmpty ? moved : nil
   }
 
-  /// What the locations of a component do not show.
+  /// Checks for single points of failure in a component's deployment and failover settings.
   private func redundancy(of part: ComponentNode, surviving level: SystemModel.Loss) -> Conclusion {
     let isReplaced = (part as? ServiceNode)?.isReplaced == true
     if let limit = deploymentLimit(of: part), limit.spares < 1, !isReplaced || part.isOnOneMachine {
@@ -266,9 +267,8 @@ extension RequirementCheck {
       path(of: node).map(abandonedLock))
   }
 
-  /// The cold start of a component, after the slowest one among those that it needs in order to start.
-  ///
-  /// - Returns: `nil` if it needs more than `startLimit` components.
+  /// The waits in a component's cold start, including its slowest chain of startup dependencies.
+  /// - Returns: `nil` if the start involves more than `startLimit` components.
   private func start(of part: ComponentNode) -> [Wait]? {
     guard reach(from: part, limit: Self.startLimit + 1, \.recoversWith).count <= Self.startLimit
     else { return nil }

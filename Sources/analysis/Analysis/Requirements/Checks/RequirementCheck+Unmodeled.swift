@@ -2,7 +2,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The keys that bear on a requirement in a way that no fold or estimate models.
+/// Reports spec keys that affect a requirement but that no check or estimate models.
 extension RequirementCheck {
   func unmodeledKeys(for kind: RequirementKind, of node: OperationNode) -> [Conclusion?] {
     func key(_ key: String, of owner: Node, _ effect: String, if applies: Bool) -> Conclusion? {
@@ -65,7 +65,7 @@ extension Link {
 }
 
 extension OperationNode {
-  /// Whether some of its clients have the places only on the other side of a link.
+  /// Whether some of the operation's clients must cross `link` to reach `places`.
   func crosses(_ link: Link, toReach places: [Place]) -> Bool {
     let sites = places.map(\.region)
     return zip(link.regions, link.regions.reversed()).contains { near, far in

@@ -162,7 +162,8 @@ final class RequirementCheck: Sendable {
     return worst([conclusion, ambiguous.map { .omitted("invokes", of: $0) }])
   }
 
-  /// A requirement stops at a callee that states its own value, so a miss there is the user's decision.
+  /// Changes "not met" to "not shown" if the cause is in a callee that overrides the requirement,
+  /// because the user has chosen that shortfall.
   func exemptingCallees(_ conclusion: Conclusion, _ kind: RequirementKind, of node: OperationNode)
     -> Conclusion
   {
@@ -227,7 +228,7 @@ extension OperationNode {
     value.requirements?.value.statement(of: kind) != nil
   }
 
-  /// Whether it has a value of its own for a requirement, even one that demands nothing.
+  /// Whether the operation sets the requirement itself, even to a value that demands nothing.
   func overrides(_ kind: RequirementKind) -> Bool {
     guard let own = value.requirements?.value,
       let position = Requirements.fields.firstIndex(where: { $0.key == kind.rawValue })

@@ -24,7 +24,7 @@ extension Analysis {
 }
 
 extension [FeasibilityConflict] {
-  /// Returns the conflicts, each settled in the way that its operation's finding recommends.
+  /// Returns the conflicts, each resolved by the option that its operation's finding recommends.
   func following(_ findings: [Finding]) -> [FeasibilityConflict] {
     guard !isEmpty else { return [] }
     let roots = findings.conflictRoots

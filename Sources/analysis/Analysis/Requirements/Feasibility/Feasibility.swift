@@ -224,7 +224,7 @@ struct FeasibilityModel: Sendable {
   ) -> (String, Double?) {
     switch kind {
     case .latency:
-      // The floor is the time of the signal alone, so no system meets it.
+      // The floor is only the propagation delay, so a realistic target needs a margin.
       let needed = max(1.2 * floor * demands.routeFactor + 10, demands.estimatedMilliseconds)
       let target = Self.roundTargets.first { $0 >= 1.2 * needed } ?? 1.2 * needed
       return ("raise the latency target to \(time(target))", floor)

@@ -29,7 +29,7 @@ struct FeasibilityRequirements: Sendable {
   var isRead: Bool
   /// The latency target.
   var latencyMilliseconds: Double?
-  /// The most by which an expected round trip of its clients exceeds the lower bound, as a ratio.
+  /// The highest ratio of a client's expected round-trip time to its lower bound.
   var routeFactor = 1.0
   /// The latency that the design has today, at the percentile of the target.
   var estimatedMilliseconds = 0.0
