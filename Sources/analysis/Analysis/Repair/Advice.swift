@@ -2,23 +2,24 @@ import SystemGraph
 import SystemModel
 import Knowledge
 
-/// A remedy or a way out of a conflict, bound to a finding's subject and to the component at fault.
+/// A remedy or an option that resolves a conflict, bound to a finding's subject and to the
+/// component at fault.
 package struct Advice: Sendable {
   /// The instructions.
   package let text: BoundText
-  /// What it gives up.
+  /// The trade-off of following the advice.
   package var cost: BoundText?
   /// The question whose answer could allow a better remedy.
   package var question: BoundText?
   /// The categories of the findings that must be fixed first.
   package var after: [String] = []
-  /// The store or service that it changes, if that is not the subject.
+  /// The store or service to change, if it is not the finding's subject.
   package var component: String?
-  /// The layout that it gives that store.
+  /// The layout change for `component`.
   package var layout: LayoutChange?
 }
 
-/// Requirements that no setting meets together, and the ways out.
+/// Requirements that no configuration meets together, and the options that resolve the conflict.
 package struct RequirementChoice: Sendable {
   package struct Option: Sendable {
     package var summary: BoundText
@@ -29,7 +30,7 @@ package struct RequirementChoice: Sendable {
     package let gives: [RequirementKind]
   }
 
-  /// `nil` if the rule's title serves.
+  /// A title that replaces the rule's title, if any.
   package var title: BoundText?
   package let because: BoundText
   /// The paths of the keys that conflict.
@@ -38,21 +39,21 @@ package struct RequirementChoice: Sendable {
   package var options: [Option]
   /// The rules and categories whose findings about the same subject follow from the conflict.
   var explains: [String] = []
-  /// The path of the store whose layout it decides, for all findings that state it.
+  /// The path of the store whose layout is being chosen. Findings with this path share the choice.
   package var store: String?
   /// An index into `options`.
   package var recommended = 0
-  /// The priority or decision topic that selects that way. It is `nil` for the default.
+  /// The priority or decision topic that selects the recommended option; `nil` for the default.
   package var reason: String?
-  /// Whether the decision on network partitions has excluded a way.
+  /// Whether the decision on network partitions has excluded an option.
   var isNarrowed = false
 
   package var recommendedOption: Option { options[recommended] }
 }
 
 extension Finding {
-  /// Whether the other finding follows from this one's conflict, or only threatens a requirement that
-  /// the recommended way gives up. It may belong to an edited spec.
+  /// Whether `other` follows from this finding's conflict, or only threatens a requirement that the
+  /// recommended option relaxes. `other` may belong to an edited spec.
   package func isConflict(explaining other: Finding, knowledge: KnowledgeBase) -> Bool {
     guard let choice, !isAccepted, other.fingerprint != fingerprint else { return false }
     if choice.store != nil, choice.store == other.choice?.store { return true }
@@ -80,13 +81,13 @@ extension Analysis {
   package func conflict(explaining finding: Finding) -> Finding? {
     let roots =
       storage.results.lazyConflictRoots.value[finding.choice?.store ?? finding.subject.path] ?? []
-    // Of two conflicts that explain each other, the more important one leads.
+    // If two conflicts explain each other, the more important conflict is the root.
     return roots.prefix { $0.fingerprint != finding.fingerprint }.first {
       $0.isConflict(explaining: finding, knowledge: knowledge)
     } ?? conflict(ofStoresBehind: finding)
   }
 
-  /// A missed requirement is part of a conflict if every store that causes it has one.
+  /// An unmet requirement belongs to a conflict only if every store at fault has a conflict.
   private func conflict(ofStoresBehind finding: Finding) -> Finding? {
     let roots = storage.results.lazyConflictRoots.value
     guard !roots.isEmpty, finding.choice == nil,
@@ -98,14 +99,14 @@ extension Analysis {
     return conflicts.contains { $0 == nil } ? nil : conflicts.first ?? nil
   }
 
-  /// The names of the parts at which the result that a finding reports falls short.
+  /// The names of the components that cause the shortfall that `finding` reports.
   package func causes(of finding: Finding) -> [String] {
     unique(
       requirements[path: finding.subject.path].filter { finding.rule.reports.contains($0.kind) }
         .flatMap(\.checked.causes))
   }
 
-  /// Whether the recommended way out of a conflict relaxes this requirement of an operation.
+  /// Whether the recommended option of a conflict relaxes this requirement of an operation.
   package func givesUp(_ requirement: String, of operation: String) -> Bool {
     (storage.results.lazyConflictRoots.value["operations.\(operation)"] ?? []).contains {
       $0.choice?.recommendedOption.gives.contains { $0.rawValue == requirement } == true
@@ -130,7 +131,7 @@ extension [Finding] {
   /// The findings with a conflict, by the paths of their subjects and of the data that those write.
   var conflictRoots: [String: [Finding]] {
     var roots: [String: [Finding]] = [:]
-    // The finding about a store leads those about its operations.
+    // A store's finding comes before the findings about its operations.
     let stated = filter { $0.choice != nil }
     func follows(_ finding: Finding) -> Bool {
       ![nil, finding.subject.path].contains(finding.choice?.store)

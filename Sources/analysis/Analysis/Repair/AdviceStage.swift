@@ -2,9 +2,8 @@ import Expressions
 import Knowledge
 import SystemModel
 
-/// Chooses the advice of each finding by its cause: a way out if requirements conflict, and otherwise
-/// a layout or the first remedy whose precondition holds.
-/// A finding with neither keeps its rule's advice.
+/// Chooses each finding's advice by its cause: an option if requirements conflict, and otherwise a
+/// layout or the first remedy whose precondition holds. Other findings keep their rule's advice.
 struct AdviceStage {
   private let facts: FactBase
   private let knowledge: KnowledgeBase
@@ -53,7 +52,7 @@ struct AdviceStage {
       $0.layout != nil && ($0.layout?.added != [] || finding.remedy?.changes.isEmpty == true)
     }
     let finding = isReplaced ? finding.with(nil) : finding
-    // The result of a requirement has named its own cause.
+    // Keep a fix from a requirement check or a store's layout, which already addresses the cause.
     guard finding.rule.reports.isEmpty || !finding.instead.isLiteral,
       finding.subject.kind != .store || advice.isEmpty
     else { return finding.with(advice) }
@@ -85,7 +84,7 @@ struct AdviceStage {
     return settled(choice, for: finding)
   }
 
-  /// A trace singles out one of the components.
+  /// The components at which the cause can arise, or only the one that a counterexample names.
   private func sites(of cause: CauseRemedies, for finding: Finding) -> [Site] {
     guard let (_, list) = cause.components else {
       return [Site(subject: finding.subject, component: nil, facts: facts)]
@@ -122,8 +121,8 @@ struct AdviceStage {
       literal: clause.prefix(1).uppercased() + clause.dropFirst() + ".")
   }
 
-  /// Recommends a way. The decision on network partitions narrows the ways, and the priorities choose
-  /// among the rest. If they do not, the first one is the default.
+  /// Recommends an option. The decision on network partitions narrows the options, and the
+  /// priorities choose among the rest. The default is the first remaining option.
   private mutating func settled(_ choice: RequirementChoice?, for finding: Finding) -> Finding {
     guard var choice else { return finding }
     let (options, subject) = (choice.options, finding.subject)
@@ -150,7 +149,8 @@ struct AdviceStage {
     return CAPChoice(rawValue: option)
   }
 
-  /// Whether a way could repeat a payment or lose acknowledged money. Any call could be a payment.
+  /// Whether an option could duplicate a payment or lose an acknowledged write of money. Any call
+  /// could be a payment.
   private func risksMoney(_ option: RequirementChoice.Option, in subject: Subject) -> Bool {
     let items = subject.record.records(subject.kind == .store ? "data" : "writes")
     return option.gives.contains(.exactlyOnce)
@@ -185,7 +185,7 @@ private struct Site {
       after: option.after, component: name)
   }
 
-  /// Returns `nil` if no way applies.
+  /// Returns `nil` if no option applies.
   func choice(_ conflict: ConflictText, of finding: Finding) -> RequirementChoice? {
     let options = conflict.options.filter { meets($0.when) }.map {
       RequirementChoice.Option(

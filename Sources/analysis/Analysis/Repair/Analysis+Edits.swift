@@ -3,12 +3,11 @@ import Synchronization
 import SystemModel
 import Verification
 
-/// What if the spec were different? Patches, candidates and designs are all analyzed here, so that they
-/// have the options of the original and reuse its searches and simulations.
+/// Analyzes edited versions of the spec. Patches, candidates and designs are all analyzed here, so
+/// that they have the options of the original and reuse its searches and simulations.
 extension Analysis {
-  /// - Parameters:
-  ///   - depth: The most that is needed. The result is never deeper than this analysis.
-  ///   - findings: If the edits are fixes, their findings.
+  /// - Parameter depth: The depth needed, which is capped at the depth of this analysis.
+  /// - Parameter findings: The findings that the edits are meant to fix, if any.
   package func evaluating(
     _ spec: SystemDescription, in file: SourceFile, depth: AnalysisOptions.Depth = .full,
     fixing findings: [Finding]? = nil

@@ -12,7 +12,8 @@ package struct Cause: Sendable {
   /// kind on the same subject. They may need a fix of their own.
   package private(set) var related: [Finding] = []
 
-  /// The severity of the worst consequence. A finding to verify does not raise that of a stated one.
+  /// The highest severity among the root and its consequences. Presumed consequences count only if
+  /// the root is also presumed.
   package var severity: Severity {
     ([root] + consequences).filter { root.isPresumed || !$0.isPresumed }.map(\.rule.severity).max()
       ?? root.rule.severity
@@ -31,11 +32,12 @@ package struct Cause: Sendable {
     let fixes = findings.map { $0.violation?.isConsequence == true ? nil : fix($0) }
     let explained = Dictionary(grouping: findings.indices) { conflict(findings[$0])?.fingerprint }
     let repaired = findings.indices.map { position in
-      // No fix of another finding settles a conflict.
+      // Fixing another finding never resolves a requirement conflict.
       index.repaired(with: position, fixes: fixes).filter { findings[$0].choice == nil }
         .union(explained[findings[position].fingerprint] ?? [])
     }
-    // A finding leads only after those whose fixes remove it, unless its own fix removes them too.
+    // A finding is a symptom if another finding's fix removes it, but not vice versa. Symptoms rank
+    // lower as candidates for the root.
     let symptoms = Set(
       findings.indices.flatMap { root in repaired[root].filter { !repaired[$0].contains(root) } }
         + findings.flatMap(index.users))
@@ -87,8 +89,8 @@ private struct Index {
     root.violation.flatMap { byViolation[$0.cause] } ?? []
   }
 
-  /// The findings about the operations that lose messages in the root's queue. No publisher or consumer
-  /// can make up for such a queue, so it must change first. The same holds for its layout.
+  /// The findings about operations that lose messages in the root's queue or need the same layout
+  /// change. No operation can compensate for either defect, so the store must change first.
   func users(of root: Finding) -> [Int] {
     guard root.subject.kind == .store else { return [] }
     return byPart[root.subject.path, default: []].filter { root.hasCause(of: findings[$0]) }
@@ -137,10 +139,11 @@ private struct Index {
 }
 
 extension Finding {
-  /// A problem that may not exist cannot explain one that does.
+  /// A presumed finding can explain only other presumed findings.
   fileprivate func canExplain(_ other: Finding) -> Bool { !isPresumed || other.isPresumed }
 
-  /// A serious finding and a counterexample each get a step of their own.
+  /// Whether `other` has the same category and subject. Serious findings and counterexamples are
+  /// excluded, because each gets its own step.
   fileprivate func hasHarm(of other: Finding) -> Bool {
     other.rule.category == rule.category && other.rule.severity < .high && other.violation == nil
       && subject.isSame(as: other.subject)

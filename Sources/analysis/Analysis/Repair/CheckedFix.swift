@@ -13,7 +13,7 @@ package struct CheckedFix: Sendable {
     /// The fix would do other harm, such as missing a requirement. The phrase has names in backticks.
     case harms(String)
 
-    /// Whether the fix does close its finding.
+    /// Whether the fix closes its finding and fails only because of a side effect.
     package var isSideEffect: Bool { ![.notChecked, .notEditable, .remains].contains(self) }
   }
 

@@ -10,7 +10,8 @@ package struct FixImpact: Sendable {
     case originLoad(store: String, before: Double, after: Double, assumesHitRatio: Bool)
     /// The reads per second that move from replicas to the leader of a store.
     case leaderLoad(store: String, rate: Double)
-    /// It used to work during a network partition, and now fails in these regions, or in all if there are none.
+    /// The operation is no longer available in these regions during a network partition. An empty
+    /// list means all regions.
     case partition(regions: [String])
   }
 
@@ -19,7 +20,7 @@ package struct FixImpact: Sendable {
 }
 
 extension Analysis {
-  /// What the edits that have led from the original spec to this one cost its operations.
+  /// The cost to each operation of the edits made since `original`.
   package func impacts(since original: Analysis) -> [FixImpact] {
     graph.operations.enumerated().flatMap { index, new -> [FixImpact] in
       guard let position = original.description.operations.position(of: new.name) else { return [] }
@@ -45,7 +46,7 @@ extension Analysis {
         ? .leaderLoad(store: source.name, rate: rate) : nil
     }
     let before = caches.reduce(rate) { $0 * (1 - graph.defaults.hitRatio(of: $1)) }
-    // An entry that lasts half as long is fetched at most twice as often.
+    // Halving the TTL at most doubles the cache misses.
     let growth = caches.compactMap { cache -> Double? in
       guard let long = cache.value.cache?.value.timeToLive?.value.inSeconds,
         let short = graph.store(cache.name)?.value.cache?.value.timeToLive?.value.inSeconds,
@@ -63,7 +64,7 @@ extension Analysis {
 }
 
 extension OperationNumbers {
-  /// A rise counts if it is above the precision of the estimates: a tenth, and a millisecond.
+  /// Reports an increase only if it exceeds both 10% and 1 ms, the precision of the estimates.
   fileprivate func addedLatency(since old: OperationNumbers) -> FixImpact.Kind? {
     let changes = latencies.compactMap { new in
       old.latencies.first { $0.region == new.region }.map {

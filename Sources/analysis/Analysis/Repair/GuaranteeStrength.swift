@@ -122,7 +122,7 @@ extension Analysis {
         original.graph.stores[index].product?.id == store.product?.id
       else { return false }
       let (old, new) = (GuaranteeStrength(original.graph.stores[index]), GuaranteeStrength(store))
-      // A first standby may lag, but without it the loss of the node loses everything.
+      // Adding a first standby never weakens durability, even if the standby lags.
       if original.graph.stores[index].nodes.nodes.count == 1, store.nodes.nodes.count > 1 {
         return false
       }

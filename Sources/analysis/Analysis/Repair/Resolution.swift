@@ -4,7 +4,7 @@ import TextFormatting
 import YAMLDocument
 import SystemModel
 
-/// What closes a finding, according to the keys beside its advice.
+/// The edits or user input that close a finding, as declared with its advice.
 package struct Resolution: Sendable {
   /// One edit, or only its path.
   package typealias Line = (edit: SpecEdit, hasValue: Bool)
@@ -13,7 +13,7 @@ package struct Resolution: Sendable {
   package struct Need: Sendable {
     package let kind: ResolutionKey
     package let text: BoundText
-    /// The keys that record it. A value is only an example.
+    /// The spec keys in which the user records the answer. The values are only examples.
     package let record: [Line]
     /// The handbook page that has a tested spec of the flow.
     package var pattern: String?
@@ -51,7 +51,7 @@ extension Resolution {
 }
 
 extension Finding {
-  /// What closes it: the recommended way out, its remedies, or its rule's advice.
+  /// The resolution from the recommended option, or else from the remedies or the rule's advice.
   package var resolution: Resolution {
     if let choice { return resolution(of: choice.recommendedOption) }
     let all = advice.map { resolution(of: $0) }
@@ -62,7 +62,8 @@ extension Finding {
       return stated
     }
     guard rule.severity >= .medium else { return candidates[0] }
-    // A minor rule becomes severe if it breaks a requirement, and a team's rule need not have these keys.
+    // The rule may declare no resolution if it is a custom rule, or a minor rule whose severity was
+    // raised because it breaks a requirement.
     let own = subject.path.split(separator: ".", maxSplits: 1).map(String.init)
     let paths = rule.points.map { own + $0.split(separator: ".").dropFirst().map(String.init) }
       .filter { SpecEdit($0, to: nil).hasKnownPath }

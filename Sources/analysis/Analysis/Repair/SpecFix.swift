@@ -8,11 +8,11 @@ import YAMLDocument
 /// A proposed change to a spec. Its text, cost and edits describe the same change.
 package struct SpecFix: Sendable {
   package enum Origin: Sendable {
-    /// The number is that of the states in which the model checker found no violation.
+    /// `states` is the number of states that the model checker explored without a violation.
     case modelChecker(states: Int)
     case settings([SettingChange])
     case product(ProductRecommendation)
-    /// The rule's advice, with the edits beside it or with computed ones.
+    /// The rule's advice, with its declared edits or with computed edits.
     case catalog
     /// The designer's patterns.
     case pattern
@@ -63,12 +63,12 @@ extension Finding {
     SpecFix(finding: self, origin: origin, edits: edits, text: self.text(text))
   }
 
-  /// The advice of its rule, even if remedies or a computed text replace that.
+  /// The rule's own advice, even if remedies or a computed text replace it in the finding.
   package var ruleAdvice: BoundText {
     advice.isEmpty && !instead.isLiteral ? instead : message.facts.bind(rule.instead, subject)
   }
 
-  /// `nil` unless layouts are all of its advice.
+  /// The edits of the advised layouts; `nil` unless all of the finding's advice is layout changes.
   package var layoutEdits: [SpecEdit]? {
     advice.isEmpty || advice.contains { $0.layout == nil }
       ? nil : advice.flatMap { $0.layout?.edits ?? [] }
@@ -79,7 +79,7 @@ extension Finding {
     return [fix(byAdvice: edits)]
   }
 
-  /// Its advice, with edits that carry it out.
+  /// Returns a fix that pairs the finding's advice with the edits that implement it.
   package func fix(byAdvice edits: [SpecEdit]) -> SpecFix {
     SpecFix(
       finding: self, origin: .catalog, edits: edits, text: instead,
@@ -115,7 +115,7 @@ extension Finding {
 extension Analysis {
   /// The fixes to try for a finding, best first. None of them may be shown before it is checked.
   package func proposedFixes(for finding: Finding) -> [SpecFix] {
-    // The user settles a conflict, and no patch does.
+    // Only the user can resolve a requirement conflict, so no patch is proposed.
     guard finding.choice == nil, conflict(explaining: finding) == nil else { return [] }
     let searched = finding.searchedFixes
     let isExpiry = searched.first?.edits.allSatisfy { $0.key == "ttl" } == true
@@ -141,7 +141,7 @@ extension Analysis {
     }
   }
 
-  /// Whether the edit is not the user's to make, and can be built.
+  /// Whether a patch may include the edit: it must be implementable and not reserved for the user.
   package func mayPatch(_ edit: SpecEdit) -> Bool {
     !edit.isReserved(in: description) && facts.canBuild(edit, knowledge: knowledge)
   }
@@ -196,7 +196,7 @@ extension Analysis {
       }
   }
 
-  /// The edits beside the finding's remedies, and those beside its rule's advice.
+  /// The fixes made from the edits that the finding's remedies and its rule's advice declare.
   func adviceFixes(for finding: Finding) -> [SpecFix] {
     if knowledge.edits(for: finding.rule) != nil {
       return [separateFix(for: finding)].compactMap(\.self)

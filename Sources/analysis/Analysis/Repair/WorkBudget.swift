@@ -4,12 +4,12 @@
 package struct WorkBudget: Sendable {
   package enum Search: Sendable {
     case fixes, plan
-    /// The limit is the most analyses, however small the spec is.
+    /// `limit` is the maximum number of analyses, however small the spec is.
     case design(limit: Int)
   }
 
   package var analyses: Int
-  /// The states that the model checker may still search in them.
+  /// The number of states that the model checker may still explore in the remaining analyses.
   package var states: Int
 
   /// - Parameter minimum: The analyses that are allowed however large the spec is.

@@ -34,9 +34,9 @@ struct LayoutAdvisor {
     (self.facts, self.knowledge, self.operations) = (facts, knowledge, operations)
   }
 
-  /// The advice for each store that causes the finding, or the choice that one of them leaves.
-  ///
-  /// - Returns: Also the stores whose choices are left to their own findings, because a service must change too.
+  /// The advice for each store that causes the finding, or a choice if no layout is sufficient.
+  /// - Returns: In `deferred`, the stores whose choices are left to their own findings because a
+  ///   service must also change.
   mutating func advice(for finding: Finding) -> (
     advice: [Advice], choice: RequirementChoice?, deferred: [String]
   ) {
@@ -87,7 +87,7 @@ struct LayoutAdvisor {
     let results =
       graph.description.operations.position(of: name).map { operations[$0].results } ?? []
     let kinds = finding.rule.reports.isEmpty ? [.survive, .recoveryTime] : finding.rule.reports
-    // An operation can do without a cache, which costs less than any layout.
+    // Skip caches, because bypassing a failed cache costs less than any redundant layout.
     return unique(
       results.filter { kinds.contains($0.kind) && $0.checked.status == .notMet }.flatMap(
         \.checked.causes)
@@ -95,7 +95,8 @@ struct LayoutAdvisor {
     .compactMap(graph.store).filter { !$0.isCache }
   }
 
-  /// What the operations state. A store that another component depends on must serve that one's operations.
+  /// The stated requirements of the operations that use the store, directly or through a component
+  /// that depends on it.
   private func statedNeeds(of store: StoreNode) -> [LayoutNeed] {
     let users = ([store] + store.neededBy).flatMap { part -> [OperationNode] in
       (part as? StoreNode).map { $0.writers + $0.readers + $0.messaging } ?? (part as? ServiceNode)?
@@ -132,7 +133,7 @@ struct LayoutAdvisor {
       let search = searches[store.name] ?? LayoutSearch(store, in: facts.graph, knowledge)
     else { return nil }
     let stated = statedNeeds(of: store)
-    // Without a requirement, the finding says what is wanted.
+    // If no requirement is stated, derive the goal from the kind of finding.
     let hasZones = store.nodes.regions.first.map { search.zones(of: $0).count > 1 } ?? true
     let wanted: (kind: RequirementKind, value: String) =
       isAboutLoss ? (.dataLoss, "none") : (.survive, hasZones ? "zone" : "node")
@@ -150,7 +151,7 @@ struct LayoutAdvisor {
     guard !search.layouts.isEmpty, searches[store.name] != nil || searches.count < Self.storeLimit
     else { return property }
     searches[store.name] = search
-    // No layout of one region describes a store that takes writes in several.
+    // Single-region layouts do not apply to a store that accepts writes in several regions.
     if needs.level != .region, store.nodes.regions.count > 1, store.provided.has(.multiWriter) {
       return nil
     }
@@ -174,7 +175,8 @@ struct LayoutAdvisor {
       return step.change?.edits.isEmpty == true ? nil : .step(step)
     }
     if let step = queuePerRegion(for: needs, by: search) { return .step(step) }
-    // The list can be incomplete if it has none of the vendor's names, or lacks a feature that the catalog names.
+    // The product's layouts may be incomplete if none has a vendor's name, or if none provides the
+    // region survival that the catalog lists.
     let named = search.layouts.filter { $0.name != nil }
     let lacksFeature =
       needs.level == .region && store.offers(.regionSurvival) == true
@@ -267,7 +269,7 @@ struct LayoutAdvisor {
       options: [("Move \(store.label) to \(target).", move, .correctness, [])] + relaxations)
   }
 
-  /// The fewest bounds to give up, and then the smaller failure that the store can survive.
+  /// The options that relax requirements: first drop the fewest bounds, then lower `survive`.
   private func relaxations(of needs: [LayoutNeed], by search: LayoutSearch) -> [Option] {
     func option(_ action: String, _ needs: [LayoutNeed], _ gives: [RequirementKind]) -> Option? {
       guard let candidate = search.candidates(for: needs).first,
@@ -310,7 +312,7 @@ extension [LayoutNeed] {
     compactMap(\.level).max { $0.failureKinds.count < $1.failureKinds.count }
   }
 
-  /// What any product must do for them, as a phrase that follows its name.
+  /// The redundancy that these needs require, as a phrase to follow a product's name.
   fileprivate var property: String {
     let level = level ?? .node
     let isLossless = contains { $0.values[.dataLoss] == "none" && $0.level ?? .node == level }

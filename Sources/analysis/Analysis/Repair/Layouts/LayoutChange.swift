@@ -8,7 +8,7 @@ package struct LayoutChange: Sendable {
   package let layout: ProductLayout
   /// All replicas afterward.
   package let places: [Place]
-  /// The new replicas; `nil` if others must move.
+  /// The replicas to add; `nil` if existing replicas must move.
   let added: [Place]?
   package internal(set) var edits: [SpecEdit]
   /// Whether the topology has all of the places, so that the edits can be a patch.
@@ -106,7 +106,8 @@ extension LayoutSearch {
     return named
   }
 
-  /// The ways to place the layout, beginning with the one that moves the fewest nodes. None removes a node.
+  /// The candidate replica placements, starting with the one that moves the fewest nodes. No
+  /// placement removes a node.
   private func arrangements(of existing: [YAMLValue], toward candidate: Candidate) -> [[YAMLValue]]
   {
     let wanted = candidate.replicas
@@ -150,7 +151,7 @@ extension LayoutSearch {
       else { return nil }
       var edit = SpecEdit(path + ["settings", name], to: entry.value)
       edit.settingAliases = setting.names
-      // A value that grew with the faults to tolerate is needed.
+      // A value that was scaled up for `tolerate_faults` is not optional.
       guard layout.keys["settings", entry.key] == entry.value else { return ([edit], false) }
       return (
         [edit],

@@ -12,10 +12,11 @@ struct LayoutSearch {
     /// The keys of a new store in that layout.
     let keys: YAMLValue
     let outcome: LayoutProbe.Outcome
-    /// The regions and zones that it uses, and that the topology lacks.
+    /// The numbers of regions and zones that the layout needs and the topology lacks.
     let newRegions: Int
     let newZones: Int
-    /// The closest regions that the provider combines, if it does not combine these.
+    /// The closest region combination that the provider offers, if it does not offer the chosen
+    /// one.
     let offeredRegions: [String]?
 
     var regions: [String] { unique(replicas.map(\.place.region)) }
@@ -58,8 +59,8 @@ struct LayoutSearch {
     regions = unique(own + others.sorted { $0.distance < $1.distance }.map(\.name))
   }
 
-  /// The layouts that do not miss the needs. Those that fit the topology and show them come first,
-  /// then those that commit locally, and then those that need no operator.
+  /// The layouts that violate none of `needs`. The ranking prefers, in order: fewer new regions,
+  /// needs that are shown to be met, local commits, and automatic failover.
   func candidates(for needs: [LayoutNeed]) -> [Candidate] {
     func rank(_ candidate: Candidate) -> (Int, Int, Int, Int) {
       let layout = candidate.layout
@@ -71,7 +72,7 @@ struct LayoutSearch {
     return layouts.compactMap { place($0, for: needs) }.sorted { rank($0) < rank($1) }
   }
 
-  /// Returns `nil` if the layout misses a need, or takes away something that the operations use.
+  /// Returns `nil` if the layout violates a need or lacks a feature that the operations use.
   func place(_ layout: ProductLayout, for needs: [LayoutNeed]) -> Candidate? {
     let shape = layout.shape
     let isRegional = needs.contains { $0.level == .region }

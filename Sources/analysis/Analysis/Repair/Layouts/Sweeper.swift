@@ -11,7 +11,8 @@ struct Sweeper {
   private let item: DataNode
   private let state: String
 
-  /// One for each consumer of a queue; `nil` unless every message stands for a row in a transient state.
+  /// A sweeper for each consumer of `queue`; `nil` unless every message corresponds to a row in a
+  /// transient state.
   static func all(of queue: StoreNode) -> [Sweeper]? {
     let sweepers = unique(queue.messaging).flatMap { consumer in
       consumer.consumes.filter { $0.store === queue }.map {
