@@ -14,7 +14,7 @@ import Verification
 /// - A decision or checklist example must produce the option or answer that it names.
 public struct ExampleRunner {
   private let knowledge: KnowledgeBase
-  /// Without it, the examples of a rule about the `budget` are skipped.
+  /// If `nil`, the examples of rules about `budget` are skipped.
   package var budgetCheck: BudgetCheck?
 
   /// - Parameter knowledge: The knowledge base, which must have loaded without errors.

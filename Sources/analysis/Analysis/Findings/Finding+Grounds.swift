@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 
 extension Finding {
-  /// The kind of evidence behind it.
+  /// The kind of evidence that supports the finding.
   package var grounds: Grounds {
     if violation != nil { return .trace }
     let premises = derivation.premises.map { (keys: $0.path.split(separator: "."), premise: $0) }
@@ -12,7 +12,7 @@ extension Finding {
       return broken.map(Self.isCalculated) == true ? .calculation : .pattern
     }
     let isDocumented = premises.contains { keys, premise in
-      // A feature that is absent only keeps a rule from excusing the design.
+      // An absent feature is not evidence. It only means that a rule's exception does not apply.
       guard premise.origin != .unknown, premise.value != .bool(false), let last = keys.last else {
         return false
       }

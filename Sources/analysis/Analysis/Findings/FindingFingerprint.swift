@@ -32,8 +32,8 @@ extension Finding {
     ([rule.id] + rule.formerly).flatMap { id in subjects.map { "\(id)@\($0.path)" } }
   }
 
-  /// The subject, followed by those of the violated checks, under which the finding can also be
-  /// accepted, ignored or fixed.
+  /// The finding's subject, followed by the subjects of its violated checks. Any of them can be
+  /// named to accept, ignore or fix the finding.
   package var subjects: [Subject] {
     let checks = rule.isSearched ? violation?.checks ?? [] : []
     return [subject]

@@ -124,7 +124,7 @@ struct FindingPipeline {
     return advice.advised(remedies.withRemedies(findings, options: options))
   }
 
-  /// The final results of the requirements. Any finding can worsen one, even if it is suppressed.
+  /// The final requirement results. Even a suppressed finding can downgrade a result.
   func requirements(_ checked: [RequirementResult], reported: [Finding], suppressed: [Finding])
     -> Once<RequirementResults>
   {

@@ -5,7 +5,7 @@ import Parallel
 
 /// Applies the rules about stated requirements to inferred ones too, as findings to verify.
 extension FindingStage {
-  /// Returns the findings that an operation would have if it stated what its data suggests.
+  /// Returns the findings that each operation would have if it stated its inferred requirements.
   ///
   /// - Parameter known: The fingerprints of the findings so far.
   func inferred(for operations: [OperationAnalysis], besides known: Set<String>)

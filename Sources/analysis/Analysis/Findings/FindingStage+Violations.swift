@@ -56,7 +56,7 @@ extension FindingStage {
     let derivation = Derivation(rule: rule.id, premises: [])
     let names = [subject.name] + result.violation.checks.map(\.subject)
     return Finding(
-      // The message says what the trace shows, which a sentence about the category might contradict.
+      // Omit the category's generic `harm` text, because it might contradict the trace.
       rule: rule, subject: subject, harm: nil,
       message: bind(rule.message, as: message, after: Self.preface(presumption)),
       why: bind(rule.why),

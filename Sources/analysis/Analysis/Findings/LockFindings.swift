@@ -1,7 +1,7 @@
 import Knowledge
 import SystemGraph
 
-/// Rates the findings about locks, and reports one for each lock that can have two holders.
+/// Adjusts the severity of lock findings, and merges those about two holders of the same lock.
 struct LockFindings {
   let graph: Graph
   let weights: FindingWeights
@@ -50,12 +50,12 @@ struct LockFindings {
       && finding.violation?.faults != 0
   }
 
-  /// Keeps the most important way in which each lock gets two holders, and names the others in it.
+  /// Keeps each lock's most important two-holder finding, whose text then names the other causes.
   func merged(_ findings: [Finding]) -> [Finding] {
     func isMerged(_ finding: Finding) -> Bool {
       finding.subject.kind == .coordination && finding.rule.category == Self.twoHolders
     }
-    // Neither a finding to verify nor an acceptance may decide which fault is shown.
+    // At equal severity, presumed findings rank last. Accepting a risk must not affect the rank.
     func rank(_ finding: Finding) -> (Severity, Int, Int, Int, String) {
       let rule = finding.rule
       return (
