@@ -8,7 +8,7 @@ import TextFormatting
 /// They are where its service runs, which `Linker` derives. Otherwise they are in every region, if
 /// there is only one, or if the spec places nothing.
 extension SystemDescription {
-  /// The same spec, which lists each request whose clients are assumed in every region.
+  /// Returns the spec with default client regions, and the affected requests in `assumedClients`.
   func assumingClients() -> SystemDescription {
     let regions = (topology?.value.regions.entries ?? []).filter { $0.value.kind == nil }.map(
       \.name)
@@ -26,7 +26,8 @@ extension SystemDescription {
         && blueprints.owner(of: entry.name, in: "operations") == nil
         && service.flatMap { services[$0] }?.value.runsIn.isEmpty != false
     }
-    // Rules take `from` as a sign that people wait for the operation, so it is set only if it adds a place.
+    // Rules treat `from` as a sign that users wait for the operation, so set it only if there are
+    // several regions.
     var result =
       regions.count > 1 ? placingClients(of: Set(open.map(\.name))) { _ in regions } : self
     result.assumedClients.formUnion(open.map(\.name))
@@ -62,7 +63,7 @@ extension SystemDescription {
   }
 }
 
-/// Tells which results rest only on the assumption that there are clients in every region.
+/// Identifies the results that hold only if there are clients in every region.
 struct AssumedClients {
   private static let presumptionID = "clients-everywhere"
 
@@ -117,6 +118,6 @@ struct AssumedClients {
 }
 
 extension Finding {
-  /// Whether it holds only if there are clients in every region.
+  /// Whether the finding holds only if there are clients in every region.
   package var assumesClients: Bool { AssumedClients.isBasis(of: self) }
 }

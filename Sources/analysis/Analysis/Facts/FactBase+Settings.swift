@@ -28,7 +28,7 @@ extension FactBase {
     }
     let contexts = writers.isEmpty ? [[:]] : unique(writers)
     return product.settings.flatMap { setting -> [(setting: ProductSetting, value: String)] in
-      // Of equal values, the catalog's examples hold for any number of replicas.
+      // In a tie, prefer the catalog's example values, which work for any number of replicas.
       let ranked = unique(setting.examples.filter(setting.values.contains) + setting.values)
         .compactMap { value -> (value: String, wait: Int)? in
           let outcomes = contexts.map {

@@ -30,7 +30,7 @@ public final class FactBase: @unchecked Sendable {
   public internal(set) var globals: [Value] = []
   package let graph: Graph
   package internal(set) var budgets = BudgetSheet()
-  /// It is set together with `budgets`.
+  /// This property is `nil` until `FactBuilder.build` has computed `budgets`.
   var faultMatrix: FaultMatrix!
   var timers: [TimerMargins] = []
   /// For the record of each unverified margin, what a finding about it presumes.

@@ -88,7 +88,7 @@ enum FaultFacts {
       store.record.set("dependents", .records(unique(all).map(\.record)))
       let needingQuorum = store.writers + locking + (store.scheme.isConsensus ? depending : [])
       store.record.set("quorum_users", .records(unique(needingQuorum).map(\.record)))
-      // Without these keys, only derived copies are optional.
+      // If no fallback or optional dependency is declared, only derived stores are optional.
       let users = unique(store.readers + store.writers + store.messaging).filter {
         store.isSourceOfTruth && $0.value.fallback == nil && !$0.value.optionalDependencies.isStated
           || !($0.optionalComponents + $0.ignoredComponents).contains(identical: store)

@@ -118,7 +118,7 @@ struct FitFacts {
     guard measure != .reads, archetype.role == nil else { return nil }
     let value = store.value
     let nodes = value.replicas.values.reduce(0.0) { $0 + Double($1.count?.value ?? 1) }
-    // Without their number, sites and devices have no known capacity.
+    // The capacity of sites or devices is unknown if the spec omits their `count`.
     let regions = store.allRegions.compactMap {
       graph.description.topology?.value.regions[$0]?.value
     }
@@ -155,7 +155,7 @@ struct FitFacts {
 }
 
 extension DataItem {
-  /// The total size, if the spec gives it or its factors.
+  /// The total size in bytes: the stated size, or else the item count times the item size.
   package var statedBytes: Double? {
     if let size { return Double(size.value.bytes) }
     guard let items, let itemSize else { return nil }
@@ -164,7 +164,7 @@ extension DataItem {
 }
 
 extension LoadMeasure {
-  /// The measure of `tested_load` that this one is a part of.
+  /// The `tested_load` measure that covers this measure.
   fileprivate var base: LoadMeasure {
     isSize ? .size : [.writes, .rowsWritten, .writeBytes].contains(self) ? .writes : .reads
   }

@@ -101,7 +101,8 @@ struct MarginFacts {
   }
 
   private func records(_ margins: [Margin], of node: Node, isTimer: Bool = false) -> Value {
-    // A timer's finding lists all of its failing margins, so a reference value adds no second one.
+    // A timer's finding lists all of its failing margins, so an unverified margin must not add a
+    // second finding.
     var isReported = isTimer && margins.contains { $0.status == .violated }
     return .records(
       margins.map { margin in

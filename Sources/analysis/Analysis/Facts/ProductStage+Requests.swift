@@ -155,7 +155,7 @@ extension ProductStage {
 }
 
 extension OperationNode {
-  /// The stores that the operation reads from, writes to or publishes to.
+  /// Whether the operation writes with compare-and-set.
   fileprivate var writesConditionally: Bool {
     !writes.isEmpty && plan.writeGuard == .compareAndSet
   }

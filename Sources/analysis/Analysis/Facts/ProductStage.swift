@@ -22,7 +22,7 @@ struct ProductStage: @unchecked Sendable {
       store.nodes = nodes(of: store)
       store.record.set("role", .string(store.role.rawValue))
     }
-    // An early fact can read other stores, so none may be configured in the meantime.
+    // An early fact can read other stores, so compute all of them before configuring any store.
     inChunks(graph.stores) { $0.fillEarlyFacts($1, Self.earlyFacts) }
     inChunks(graph.stores) { stage, store in
       stage.configure(
@@ -221,7 +221,8 @@ struct ProductStage: @unchecked Sendable {
     if store.models(.writes)?.implies(.linearizable) == true { assume(.compareAndSet, "true") }
   }
 
-  /// Whether several leaders accept writes to one item. With linearizable writes, they lead shards.
+  /// Whether several leaders accept writes to the same item. If writes are linearizable, each
+  /// leader is assumed to own a separate shard.
   private func hasSeveralLeaders(_ store: StoreNode) -> Bool {
     store.product == nil && store.models(.writes)?.implies(.linearizable) != true
       && store.nodes.nodes.count { $0.role == .leader } > 1
