@@ -40,7 +40,8 @@ struct ChecklistStage {
       let bindings = facts.bindings(subject)
       if let when = check.when {
         let (value, premises) = when.trace(bindings)
-        // A question for a spec without services is no basis for an answer: adding a service adds its facts.
+        // Do not record the premises of the fallback question for a spec without services. Adding a
+        // service already changes the answer's basis through that service's facts.
         let isFallback =
           check.subject == .system && check.answers.isEmpty
           && premises.contains { $0.fact.declaration.name == "services" }

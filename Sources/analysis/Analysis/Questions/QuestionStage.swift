@@ -89,7 +89,7 @@ struct QuestionStage {
     return facts.bind(question.asks, subject)
   }
 
-  /// The spec field in which each answer is entered, for facts that are the same field.
+  /// The spec paths at which the user enters the answers. All `unknowns` must be the same field.
   func specPaths(of unknowns: [FactReference]) -> [String] {
     let question = unknowns.first.flatMap { text(for: $0)?.1 }
     return unknowns.map { specPath(of: $0, question) }
