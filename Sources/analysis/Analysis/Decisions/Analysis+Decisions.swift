@@ -8,9 +8,8 @@ extension FactBase {
     return stage.run(0, on: subject, bindings(subject))
   }
 
-  /// The options of a topic that no argument excludes, with their scores. The best supported option
-  /// comes first. The result is empty if the topic does not apply to the subject, or if the subject
-  /// uses such an option already.
+  /// The options of a topic that no argument excludes, highest score first. The result is empty if
+  /// the topic does not apply, or if the decision keeps a viable option that is already in use.
   package func options(of topic: DecisionTopic, for subject: Subject)
     -> [(option: DecisionOption, score: Int)]
   {
@@ -39,9 +38,9 @@ extension Decision {
 }
 
 extension Analysis {
-  /// Returns the analysis with its conflicts resolved in the way that a design resolves them.
-  ///
-  /// - Parameter missed: The keys of the requirements of an operation that the design misses.
+  /// Returns the analysis with each conflict resolved as a given design resolves it.
+  /// - Parameter missed: Returns the keys of an operation's requirements that the design does not
+  ///   meet.
   package func settlingClashes(missed: (_ operation: String) -> [String]) -> Analysis {
     var result = storage.results
     result.clashes = clashes.map { clash in
