@@ -91,7 +91,7 @@ public struct BoundText: Sendable {
   /// a counterexample.
   public var remedy: String? { wording.lazy.compactMap { template.cases[$0].label }.first }
 
-  /// The texts beside the chosen variants, bound like this one.
+  /// The annotations of the chosen text variants, bound to the same subject and component.
   var annotations: [[String: BoundText]] {
     template.annotations(bindings, supposing: supposition).map {
       $0.mapValues { template in

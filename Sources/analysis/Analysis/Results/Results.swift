@@ -128,11 +128,12 @@ public final class Finding: Sendable {
   package var violation: ModelViolation? { boxedViolation?.wrappedValue }
   /// The stated requirement that the finding shows to be broken.
   package let broken: RequirementKind?
-  /// The remedies that its cause selects, one for each component. If there are any, they are `instead`.
+  /// The remedies for the finding's cause, one per component. If there are any, `instead` contains
+  /// their text.
   package let advice: [Advice]
-  /// The choice that it leaves to the user, if it shows that requirements conflict.
+  /// The choice that the user must make, if the finding shows that requirements conflict.
   package var choice: RequirementChoice? { boxedChoice?.wrappedValue }
-  // These are large, and few findings have them.
+  // These values are boxed because they are large and few findings have them.
   private let boxedAcceptance: Indirect<AcceptedRisk>?
   private let boxedPresumption: Indirect<Presumption>?
   private let boxedRemedy: Indirect<Remedy>?
