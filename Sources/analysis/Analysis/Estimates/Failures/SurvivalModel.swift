@@ -224,7 +224,7 @@ final class SurvivalModel {
   var groupingThreshold = 12
 
   func alike() -> FailureDomainClasses {
-    // The location of a detector sets a domain apart.
+    // Failure domains are not interchangeable if some of them host failure detectors.
     let hasDetectors = stores.contains { $0?.shape.detectors.isEmpty == false }
     return FailureDomainClasses(
       self, isFolding: !hasDetectors && max(places.count, regions.count) >= groupingThreshold)
@@ -619,7 +619,7 @@ final class SurvivalModel {
   private func addUnplacedStores(by kind: FailureCase.Kind, to outcome: inout FailureOutcome) {
     for index in route.unplacedStores where kind != .node {
       guard case .store(let shape) = shapes[route.components[index]] else { continue }
-      // Such a service spreads its replicas across zones.
+      // A managed service with a remote copy spreads its replicas across zones.
       if shape.isManagedService, shape.keepsRemoteCopy, kind == .zone || kind == .sharedFate {
         continue
       }

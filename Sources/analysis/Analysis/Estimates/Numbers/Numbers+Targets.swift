@@ -27,7 +27,8 @@ extension SystemModel.Loss {
 }
 
 extension StoreNode {
-  /// Whether a provider replaces its leader, and neither it nor the spec says how long that takes.
+  /// Whether the provider manages failover, and neither the catalog nor the spec gives its
+  /// duration.
   var hasUndocumentedFailover: Bool {
     isService && failoverTimeout == nil && provided[.failoverTime] == nil
       && offers(.leader) == true && !scheme.isConsensus

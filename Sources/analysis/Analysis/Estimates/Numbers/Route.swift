@@ -48,9 +48,9 @@ struct Route: Hashable, Sendable {
   var commitsLock = false
   /// The lease that the successor of a failed leader waits for.
   var leaseSeconds: Double?
-  /// How often its caller runs it in sequence.
+  /// The number of times that the caller runs the operation in sequence.
   var repeats = 1
-  /// The most independent endpoints of each component that one request needs.
+  /// For each component, the maximum number of independent endpoints that one request needs.
   var endpoints: [Int: Int] = [:]
   /// The share of requests that call each service, if a stated `hit_ratio` makes it less than all.
   var callShares: [Int: Double] = [:]

@@ -88,7 +88,7 @@ extension OperationInputs {
     node.service?.value.instances?.value ?? max(servicePlaces.count, clientRegions.count)
   }
 
-  /// Whether the operation's items are led from the region of their users.
+  /// Whether each of the operation's items has its leader in its users' region.
   package func isHomed(in store: StoreInputs) -> Bool {
     StoreShape(store.node, isHomed: node.usesOnlyHomedItems(store.node)).isHomed
   }

@@ -48,7 +48,7 @@ struct MarginModel {
   let matrix: FaultMatrix
   /// Whether any detector evicts a node or starts a failover.
   let hasActingDetector: Bool
-  /// For each operation, those that start within a limited time after it.
+  /// For each operation, the operations that start within a bounded time after it.
   let followers: [String: [(operation: OperationNode, window: Duration)]]
 
   init(matrix: FaultMatrix, knowledge: KnowledgeBase) {

@@ -4,7 +4,7 @@ import TextFormatting
 
 /// The margins of polls that claim a row, or that take it from other work.
 extension MarginModel {
-  /// Work during which a row rightly stays in its state.
+  /// Work that legitimately keeps a row in its current state.
   private struct Work {
     let operation: OperationNode
     let time: Duration
@@ -16,7 +16,8 @@ extension MarginModel {
     guard let poll = operation.value.polls?.value, !poll.state.isEmpty,
       let lease = poll.lease?.value
     else { return nil }
-    // After a rare pause, a second run does no harm if every call has a key and every write a condition.
+    // Ignore rare process pauses if overlapping runs are safe: every call has an idempotency key
+    // and every write is conditional.
     let toleratesOverlap = operation.plan.steps.allSatisfy { step in
       (step.effectCalls.isEmpty || step.key?.entity != nil)
         && step.writes.allSatisfy { !$0.states.isEmpty }
@@ -57,7 +58,7 @@ extension MarginModel {
     }
   }
 
-  /// Returns what a row in one of the states can still be waiting for because of the operation.
+  /// The work of the operation or its successors that a row in `states` may still be waiting for.
   private func work(of operation: OperationNode, on item: DataNode, in states: [String]) -> [Work] {
     var works: [Work] = []
     func add(_ next: OperationNode, after wait: Duration, _ reason: String) {

@@ -66,7 +66,8 @@ extension MarginModel {
       return Margin(.clockStep, holds: true, "\(name) measures time with a monotonic clock.")
     }
     let canStep = clocks?.leap?.value == .step ? true : clocks?.steps?.value
-    // If the spec is silent, a step matters only where it can cost a lock or evict a node.
+    // If `clocks.steps` is omitted, a clock step matters only if it can break a lock or evict a
+    // node.
     let isExposed =
       operation.plan.lock.stated != nil || operation.value.every != nil && hasActingDetector
     guard canStep != nil || isExposed else { return nil }

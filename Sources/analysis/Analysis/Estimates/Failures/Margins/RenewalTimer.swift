@@ -34,7 +34,7 @@ package struct RenewalTimer: Sendable, Equatable {
     }
   }
 
-  /// The longest outage of the network or the lock store that the timer survives in any phase.
+  /// The longest network or lock store outage that the timer survives, whenever the outage starts.
   package var outage: Duration? { interval.map { $0 * max(0, misses ?? 0) } }
 }
 
@@ -62,7 +62,7 @@ extension RenewalTimer {
     let interval = detector.interval?.value
     var isCounted = detector.timeout == nil
     if let interval, !isCounted, limit <= interval {
-      // Next to a count, or in a health check, such a timeout applies to one probe.
+      // With a `missed` count, or in a health check, this timeout applies to a single probe.
       if let missed = detector.missed?.value {
         (limit, isCounted) = (interval * missed, true)
       } else if method == .healthCheck {
@@ -104,7 +104,7 @@ extension RenewalTimer {
       }
     }
     let silence = max(demands.pause, demands.outage)
-    // Counting hundreds of misses is impractical, so try a longer interval first.
+    // Counting hundreds of missed heartbeats is impractical, so try a longer interval first.
     let longer =
       isCounted && silence > (interval ?? silence) * 100
       ? Self.usualIntervals.first { $0 * 10 <= silence } : nil
