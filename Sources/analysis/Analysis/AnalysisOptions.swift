@@ -18,7 +18,7 @@ public struct AnalysisOptions: Sendable {
   /// A function that drops or rewrites each finding of a scan before `rules` is applied.
   package var scanFilter: (@Sendable (Finding) -> Finding?)?
   package var depth = Depth.full
-  /// Without it, a `budget` is not shown.
+  /// If `nil`, the result of a `budget` requirement is "not shown".
   package var budgetCheck: BudgetCheck?
 
   /// How much of an analysis a caller needs. Each case adds to the one before it.
