@@ -69,7 +69,7 @@ struct OperationStatus {
     }
     let worst = results.map(\.conclusion.status).max()
     let worstResults = results.filter { $0.conclusion.status == worst }
-    // What the data suggests adds nothing to a stated requirement of the same kind.
+    // Omit an inferred requirement if the spec states a requirement of the same kind.
     let deciding = worstResults.filter { result in
       result.isStated || !worstResults.contains { $0.isStated && $0.kind == result.kind }
     }
@@ -94,7 +94,7 @@ struct OperationStatus {
     let risk = Self.worst(
       [("", self.worst(operation))] + others + [("", causes[node.name] ?? .note)]
     ).flatMap { $0.severity >= .medium ? $0 : nil }
-    // Beside a risk, only a miss is worth the space.
+    // If there is a risk to show, add the summary only if a requirement is not met.
     let parts = [worst == .notMet || risk == nil ? summary : nil, risk.map(Self.text)].compactMap(
       \.self)
     return (

@@ -71,7 +71,8 @@ package struct Report: Sendable {
     let lazyCauses = Once<(all: [Cause], roots: [String: Finding])> {
       let open = analysis.findings.filter { !$0.isAccepted }
       let causes = Cause.all(of: open, conflict: analysis.conflict(explaining:)) { finding in
-        // The findings that a decision removes depend on it, whatever else it costs.
+        // A finding that a decision removes is a consequence of that decision, whatever its other
+        // costs.
         decisions.value[finding.fingerprint]
           ?? major.value[finding.fingerprint].flatMap { $0.failure == nil ? $0 : nil }
       }
@@ -117,8 +118,9 @@ package struct Report: Sendable {
 
   /// Returns the report to print, in which the decisions are those of the target.
   ///
-  /// - Parameter replacesSpec: Whether a proposal is reported with the analysis of its target, since
-  ///   the user's spec has no design to find faults in. It then takes the recommended ways out of conflicts.
+  /// - Parameter replacesSpec: Whether a proposal is reported with the analysis of its target,
+  ///   since the user's spec has no design to check. The target then uses the recommended option of
+  ///   each conflict.
   package func describingTarget(replacesSpec: Bool = true) -> Report {
     let settled =
       replacesSpec && hasSpec ? Designer.settledTarget(of: analysis, stated: lazyTarget) : nil
@@ -144,7 +146,7 @@ package struct Report: Sendable {
         target.score.shortfalls.filter { $0.subject == name }.map(\.requirement)
       }
     }
-    // If requirements conflict, the recommended way decides, and not what the target still does.
+    // If requirements conflict, report the recommended option instead of the target's behavior.
     let conflicted = Set(report.analysis.choices.joined().map(\.subject.path))
     let used = Dictionary(grouping: target.analysis.decisions, by: \.subject.path)
     let outlined = target.isProposal ? report.approach.explained.filter(\.isToImplement) : []
@@ -188,7 +190,7 @@ package struct Report: Sendable {
   /// The steps of medium or higher severity, and the others.
   var steps: (major: [FindingSummary.Entry], minor: [FindingSummary.Entry]) { lazySteps.value }
 
-  /// The lowest severity of a step. Without a serious finding, the minor ones say what the verdict is about.
+  /// The lowest severity that gets a step. Minor findings get steps if there are no major findings.
   var leastSeverity: Severity { steps.major.isEmpty ? .low : .medium }
 
   /// - Parameter isForAll: Whether to include the steps below medium severity.
@@ -216,7 +218,8 @@ package struct Report: Sendable {
       analysis.findings, suppressed: analysis.suppressed.count)
   }
 
-  /// What the blueprints of an existing system answer. A proposal has these in its table of needs.
+  /// The requirement results of an existing system's blueprints. A proposal has them in its
+  /// verdict.
   var blueprintNeeds: [ProposalVerdict.Row] {
     analysis.description.uses.isEmpty || target?.isProposal != false
       ? [] : target?.blueprintNeeds ?? []

@@ -72,7 +72,7 @@ struct RequirementTable {
   /// The table of a spec as it is written.
   init(_ analysis: Analysis, blueprintNeeds: [ProposalVerdict.Row]) {
     let blueprints = analysis.description.blueprints
-    // A use answers for the entries of its blueprint.
+    // A blueprint instance has its own rows, so omit the met requirements of its generated entries.
     let own = analysis.requirements.stated.filter { stated in
       stated.owner.flatMap { blueprints.owner(of: $0, in: stated.path[0]) } == nil
         || !stated.conclusion.holds

@@ -10,7 +10,7 @@ struct SpecGaps {
 
   private var spec: SystemDescription { analysis.description }
 
-  /// The one thing to do before the verdict means anything; `nil` if the spec is finished.
+  /// What the user must do before the verdict is meaningful; `nil` if the spec is finished.
   var instruction: String? {
     if !spec.openQuestions.isEmpty {
       let (count, names) = (spec.openQuestions.count, spec.openQuestions.map(\.name))

@@ -9,11 +9,11 @@ import Parallel
 /// pays only for what it prints. Unless a comment says otherwise, a text is one line of Markdown.
 package struct ReportResult: Sendable {
   package enum Detail: Sendable {
-    /// What an engineer reads in ten minutes.
+    /// The default report, which takes about ten minutes to read.
     case short
-    /// The same, with the reasoning and the figures that a page shows on request.
+    /// The short report, plus reasoning and figures in collapsed sections.
     case folded
-    /// Also the minor steps, the reasoning and the figures.
+    /// The short report, plus the minor steps, the reasoning and the figures.
     case full
     /// For programs: every serious step, however many there are, without the text of its patch.
     case data
@@ -48,7 +48,7 @@ package struct ReportResult: Sendable {
   package let findings: Once<[ReportedFinding]>
   /// Each cause of open findings with the step that closes it, including the minor ones and those of a proposal.
   package let problems: Once<[ReportedStep]>
-  /// The same, without explanations and alternatives.
+  /// `problems` without explanations and alternatives.
   package let briefProblems: Once<[ReportedStep]>
   package let risks: Once<[ReportedRisk]>
   /// Everything that was checked, by kind and then in the order of the spec.

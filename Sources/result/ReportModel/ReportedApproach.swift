@@ -30,7 +30,7 @@ package struct ReportedApproach: Sendable {
     /// Whether the spec lacks the steps of the pattern, so that nothing about it is checked.
     package let isToImplement: Bool
     package let summary: String
-    /// Its configuration on the spec's topology.
+    /// The option's configuration for the spec's topology.
     package let parameters: [String]
     /// The strongest reason comes first.
     package let reasons: [(kind: Reason, text: String)]
@@ -60,9 +60,9 @@ package struct ReportedApproach: Sendable {
   package struct Store: Sendable {
     package let name: String
     package let mustProvide: [String]
-    /// The products that provide that, as plain text. Only the first was checked.
+    /// The products that satisfy `mustProvide`, as plain text. Only the first was checked.
     package let examples: [(product: String, isManaged: Bool)]
-    /// The mechanisms that the application builds on it.
+    /// The mechanisms that the application builds on the store.
     package let additions: [String]
 
     package init(
@@ -74,7 +74,7 @@ package struct ReportedApproach: Sendable {
     }
   }
 
-  /// The one that shapes the system most comes first.
+  /// The decisions, starting with the most influential.
   package let decisions: [Decision]
   package var stores: [Store] = []
   /// Whether some product in the catalog implements the approach.
@@ -109,9 +109,9 @@ package struct ReportedRecommendation: Sendable {
   /// The main recommendation, which can have several blocks.
   package let summary: String?
   package let changes: [Change]
-  /// The decisions that no step questions.
+  /// The decisions that no step changes.
   package let kept: [ReportedApproach.Decision]
-  /// Whether they deserve paragraphs. If there is a serious problem, the changes matter more.
+  /// Whether the kept decisions get paragraphs. With a serious problem, the changes matter more.
   package let explainsDecisions: Bool
   /// How the user's operations work, if the design that is described keeps them as they are.
   package let operations: OperationTable?
@@ -144,7 +144,7 @@ package struct OperationTable: Sendable {
   }
 
   package let rows: [Row]
-  /// The most rows that were asked for, and the number of operations beyond them.
+  /// The requested row limit, and the number of operations that it omits.
   package let limit: Int
   package let omitted: Int
 
@@ -197,7 +197,7 @@ package struct ReportedFollowUp: Sendable {
     package let names: [String]
     /// A sentence for each reason that only the patched spec has.
     package let reasons: [String]
-    /// The ID under which the first can be accepted as a risk.
+    /// The ID under which the first requirement can be accepted as a risk.
     package let riskID: String
 
     package init(names: [String], reasons: [String], riskID: String) {
@@ -205,10 +205,10 @@ package struct ReportedFollowUp: Sendable {
     }
   }
 
-  /// The most questions of the default report.
+  /// The maximum number of questions in the default report.
   package static let questionLimit = 3
 
-  /// The one thing to do if the spec is unfinished. Nothing else is then set.
+  /// What the user must do if the spec is unfinished. No other property is then set.
   package var instruction: String?
   /// The subjects whose outlines leave something to decide.
   package var outlined: [String] = []

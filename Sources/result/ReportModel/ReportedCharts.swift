@@ -2,7 +2,7 @@ import Parallel
 
 /// The values behind the diagrams and charts. Names are plain text, and times are in milliseconds.
 package struct ReportedCharts: Sendable {
-  /// The estimate for operations that share it, from their slowest client region.
+  /// The latency from the slowest client region, for operations that have the same estimate.
   package struct Latency: Sendable {
     package let operations: [String]
     package let p50, p99, p999: Double

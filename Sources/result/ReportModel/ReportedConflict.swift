@@ -1,10 +1,10 @@
 /// Requirements that cannot all be met.
 package struct ReportedConflict: Sendable {
-  /// What the rest of the report assumes about it.
+  /// How the rest of the report treats the conflict.
   package enum Treatment: Sendable {
     /// The steps follow the recommended option.
     case followed
-    /// The same, but that option changes a flow or a store, which the patches do not.
+    /// Like `followed`, but the option changes a flow or a store, and the patches omit that change.
     case followedWithNewFlow
     /// The proposal is designed for the recommended option.
     case taken
@@ -24,7 +24,7 @@ package struct ReportedConflict: Sendable {
     }
   }
 
-  /// Its identity in the JSON report.
+  /// The conflict's ID in the JSON report.
   package let letter: String
   /// A sentence without its period.
   package let title: String

@@ -25,7 +25,7 @@ package struct ReportedEvidence: Sendable {
     }
   }
 
-  /// Its texts are plain.
+  /// One option's results. All strings are plain text.
   package struct Option: Sendable {
     package let title: String
     package let isChosen: Bool
@@ -47,11 +47,11 @@ package struct ReportedEvidence: Sendable {
 
   /// What happens to requests around a fault, by the time in nanoseconds at which they are sent.
   package struct Timeline: Sendable {
-    /// The share that is answered in each interval; `nil` if it has no requests.
+    /// The fraction of requests answered in each interval; `nil` for an interval without requests.
     package let answered: [Double?]
     package let interval: Int64
     package let fault: ClosedRange<Int64>
-    /// The period in which requests are accepted and later lost, and their share in it.
+    /// The period in which accepted requests are later lost, and the fraction lost in that period.
     package let lostSpan: ClosedRange<Int64>?
     package let lostShare: Double
 
@@ -65,7 +65,8 @@ package struct ReportedEvidence: Sendable {
   }
 
   package let benchmarks: [Benchmark]
-  /// The command that reproduces them, and the machine of their CPU times, as plain text.
+  /// The command that reproduces the benchmarks, and the machine on which the CPU times were
+  /// measured, as plain text.
   package let command: String
   package let machine: String?
 

@@ -14,8 +14,8 @@ package struct ReportedFailure: Sendable {
   package var coversLoss = true
   package var scope = Scope.dependency
   package var impact = Impact.down
-  /// The paths of the stated requirements that cover this failure, and whose operation it stops,
-  /// or whose writes it loses.
+  /// The paths of the stated requirements that cover this failure and belong to an operation that
+  /// stops or loses writes.
   package var requirements: [[String]] = []
 
   package init(failure: String, effects: [String], losses: [String] = []) {

@@ -45,7 +45,7 @@ package struct ReportedFigures: Sendable {
   package var bottleneck: String?
   package var assumptions: [String] = []
   package var faults: [Fault] = []
-  /// The number of all faults, if some are left out.
+  /// The total number of faults, if some are omitted.
   package var faultCount: Int?
   /// The names of all operations, in the order of the spec.
   package var operations: [String] = []

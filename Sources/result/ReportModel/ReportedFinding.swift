@@ -78,7 +78,7 @@ package struct ReportedFinding: Sendable {
   /// Whether it can fail a run without `--count-presumed`.
   package let countsForGate: Bool
   package let acceptance: Acceptance?
-  /// The name of the problem, and a sentence on its cause. They need no check of a fix.
+  /// The problem's name and a sentence on its cause. Computing them does not check the fix.
   package let summary: Once<(name: String, text: String)>
   package let explanation: Once<Explanation>
   package let premises: Once<[Premise]>

@@ -28,7 +28,7 @@ package struct ReportedOptions: Sendable {
   package var drivers: [String] = []
   /// Sentences on what follows from choosing the first option.
   package var consequences: [String] = []
-  /// The problems that every option has, each with the fingerprints of its findings in the first one.
+  /// The problems that all options share, with their findings' fingerprints in the first option.
   package var sharedProblems: [(name: String, findings: [String])] = []
   /// What makes the comparison unequal or incomplete.
   package var caveats: [String] = []

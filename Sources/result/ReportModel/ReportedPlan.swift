@@ -6,7 +6,7 @@ package struct ReportedPlan: Sendable {
   package var isBrief = false
   /// The causes that have no step at this level of detail.
   package var omittedCount = 0
-  /// Their names, if all of them are minor.
+  /// The names of the omitted causes, if all of them are minor.
   package var omittedMinor: String?
   /// The definitions of the footnotes in the steps.
   package var footnotes: [String] = []

@@ -4,7 +4,8 @@ package struct ReportedRecords {
     package let topic: String
     package let option: String
     package let subjects: [String]
-    /// Whether the decision deserves a record. Another one gets a record only to replace an older one.
+    /// Whether the decision deserves a record. Other decisions get a record only to supersede an
+    /// existing record.
     package let isKey: Bool
     /// Whether it is the user's own guidance, which the design does not follow.
     package var isOptional = false
@@ -40,7 +41,7 @@ package struct ReportedRecords {
     }
   }
 
-  /// The key ones are in the order of their records.
+  /// The choices. Those with `isKey` are in the order of their records.
   package let choices: [Choice]
   /// The questions that still arise, whether or not one of the choices answers them.
   package let questions: [(topic: String, subject: String)]

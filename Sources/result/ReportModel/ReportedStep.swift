@@ -38,7 +38,7 @@ package struct ReportedStep: Sendable {
   package var requirements: [[String]] = []
   /// The operations that it affects; `nil` for all.
   package var operations: [String]?
-  /// The letter of the conflict whose recommended option it takes.
+  /// The letter of the conflict whose recommended option the step applies.
   package var choice: String?
   /// Whether that conflict already explains the problem.
   package var restatesConflict = false
@@ -57,7 +57,7 @@ package struct ReportedStep: Sendable {
   package var check = Check.none
   /// The checked edits of the spec as plain text, such as `operations.pay.guard: row-lock`.
   package var edits: [String] = []
-  /// The same as the lines of a diff.
+  /// The edits as a diff.
   package var patch: String?
   /// What the patch builds on, which results it makes worse, and which fixes were not checked.
   package var checkNote: String?
@@ -71,11 +71,11 @@ package struct ReportedStep: Sendable {
   /// The questions whose answers could allow a better fix.
   package var questions: [String] = []
   package var cost: String?
-  /// The latency that it adds, the load that it moves and what it stops in a partition.
+  /// The step's added latency, the load that it moves and the operations it stops in a partition.
   package var measuredCost: String?
   /// How to go back, if the step is hard to reverse.
   package var rollback: String?
-  /// The condition or the exercise that shows that it is done, as a clause.
+  /// The condition or drill that confirms that the step is done, as a clause.
   package var test: String?
   /// The reasoning of each of its rules. Only a full report has it.
   package var reasoning: [RuleText] = []
@@ -150,11 +150,11 @@ extension ReportedStep {
 
   /// The other findings that the fix removes.
   package struct Consequences: Sendable {
-    /// The first sentence of the most severe one.
+    /// The first sentence of the most severe consequence.
     package let worst: String?
-    /// Whether that one matters more to users than the cause itself, as a wrong status does not.
+    /// Whether the worst consequence matters more to users than its cause. A wrong status does not.
     package let outweighsCause: Bool
-    /// The names of the rest.
+    /// The names of the other consequences.
     package let others: String?
 
     package init(worst: String?, outweighsCause: Bool, others: String?) {
@@ -199,7 +199,7 @@ extension ReportedStep {
 
   /// The instruction, and the problems that must be fixed first.
   package var fix: String { instruction + order }
-  /// The same without alternatives.
+  /// `fix` without the alternatives.
   package var briefFix: String { actions.map(\.required).joined(separator: " ") + order }
   private var order: String { earlierProblems.map { " First fix \($0)." } ?? "" }
 }

@@ -9,7 +9,7 @@ package struct TopologyLayout: Sendable {
     package var isLeader = false
     /// Its role, its count and its change, such as `×3` or `to add`.
     package var notes: [String]
-    /// The steps about it, its operations or its data. Only one of its nodes has them.
+    /// The steps about the component, its operations or its data. They are set on only one node.
     package var steps: [(number: Int, severity: Severity)] = []
 
     package init(name: String, isStore: Bool, isLeader: Bool = false, notes: [String] = []) {

@@ -65,7 +65,7 @@ package struct Triage: Sendable {
     }
     for finding in suppressed { _ = take(finding) { _ in true } }
     self.statuses = standings
-    // The one finding of a lock stands for all of its faults.
+    // All faults of a lock are reported as one finding, so none is gone while that finding remains.
     let merged = Set(findings.filter { $0.subject.kind == .coordination }.flatMap(\.fingerprints))
     gone = baseline.findings.indices.filter { !isMatched[$0] }.map { baseline.findings[$0] }
       .filter { !merged.contains($0.fingerprint) }

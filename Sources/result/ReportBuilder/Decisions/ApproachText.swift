@@ -16,7 +16,7 @@ struct ApproachText: Sendable {
     (self.approach, self.analysis, prose) = (approach, analysis, Prose(analysis))
   }
 
-  /// The decisions that get a paragraph. The table of operations gives the stances.
+  /// The decisions that get a paragraph. The operations table shows the CP or AP choices.
   var explained: [Approach.Decision] { approach.decisions.filter { $0.aspect != .partitions } }
 
   // MARK: Headline
@@ -36,7 +36,7 @@ struct ApproachText: Sendable {
       })
   }
 
-  /// The stance of the whole system; `nil` if no requirement raises the question.
+  /// The system's CP or AP choice; `nil` if no requirement raises the question.
   var stance: String? {
     let isAtIssue = analysis.requirements.stated.contains {
       [.onPartition, .consistency].contains($0.kind)

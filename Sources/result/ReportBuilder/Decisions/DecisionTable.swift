@@ -25,7 +25,7 @@ package struct DecisionTable {
     prose = Prose(report.analysis)
   }
 
-  /// In the order of the steps.
+  /// The rows, in the order of the plan's steps.
   var rows: [ReportedRecommendation.Change] {
     changes.groups { [$0.direction.topic.rawValue, decision($0)] }.map(row) + ownTopics
   }
@@ -89,8 +89,8 @@ package struct DecisionTable {
   private func today(_ topic: DesignTopic, for findings: [Finding], about named: [String])
     -> String?
   {
-    // Locking, idempotency, sagas and events share one topic, so one says nothing about another.
-    // Only an operation has a consistency model.
+    // Locking, idempotency, sagas and events share the transactions topic, so the option in use may
+    // be unrelated to the finding. Only an operation has a consistency model.
     guard topic != .transactions, topic != .consistency || findings[0].subject.kind == .operation
     else { return nil }
     let subjects = Set(findings.flatMap { $0.culprits + [$0.subject.name] })
@@ -177,7 +177,7 @@ extension Analysis {
 }
 
 extension Finding {
-  /// The components that its remedies change, or else its subject.
+  /// The components that the finding's remedies change, or else its subject.
   var culprits: [String] {
     let isAboutFailure = choice == nil && rule.category == "spof"
     let components = isAboutFailure ? advice.compactMap(\.component) : []

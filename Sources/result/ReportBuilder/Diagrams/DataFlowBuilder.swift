@@ -26,7 +26,7 @@ extension FlowDiagram {
 private struct DataFlowBuilder {
   private typealias Part = DataFlows.Part
 
-  /// The most boxes for which a service's workers are drawn apart.
+  /// The maximum number of boxes at which a service's workers are still drawn separately.
   static let comfortableBoxes = 11
   /// The number of boxes above which a diagram is unreadable.
   private static let boxLimit = 30

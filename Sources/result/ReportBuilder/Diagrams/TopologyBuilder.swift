@@ -33,7 +33,7 @@ struct TopologyBuilder {
     let (before, after) = (Self.items(of: today), Self.items(of: target))
     var unmarked = stepsByComponent
     let led = Set(before.values.joined().filter(\.isLeader).map(\.name))
-    // The marks of a component go on its leader, or else on its first node.
+    // Shows a component's step numbers on its leader, or else on its first node.
     func rated(_ items: [Item]) -> [Item] {
       items.map { item in
         guard item.isLeader || !item.isStore || !led.contains(item.name) else { return item }

@@ -8,7 +8,8 @@ import TextFormatting
 
 /// The failures of called services, caches and workers.
 extension FailureRows {
-  /// A proposal says how it handles each. For an existing system, only those that spread have a row.
+  /// The rows for dependency failures. A proposal shows how it handles each failure. An existing
+  /// system has rows only for failures that spread.
   var dependencies: [ReportedFailure] {
     guard let proposal else {
       return preparedLocks + coldCaches + NumbersSections(analysis: analysis).amplifiedFaults

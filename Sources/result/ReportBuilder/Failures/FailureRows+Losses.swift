@@ -42,7 +42,7 @@ extension FailureRows {
     return losses.filter { !Self.keptData(in: $0.store).isEmpty }
   }
 
-  /// The loss, with `%` for the data.
+  /// Describes the loss, with `%` as a placeholder for the names of the data items.
   private func text(
     for loss: FailureOutcome.DataLoss, in store: StoreNode, by key: FailureColumn.Key
   ) -> String {
@@ -99,7 +99,8 @@ extension FailureRows {
     }
   }
 
-  /// The store's name, or those of its items that must be kept if the others need not be.
+  /// The names of the store's items that must not be lost, or the store's name if that is all of
+  /// them.
   static func keptData(in store: StoreNode) -> [String] {
     let own = store.data.filter { $0.home === store }
     let kept = own.filter { $0.value.dataLoss?.value.limit.duration != .endless }

@@ -95,7 +95,7 @@ package struct FailureRows {
     return merged + dependencies
   }
 
-  /// The same effects by operation, with a column for each failure.
+  /// The effects as a matrix, with rows for operations and a column for each failure.
   package func matrix(limit: Int) -> (
     columns: [String], rows: [(operations: String, cells: [String])], omitted: Int
   ) {
@@ -126,7 +126,8 @@ package struct FailureRows {
 
   // MARK: Failures
 
-  /// Everything stops with the only region, or with all power, unless a requirement says otherwise.
+  /// Whether the failure would stop any system: a power outage, or the loss of the only region. A
+  /// failure that the spec requires the system to survive does not count.
   private func isTrueOfAnySystem(_ key: FailureColumn.Key) -> Bool {
     let regions = graph.description.topology?.value.regions.entries.count ?? 0
     let levels = operations.map(\.plan.requirements.survive?.value)
@@ -140,7 +141,7 @@ package struct FailureRows {
     var all: [FailureColumn.Key: Outcomes] = [:]
     for (index, operation) in zip(indices, operations) {
       let numbers = analysis.numbers.operations[index]
-      // With only two regions, the link already stands for a region that is cut off.
+      // With only two regions, isolating a region is the same failure as losing the link.
       let islands = numbers.cutOff.count > 2 ? numbers.cutOff : []
       let failures =
         numbers.losses.map { (FailureColumn($0.loss).key, $0.outcome) }
@@ -182,7 +183,7 @@ package struct FailureRows {
 
   // MARK: Effects
 
-  /// What the operations do, with those that behave alike together; empty if all continue.
+  /// Describes a failure's effects, grouping operations that behave alike; empty if all continue.
   private func effects(of key: FailureColumn.Key, _ outcomes: Outcomes) -> [String] {
     let regions = graph.description.topology?.value.regions.entries.count ?? 0
     if key.kind == .power || key.kind == .region && regions == 1 {
@@ -225,7 +226,7 @@ package struct FailureRows {
     }
   }
 
-  /// Whether the operation meets its RTO, so that an outage which the RTO covers must end by hand.
+  /// Whether the operation meets an RTO that covers the failure, which implies manual recovery.
   private func isRecoveredByOperator(_ operation: OperationNode, from key: FailureColumn.Key)
     -> Bool
   {
@@ -244,7 +245,7 @@ package struct FailureRows {
     return level.failureKinds.contains { $0 == kinds[key.kind] }
   }
 
-  /// The names of some operations, or of their whole kind.
+  /// The operations' names, or a phrase such as "all requests" if they make up a whole category.
   func title(of subset: [String]) -> String {
     let kinds = [
       ("all operations", operations), ("all requests", operations.filter(\.isRequest)),

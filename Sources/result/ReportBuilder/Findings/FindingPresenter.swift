@@ -209,7 +209,7 @@ package final class FindingPresenter: Sendable {
   }
 
   private func consequences(_ findings: [Finding], of root: Finding) -> ReportedStep.Consequences? {
-    // A finding about the same violation only says it in other words.
+    // Skip findings about the same violation as the root, because they only restate it.
     let others = findings.filter { $0.violation == nil || $0.violation?.key != root.violation?.key }
     let stated = others.filter { root.isPresumed || !$0.isPresumed }
     guard !others.isEmpty else { return nil }

@@ -31,7 +31,7 @@ package struct FindingSummary: Sendable {
 
     var step: RepairPlan.Step { RepairPlan.Step(blamed, consequences: consequences) }
 
-    /// Its position by importance. The plan moves the choices ahead.
+    /// The entry's position by importance, before the plan moves requirement conflicts forward.
     fileprivate(set) var importance = 0
 
     fileprivate init(_ causes: [Cause]) {
@@ -87,7 +87,7 @@ package struct FindingSummary: Sendable {
       entries.insert(entry, at: earlier.map { $0 + 1 } ?? 0)
     }
     for index in entries.indices { entries[index].importance = index }
-    // A choice can change what the other steps must do, so it leads the steps of its rank.
+    // Resolving a conflict can change the other steps, so conflicts come first within each rank.
     let ordered = entries.groups { "\(rank($0))" }.flatMap { peers in
       peers.filter { $0.first.choice != nil } + peers.filter { $0.first.choice == nil }
     }

@@ -49,7 +49,8 @@ package struct PresentedFinding: Sendable {
 extension ReportedStep {
   /// A step that makes some changes, before its problem is described.
   init(title: String, changes: [PresentedFinding.Change]) {
-    // A change omits the sentences of an earlier one, but not the instruction for its own patch.
+    // Omit sentences that an earlier change already has, except the instruction for this change's
+    // patch.
     var said: Set<String> = []
     func new(_ text: String, keepsFirst: Bool = false) -> String? {
       let sentences = Sentences.split(text).enumerated().filter {

@@ -19,7 +19,7 @@ extension Verdict {
   /// limits of the analysis after the verdict.
   package var needsScope: Bool { isClear || status == .incomplete }
 
-  /// The sentences that name what fails or is undecided, unless a serious finding says it all.
+  /// Sentences that name the failed or undecided claims; empty if the verdict is "not ready".
   package var reasons: [String] {
     guard status != .notReady else { return [] }
     func sentence(_ start: String, _ claims: [Claim]) -> String? {

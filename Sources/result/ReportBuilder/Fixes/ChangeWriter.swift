@@ -16,7 +16,7 @@ struct ChangeWriter {
   /// Whether to leave out explanations and alternatives.
   var isBrief = false
 
-  /// The most remedies in one change.
+  /// The maximum number of remedies in one change.
   private static let remedyLimit = 4
 
   private var analysis: Analysis { report.analysis }
@@ -96,7 +96,7 @@ struct ChangeWriter {
   /// The remedies that the causes of the findings select, each once.
   private func remedies(of findings: [Finding]) -> PresentedFinding.Change {
     let all = findings.flatMap(\.advice)
-    // A remedy that differs only in its operation is given for the first one.
+    // Remedies that differ only in the operation are shown once, for the first operation.
     let alike = all.groups { [$0.component ?? "", DistinctTexts.shape(of: prose.full($0.text))] }
     let shown = alike.prefix(Self.remedyLimit)
     let texts = shown.map { group in

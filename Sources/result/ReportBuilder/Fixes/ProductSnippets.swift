@@ -12,7 +12,7 @@ import YAMLDocument
 struct ProductSnippets {
   let analysis: Analysis
 
-  /// The most items for which one change shows its SQL.
+  /// The maximum number of items for which one change shows SQL.
   private static let itemLimit = 2
 
   func snippets(for changes: [SpecEdit], of subject: Subject) -> [ReportedStep.Snippet] {
@@ -27,7 +27,8 @@ struct ProductSnippets {
       let comparesVersion =
         change.key == "guard" && [.compareAndSet, .version].contains(GuardKind(rawValue: value))
       if comparesVersion, !safeguards.contains(where: \.updatesExistingRow) { continue }
-      // A product's own snippet says what is special about it.
+      // Prefer the product's own snippet to generated SQL, because it covers product-specific
+      // details.
       guard let (snippet, key) = snippet(for: change, value, in: store) else {
         generated += safeguards.compactMap { $0.text(setting: change.keys, to: value) }
           .prefix(Self.itemLimit)

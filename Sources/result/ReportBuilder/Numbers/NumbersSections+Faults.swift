@@ -17,7 +17,7 @@ extension NumbersSections {
     }
   }
 
-  /// The maximum numbers of faults to spread, and of rows in a table.
+  /// The maximum numbers of faults to propagate and of table rows to show.
   private static let faultLimits = (faults: 150, rows: 30)
 
   /// The faults that affect an operation. Those with amplified effects come first.
@@ -39,7 +39,7 @@ extension NumbersSections {
       + rows.indices.filter { !isSevere[$0] }.map { rows[$0] }
   }
 
-  /// The rows of the full report, and the number of all faults if some are left out.
+  /// The rows of the full report, and the total number of faults if some are omitted.
   var faults: (rows: [ReportedFigures.Fault], count: Int?) {
     let all = analysis.faultMatrix.faults
     let rows = rows(of: all.prefix(Self.faultLimits.faults))
@@ -83,7 +83,7 @@ extension ComponentFault.Kind {
 }
 
 extension FaultEffect {
-  /// Whether the design makes the effect worse than the loss of a required dependency has to be.
+  /// Whether the design amplifies the fault beyond the unavoidable effect of losing a dependency.
   fileprivate var isAmplified: Bool {
     state == .blocked || state >= .paused && (amplifier == .workers || amplifier == .healthCheck)
   }

@@ -115,7 +115,7 @@ extension Criteria {
       values: values)
   }
 
-  /// The number of its stores that take more work than a familiar managed product.
+  /// The number of stores in the design that take more work than a familiar managed product.
   private func difficulties(of design: ScoredDesign) -> Int {
     design.score.cost.lines.count { !$0.burdens.isEmpty }
       + design.analysis.facts.graph.stores.count { $0.product == nil }

@@ -13,13 +13,13 @@ extension Criteria {
     var failed: [String] = []
     /// The operations whose work waits until the component returns.
     var delayed: [String] = []
-    /// The operations that only need it in another design.
+    /// The operations that need the component only in another design.
     var spared: [String] = []
 
     var all: [String] { failed + delayed }
   }
 
-  /// The most stores and services of a design whose outages are compared.
+  /// The maximum number of stores and services per design whose outages are compared.
   static let componentLimit = 200
 
   var comparesOutages: Bool {
@@ -98,8 +98,8 @@ extension Criteria {
       values: values)
   }
 
-  /// The outages of the components that only some designs have. One that replaces another does no harm,
-  /// so the harm is the number of components that each operation needs.
+  /// The outages of the components that only some designs have. Replacing a component with another
+  /// adds no risk, so the harm is the number of components that each operation needs.
   private func ownOutages(_ all: [[String: Outage]]) -> Criterion {
     let values = all.map { outages -> Criterion.Value in
       let own = outages.filter { !components.contains($0.key) && !$0.value.all.isEmpty }

@@ -1,15 +1,16 @@
 import Analysis
 import SystemModel
 
-/// One respect in which designs can differ, such as the result of a requirement or the price.
+/// An aspect in which designs can differ, such as the result of a requirement or the price.
 struct Criterion {
-  /// What one design does in this respect.
+  /// One design's result for this criterion.
   struct Value {
     let cell: String
-    /// The same as a sentence; `nil` if it is not worth listing as an advantage or a disadvantage.
+    /// The result as a sentence; `nil` if it is not worth listing as an advantage or a
+    /// disadvantage.
     var sentence: String?
-    /// Quantities of which less is better. A missing key is zero, and no key makes up for another.
-    /// The value is `nil` if the spec says too little to rank the design.
+    /// Quantities for which lower is better. Each key is compared separately, and a missing key
+    /// counts as zero. The value is `nil` if the spec says too little to rank the design.
     var harm: [String: Double]?
     /// Whether the harm is serious and established. A lesser or unconfirmed harm keeps this design from
     /// winning, but is no reason to prefer another.

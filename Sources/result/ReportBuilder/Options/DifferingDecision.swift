@@ -30,7 +30,7 @@ struct DifferingDecision {
   }
 
   let subjects: [String]
-  /// For each design, its option; `nil` if the spec does not say, or the question does not arise.
+  /// Each design's option; `nil` if the spec omits it or the decision does not apply.
   let uses: [Use?]
   let topic: DecisionTopic
 
@@ -54,7 +54,7 @@ struct DifferingDecision {
     }.filter { decision, uses in
       let known = uses.compactMap(\.self)
       guard unique(known.map(\.title)).count == 1 else { return true }
-      // Some specs omit the option. That is a difference only if it is something to build.
+      // Some specs omit the option. That counts as a difference only if the option must be built.
       let recipe = known[0].option.recipe
       let isSafeguard = recipe.edits != nil && criteria.operations.contains(decision.subject.name)
       return (isSafeguard || recipe.phrase != nil) && decision.subject.kind != .store

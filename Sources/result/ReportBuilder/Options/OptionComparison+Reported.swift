@@ -41,7 +41,7 @@ extension OptionComparison {
     criteria.filter { $0.isAdvantage(of: index) && $0.gain != nil }
   }
 
-  /// What one design has that is better than in another, as a list; `nil` if nothing is.
+  /// Lists the advantages of a design over the others; `nil` if it has none.
   private func lead(of one: Int, over others: [Int]) -> String? {
     func gains(_ one: Int, _ other: Int) -> [String] {
       criteria.filter { $0.isWorse(other, than: one) }.compactMap(\.gain)

@@ -7,9 +7,10 @@ import SystemModel
 package struct OptionComparison {
   /// Why one design is better than another. The strongest reason comes first.
   enum Reason: Equatable {
-    /// It is better in something, and worse in nothing.
+    /// The design is better on at least one criterion and worse on none.
     case dominance
-    /// It meets a stated requirement that the other does not, and every one that the other does.
+    /// The design meets every stated requirement that the other design meets, and at least one
+    /// more.
     case requirements
     case priority(Priority)
   }
@@ -38,7 +39,8 @@ package struct OptionComparison {
       source.isolation,
       source.failures, source.freshness, source.latencies, source.loads, [source.operatingWork],
     ]
-    // A requirement that no design meets keeps its row, so that the table is no false all-clear.
+    // Keep the row of a requirement that no design meets, or the table would suggest that it is
+    // met.
     let results = requirements.filter {
       $0.differs || $0.values[0].isDecisive && $0.values[0].harm?.isEmpty == false
     }
@@ -86,7 +88,7 @@ package struct OptionComparison {
     Set(source.analyses.map(\.description.priorities.values).filter { !$0.isEmpty }).count > 1
   }
 
-  /// The benchmark of the first differing decision that has one, and the design on which it ran.
+  /// The first available benchmark of a differing decision, and the design on which it ran.
   package func benchmark(depth: EvidenceDepth) -> (evidence: EvidenceReport, design: Int)? {
     for decision in decisions {
       for (index, analysis) in source.analyses.enumerated() {

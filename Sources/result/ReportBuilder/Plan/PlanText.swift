@@ -7,7 +7,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The main recommendation for an existing system, and where its plan ends, as Markdown.
+/// The main recommendation for an existing system and the outcome of its plan, as Markdown.
 package struct PlanText {
   private let report: Report
   private let plan: RepairPlan
@@ -18,7 +18,7 @@ package struct PlanText {
 
   /// The opening paragraphs of the approach.
   package func recommendation(_ steps: [PresentedFinding]) -> String? {
-    // A choice about an invariant decides what the system is, so it outranks any single defect.
+    // A conflict about an invariant shapes the whole system, so it outranks any single defect.
     let leading = report.steps.major.firstIndex { entry in
       entry.importance == 0
         || entry.first.choice != nil
@@ -31,7 +31,7 @@ package struct PlanText {
         }
     }
     let step = steps[index]
-    // An instruction says more than its topic, if it stands by itself.
+    // Prefer the instruction to the topic's name if the instruction is clear without context.
     let instruction = Sentences.first(step.instruction)
     let isConcrete =
       step.changes.count == 1 && !step.changes[0].fixes.isEmpty
@@ -58,7 +58,7 @@ package struct PlanText {
       + (report.simplerDesign.map { "\n\n" + text($0, isMain: false) } ?? "")
   }
 
-  /// The requirements that hold in today's stores, with their results in the stores that replace those.
+  /// The requirements that hold with the current stores but not with the proposed stores.
   var lostWithNewStores: [StatedRequirement] {
     guard let target = report.target, !target.stores.isEmpty else { return [] }
     let held = Set(plan.unconditional.requirements.stated.filter(\.conclusion.holds).map(\.path))

@@ -118,7 +118,7 @@ struct ResolutionText {
 }
 
 extension CheckedFix {
-  /// Whether it carries out the advice of a finding, and its check has shown that this does not help.
+  /// Whether this fix applies the finding's advice, and the check showed that the finding remains.
   func refutes(_ finding: Finding) -> Bool {
     let edits = finding.resolution.edits
     return failure == .remains && !edits.isEmpty && Set(edits).isSubset(of: fix.edits)
@@ -129,7 +129,7 @@ extension ResolutionKey {
   /// What the user does about a need of this kind.
   fileprivate var verb: String { self == .fact ? "Find out" : self == .test ? "Test" : "Decide" }
 
-  /// What a step with such a need asks for.
+  /// A noun phrase for what the step needs from the user.
   var request: String {
     self == .fact
       ? "information from you" : self == .test ? "a test on your system" : "a decision from you"

@@ -8,10 +8,10 @@ import SystemModel
 struct StepPart: Sendable {
   var findings: [Finding]
   var fixes: [CheckedFix]
-  /// Whether only the patched spec has its findings.
+  /// Whether the findings appear only after the spec is patched.
   var isFollowUp = false
 
-  /// The most instructions without a patch that one step has for one rule.
+  /// The maximum number of instructions without a patch, per step and rule.
   private static let adviceLimit = 3
 
   /// The patches of a step, and the advice for what they leave open.
@@ -32,13 +32,13 @@ struct StepPart: Sendable {
     }
   }
 
-  /// Parts that read alike become one.
+  /// Merges parts that describe the same change.
   private static func merged(_ all: [StepPart], prose: Prose) -> [StepPart] {
     var parts: [StepPart] = []
     var patterns: [[String]: Int] = [:]
     for part in all {
       let first = part.findings[0]
-      // A missed estimate follows from the step's other findings.
+      // A minor availability shortfall is a consequence of the step's other findings.
       if part.fixes.isEmpty, !parts.isEmpty, first.rule.severity < .medium,
         first.rule.category == "availability-infeasible"
       {
@@ -60,7 +60,7 @@ struct StepPart: Sendable {
 
   private var text: BoundText { fixes.first?.fix.text ?? findings[0].instead }
 
-  /// What computed fixes share if they make the same change in different operations or stores.
+  /// A key that is equal for fixes that make the same change in different operations or stores.
   private func pattern(_ prose: Prose) -> [String]? {
     guard let fix = fixes.first?.fix else { return nil }
     let editsOwnOperation = fix.edits.allSatisfy {

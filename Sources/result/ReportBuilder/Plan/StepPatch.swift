@@ -3,11 +3,11 @@ import Design
 import Markup
 import SystemModel
 
-/// The lines that a step changes in the spec with the patches of the earlier steps.
+/// The lines that a step changes in the spec, after the patches of earlier steps are applied.
 struct StepPatch: Sendable {
-  /// The value is `nil` if the earlier patches have made all of its edits.
+  /// The diff; `nil` if earlier patches have already made all of the step's edits.
   let text: String?
-  /// How it relates to the other patches.
+  /// A note on how this patch relates to the other patches.
   let note: String?
 
   /// The most hunks that a step prints.

@@ -21,7 +21,8 @@ struct BlueprintSections {
 
   var context: [String] { designs.map(\.text.context).filter { !$0.isEmpty } }
 
-  /// Each use with its promises. A report on an existing system has no other place for the steps.
+  /// Each blueprint instance with its guarantees. For an existing system, this includes the steps,
+  /// which appear nowhere else in the report.
   var approach: [String] {
     let uses = designs.map { design -> String in
       let heading =
@@ -32,7 +33,8 @@ struct BlueprintSections {
       let earlier = designs.prefix { $0.name != design.name }.first {
         $0.fit != .outline && $0.instance.blueprint.name == design.instance.blueprint.name
       }
-      // A further use of a blueprint says only how it differs from the first.
+      // For a later instance of a blueprint, keep only the texts that differ from the first
+      // instance.
       func differences(_ texts: (BlueprintDesign) -> [String]) -> [String] {
         let said = earlier.map { first in
           texts(first).map { $0.replacing(first.name, with: design.name) }
@@ -80,7 +82,7 @@ struct BlueprintSections {
       : "**Not tested:** \(sentences.joined(separator: " ")) Where the order matters, make each write conditional on the row's state, and start no work while other work on that row is unfinished."
   }
 
-  /// What has judged the protocols, and what has not.
+  /// Says how the blueprints' protocols were checked, and what was not checked.
   private var evidence: String? {
     guard !built.isEmpty else { return nil }
     let command = MarkdownText.code("dsdesign test \(file)")
@@ -168,7 +170,7 @@ struct BlueprintSections {
 }
 
 extension BlueprintDesign {
-  /// The entry of a table of the text, for one of the use's operations.
+  /// Looks up an operation in a table whose keys omit the prefix of the blueprint instance.
   func entry(in table: [String: String], for operation: String) -> String? {
     table[String(operation.dropFirst(name.count + 1))]
   }

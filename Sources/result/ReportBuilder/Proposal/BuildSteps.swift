@@ -25,7 +25,7 @@ package struct BuildSteps {
 
   /// The most subjects that a title or a line names.
   private static let nameLimit = 12
-  /// The fewest states for which a diagram says more than the steps do.
+  /// The minimum number of lifecycle states that justifies a diagram.
   private static let diagramStates = 4
 
   package init(_ sections: TargetSections) {
@@ -189,7 +189,8 @@ package struct BuildSteps {
     return "`dsdesign explain \(page)` shows a sound spec."
   }
 
-  /// The spec does not give the purpose, so no blueprint is chosen.
+  /// Suggests blueprints for an outline. None is chosen, because the spec does not state the
+  /// purpose.
   private func blueprints(replacing outline: Choice) -> String? {
     let all = (try? target.source.description.catalog?.all()) ?? []
     // A blueprint needs a database that one party runs.

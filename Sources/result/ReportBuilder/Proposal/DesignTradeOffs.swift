@@ -24,7 +24,7 @@ package struct DesignTradeOffs {
     sections.relaxations + problems
   }
 
-  /// The open problems, without the misses that the table of requirements has.
+  /// The open problems, excluding the shortfalls that the requirements table shows.
   var problems: [String] {
     (target.verdict?.flaws ?? []) + findings
   }
@@ -96,7 +96,8 @@ package struct DesignTradeOffs {
 
   /// The winner and the alternatives that an engineer would ask about; empty if there are none.
   var candidates: [[String]] {
-    // Only the chosen design has a table of needs, which can show more misses than its score.
+    // Only the chosen design has a requirements table, which can show more shortfalls than its
+    // score.
     let needs = (target.verdict?.rows ?? []).filter { $0.answer.status == .missed }.map(\.need.key)
     func row(_ title: String, _ score: Score, _ verdict: String, also: [String] = []) -> [String] {
       let missed = unique(score.shortfalls.filter(\.isNotMet).map(\.requirement) + also).map(

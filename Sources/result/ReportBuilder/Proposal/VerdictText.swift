@@ -59,7 +59,7 @@ package struct VerdictText {
     rows.map { RequirementTable.Row.designed($0).reported }.names
   }
 
-  /// A line for each answer that is a miss.
+  /// The unmet requirements, with one line for each distinct reason.
   package var shortfalls: [String] {
     verdict.rows.filter { $0.answer.status == .missed }.groups(by: \.answer.how).map {
       "**It does not meet** \(Self.needs($0)). \($0[0].answer.how)"

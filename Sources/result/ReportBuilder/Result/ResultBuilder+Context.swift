@@ -40,7 +40,7 @@ extension ResultBuilder {
     return context
   }
 
-  /// A budget that is exceeded has a step instead.
+  /// The first bottleneck, if it is close. A budget that is already exceeded gets a step instead.
   private var bottleneck: String? {
     guard let budget = analysis.budgets.firstBottleneck, budget.utilization <= 1,
       budget.breaksAt ?? .infinity < Self.nearGrowth

@@ -21,7 +21,7 @@ extension ResultBuilder {
     return next
   }
 
-  /// A result that is not verified has no step, unless a finding is its cause.
+  /// The unverified requirements that no finding causes, and that therefore have no step.
   private var unsettled: ReportedFollowUp.Unverified? {
     guard !report.isProposal, case let open = PlanText(report).unsettled, let first = open.first
     else { return nil }
@@ -46,7 +46,7 @@ extension ResultBuilder {
       return
         "\(MarkdownText.code("dsdesign design \(sections.fileName)")) prints the spec with the patches\(rest)."
     }
-    // Only the user applies the option of a conflict.
+    // A patch that resolves a conflict is not automatic, because the user must choose the option.
     guard steps.contains(where: { $0.patch != nil && $0.choice == nil }) else { return nil }
     let command = MarkdownText.code("dsdesign fix --all \(sections.fileName)")
     return
@@ -80,7 +80,8 @@ extension ResultBuilder {
     return own + text.shortQuestionLines(key.prefix(ReportedFollowUp.questionLimit))
   }
 
-  /// Asks about the operations that can stop after an external call. Beside serious problems, they have no finding.
+  /// Asks about the operations that can stop after an external call. They get no finding if the
+  /// spec has serious problems.
   private var unfinishedWork: String? {
     let covered = Set(report.plan().steps.flatMap(\.findings).map(\.subject.name))
     let operations = analysis.verification.unlikelyViolations.filter {

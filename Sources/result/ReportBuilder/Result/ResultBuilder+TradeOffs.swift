@@ -26,7 +26,8 @@ extension ResultBuilder {
     return DesignTradeOffs(report, sections).risks + (isFull || isNear ? sections.revisit : [])
   }
 
-  /// A design that lost on its price matters only if the report gives the price.
+  /// The rejected designs. Those rejected for their price are listed only if the report shows
+  /// prices.
   private func rejected(_ sections: TargetSections) -> [String] {
     let target = sections.target
     let showsPrice = isFull || target.source.description.asksForPrice

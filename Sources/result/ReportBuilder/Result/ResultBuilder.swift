@@ -88,7 +88,7 @@ final class ResultBuilder: Sendable {
   /// The texts about a design for a system that has no architecture yet.
   var proposal: TargetSections? { report.isProposal ? sections : nil }
 
-  /// A limit of the default report.
+  /// Returns `count`, or the general row limit for a full report.
   func limit(_ count: Int) -> Int { isFull ? ReportResult.rowLimit : count }
 
   func names(_ names: [String], limit count: Int = 3) -> String {

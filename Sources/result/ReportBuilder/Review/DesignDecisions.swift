@@ -34,7 +34,7 @@ struct DesignDecision {
   var weight = Weight.routine
 
   enum Weight: Int {
-    /// The home of some data, the protocol of a hard part, and what carries the events.
+    /// The choice of a store, of a protocol for a hard part, or of an event transport.
     case store, hardPart, transport
     /// A choice that was open or solves a problem, but can be changed without moving data.
     case reversible
@@ -86,7 +86,7 @@ struct DesignDecisions {
     let others = patterns.compactMap(decision(for:)).filter { $0.weight != .routine }
       .sorted { $0.weight.rawValue < $1.weight.rawValue }
     let lasting = others.filter { $0.weight != .reversible }
-    // Many stores must not displace the hard part.
+    // Limit the store decisions, so that they leave room for the decisions about hard parts.
     let room = max(Self.limits.lowerBound, Self.limits.upperBound - lasting.count)
     let all = stores.prefix(room) + others
     let count = max(stores.count + lasting.count, Self.limits.lowerBound)

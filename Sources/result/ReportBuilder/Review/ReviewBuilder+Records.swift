@@ -90,7 +90,7 @@ extension ReviewBuilder {
   private var openQuestions: [(topic: String, subject: String)] {
     // The record of a store stays in force once the spec has adopted the store.
     let stores = analysis.description.stores.names.map { (DesignDecisions.storeTopic, $0) }
-    // So does the record of a question that the target leaves open.
+    // The record of a decision that the target leaves open also stays in force.
     let open = report.applicableDecisions.map { ($0.topic.id, $0.subject.name) }
     // Only the designer decides a pattern, so its record stays while a spec has its subject.
     let patterns = analysis.knowledge.topics.filter { $0.use != nil && !report.isProposal }.flatMap

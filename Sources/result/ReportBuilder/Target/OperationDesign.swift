@@ -99,7 +99,7 @@ struct OperationDesign {
     let analysis = target.analysis
     let own = analysis.operations.indices.filter { target.isUsers(analysis.operations[$0].subject) }
     var patterns: [String: [String]] = [:]
-    // Their calls share no transaction with their writes.
+    // The calls of outlined operations share no transaction with their writes.
     var outlined = target.choices.outlinedOperations
     for operation in analysis.facts.graph.operations {
       guard let design = target.blueprints.owning(operation.name) else { continue }
@@ -116,7 +116,7 @@ struct OperationDesign {
     }
     let rows = own.prefix(10 * limit).map { index -> OperationTable.Row in
       let design = OperationDesign(analysis, at: index, in: target)
-      // A copy follows its source, whatever its own store guarantees.
+      // Derived data lags its source, whatever its own store guarantees.
       let isCopying = target.isProposal && design.isCopying
       let model: String? =
         if isCopying {
@@ -151,7 +151,7 @@ struct OperationDesign {
 }
 
 extension OperationNode {
-  /// What makes its steps atomic, if the spec says so.
+  /// The pattern that makes the operation's steps atomic, if the spec names it.
   var coordinationStyle: String? {
     switch value.coordinatedBy?.value {
     case .sagaOrchestration: "orchestrated saga"

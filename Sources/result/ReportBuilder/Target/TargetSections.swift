@@ -114,7 +114,7 @@ package struct TargetSections: Sendable {
     return target.obstacles + (uses.isEmpty ? [] : ["**Use \(list).**"])
   }
 
-  /// The products, as a noun phrase. The store with the most items stands for them all.
+  /// The products, as a noun phrase that leads with the store that has the most items.
   private var products: String {
     let stores = target.stores.sorted {
       ($0.kind == .device ? 0 : $0.items.count) > ($1.kind == .device ? 0 : $1.items.count)

@@ -4,7 +4,7 @@ import SystemModel
 /// What a review has in addition to the report. Templates read the properties of the nested types by name
 /// (`docs/templates.md`), so none may be renamed or removed.
 package struct ReviewContent: Sendable {
-  /// The most decisions of each kind that a summary asks for.
+  /// The maximum number of decisions of each kind that a summary asks for.
   package static let askLimit = 3
 
   /// Returns a note such as `12 more rules in the JSON report.`, or `nil` if nothing is omitted.
@@ -22,7 +22,7 @@ package struct ReviewContent: Sendable {
   package let caveats: String?
   /// Sentences about the SLOs that the estimates miss.
   package let missed: String?
-  /// The most important decisions to make, and the number of all.
+  /// The most important decisions to make, and the total number of decisions.
   package let asks: [Proposal]
   package let askCount: Int
   package let context: Context
@@ -75,7 +75,7 @@ package struct ReviewContent: Sendable {
   package struct Target: Sendable {
     package let dataFlow: FlowDiagram
     package let operations: OperationTable?
-    /// The requirements that it gives up, and those that it puts at risk.
+    /// The requirements that the target relaxes, and those that it puts at risk.
     package let relaxations: [String]
     package let atRisk: [String]
     /// The rejected designs, and the conditions for designing again.
