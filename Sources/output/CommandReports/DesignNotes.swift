@@ -4,12 +4,12 @@ import Design
 import Markup
 import ReportBuilder
 
-/// The Markdown that accompanies a target spec, including what became of a request for products.
+/// The Markdown that accompanies a target spec, including the outcome of a product request.
 package struct DesignNotes: Sendable {
   private let sections: TargetSections
   package var unmet: [ProductRequest.Outcome] = []
   package var alreadyMet: [ProductRequest.Outcome] = []
-  /// Whether the spec has no design without the request.
+  /// Whether there is no unconstrained design to compare with the requested design.
   package var lacksRival = false
   package var comparison: ScoreComparison?
 
@@ -37,7 +37,7 @@ package struct DesignNotes: Sendable {
         separator: "\n")
   }
 
-  /// What became of a request for products. It is empty if there was none.
+  /// The outcome of the user's request for specific products; empty if there was no request.
   package var request: String {
     (unmet.map { $0.markdown + "\n" } + answer).joined(separator: "\n")
   }

@@ -28,7 +28,7 @@ extension Review {
     /// A sentence on the problems that all options have.
     package let shared: String?
 
-    /// The most advantages or disadvantages of an option in the short review.
+    /// The maximum number of advantages or disadvantages per option in the short review.
     private static let pointLimit = 10
 
     init(_ compared: ReportedOptions, of result: ReportResult) {

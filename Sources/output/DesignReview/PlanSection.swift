@@ -19,7 +19,8 @@ struct PlanSection {
       sagas: result.review.value.sagas, migrations: result.review.value.migrations)
   }
 
-  /// Divides the steps after the serious ones and their prerequisites.
+  /// Splits the steps into phases. The first phase ends after the serious steps and their
+  /// prerequisites.
   private func phases(endingWith work: [Review.Plan.Step]) -> [Review.Plan.Phase] {
     let last =
       steps.filter { $0.severity >= .high }.flatMap { [$0.number] + $0.after }.max() ?? 0

@@ -32,7 +32,7 @@ package struct Review: Sendable {
   package let design: TargetSummary?
   /// Whether the spec has no architecture, so that the review is of its proposal.
   package let isProposal: Bool
-  /// The main recommendation for an existing system, and where its plan ends.
+  /// The main recommendation for an existing system, and the outcome of its plan.
   package let recommendation: String?
   /// The values for the partials that describe the target design.
   package let target: TemplateValue?
@@ -59,7 +59,7 @@ package struct Review: Sendable {
   package let decisions: ReviewContent.Decisions
   /// The comparisons behind the design, as several Markdown blocks; `nil` if there are none.
   package let benchmarks: String?
-  /// The same as `benchmarks`, all of which decide the design.
+  /// Equal to `benchmarks`, because every benchmark supports a design decision.
   package let mainBenchmark: String?
   package let furtherBenchmarks: String? = nil
   package let failureModes: ReviewContent.FailureModes
@@ -171,7 +171,7 @@ extension Review {
 
     package struct Gap: Sendable {
       package let text: String
-      /// Whether it has an owner, and a date that has not passed.
+      /// Whether the gap has an owner and a due date that has not passed.
       package let isScheduled: Bool
 
       package init(text: String, isScheduled: Bool) {

@@ -68,7 +68,7 @@ package struct HTMLReport {
     let review = Review(result, checklist: checklist, isForPage: true)
     let text = try MarkdownReview(review).render(template: template, partials: partials)
     var parts = PageParts(result, hasIDs: text.contains(/[ *]F1[ .:*]/))
-    // An open condition is no all-clear, whatever the analysis found.
+    // Do not color the verdict as clear while a condition for approval is open.
     if ["low", "clear"].contains(parts.verdictStyle), !review.summary.conditions.isEmpty {
       parts.verdictStyle = "medium"
     }

@@ -19,7 +19,7 @@ package struct PageWriter {
   }
 
   private static let references = "References"
-  /// A fold is closed like a section below every heading.
+  /// The nesting level of a collapsible block, which is deeper than every heading level.
   private static let foldLevel = 7
   private let parts: PageParts
   private let document: BlockDocument

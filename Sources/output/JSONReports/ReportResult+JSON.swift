@@ -6,7 +6,7 @@ import TextFormatting
 
 /// The members of the JSON report that are projections of the result.
 extension ReportResult {
-  /// The most steps that `next_steps` spells out, and the most that it then only names.
+  /// The maximum number of steps that `next_steps` describes, and of further steps that it names.
   private static let nextStepLimit = 3
 
   package var nextSteps: [String] {

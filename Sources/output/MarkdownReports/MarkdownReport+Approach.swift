@@ -17,7 +17,7 @@ extension MarkdownReport {
     view["products"] = isProposal ? stores : nil
   }
 
-  /// The changes of the plan, and then the decisions that stay.
+  /// The decisions that the plan changes, followed by those that it keeps.
   package var decisions: String? {
     let recommendation = result.recommendation.value
     let (kept, unneeded) = (recommendation.kept, isProposal ? result.approach.value.unneeded : [])
@@ -44,12 +44,12 @@ extension MarkdownReport {
     return all.isEmpty ? nil : all.joined(separator: "\n\n")
   }
 
-  /// A proposal has no column for today.
+  /// The table of changed decisions. A proposal has no column for the current option.
   private var changes: String? {
     func cells(_ title: String, _ today: String, _ recommended: String, _ why: String) -> [String] {
       ([title] + (isProposal ? [] : [today]) + [recommended, why]).map(MarkdownText.cell)
     }
-    // Beside a long plan, each topic has only its leading decision.
+    // If the plan is long, show only the first decision of each topic.
     let all = result.recommendation.value.changes
     var topics: Set<DesignTopic> = []
     let planned = all.filter { change in
@@ -73,7 +73,7 @@ extension MarkdownReport {
   private func paragraph(_ decision: ReportedApproach.Decision, withAlternative: Bool) -> String {
     let lead =
       "**\(decision.title)** for \(subjects(of: decision))\(decision.isToImplement ? " (to implement)" : "")."
-    // The parameters of a store or a lock say what it is.
+    // The parameters already describe a store or a lock, so omit the summary.
     let isDescribed =
       [.replication, .election].contains(decision.aspect) && !decision.parameters.isEmpty
     let count = isDescribed ? 0 : decision.aspect == .consistency ? 1 : 2
@@ -83,7 +83,7 @@ extension MarkdownReport {
     return sentences.joined(separator: " ")
   }
 
-  /// What each new store must provide, and the products that do.
+  /// What each new store must provide, and the products that qualify.
   private var stores: String? {
     let approach = result.approach.value
     func cells(_ store: ReportedApproach.Store) -> [String] {

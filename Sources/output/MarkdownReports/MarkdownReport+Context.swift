@@ -4,7 +4,7 @@ import ReportModel
 
 /// Context Assessment: the facts that decide the design, the requirements and their conflicts.
 extension MarkdownReport {
-  /// The most requirements of the default report.
+  /// The maximum number of requirements in the default report.
   private static let requirementLimit = 15
 
   func addContext(to view: inout TemplateParts) {
@@ -27,8 +27,8 @@ extension MarkdownReport {
     view["assumed"] = TemplateParts.list(result.figures.value.assumptions)
   }
 
-  /// The table of requirements; `nil` if the spec states none. In the default report, a need that the steps of a
-  /// design answer has a line only if it is a requirement.
+  /// The table of requirements; `nil` if the spec states none. The default report omits needs that
+  /// the design meets, unless they are requirements, constraints, invariants or residency rules.
   package var requirements: String? {
     let rows = result.requirements.value
     let shown = rows.filter { row in

@@ -23,7 +23,8 @@ extension MarkdownReport {
     lines += next.unchecked.map { "**Not checked:** \($0)." } + [next.coverage]
     lines += questions.map(Optional.some)
     lines += [
-      // Only the assumptions of a design are worth pointing to.
+      // Mention omitted questions only in a full report, or in a proposal, where they are
+      // assumptions.
       isProposal || isFull ? omission(next.questions.count - questions.count, "question") : nil,
       next.drills.isEmpty
         ? nil : "**Test in staging:** \(next.drills.joined(separator: ". Also ")).",

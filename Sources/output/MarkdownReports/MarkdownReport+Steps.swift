@@ -5,9 +5,9 @@ import TextFormatting
 
 /// Implementation Steps: one ranked list.
 extension MarkdownReport {
-  /// The most steps that get a section in the default report. The others get one line each.
+  /// The maximum number of steps with a section in the default report. The rest get one line each.
   private static let sectionLimit = 15
-  /// The most traces that the default report draws.
+  /// The maximum number of traces that the default report draws.
   private static let diagramLimit = 3
 
   var laidOutSteps: ArraySlice<ReportedStep> { steps.prefix(isFull ? .max : Self.sectionLimit) }
@@ -100,7 +100,7 @@ extension MarkdownReport {
         ? isLeading || !isFolded ? figure : nil
         : isLeading ? SequenceDiagram(evidence.trace).markdown(diagramStyle) : nil
     }
-    // A diagram shows what the summary of its trace says.
+    // The diagram replaces the trace's summary, so only the assumptions need text.
     let trace =
       diagram != nil && !isFull
       ? step.evidence?.assumptions

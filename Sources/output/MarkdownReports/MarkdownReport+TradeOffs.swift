@@ -43,7 +43,7 @@ extension MarkdownReport {
     }
   }
 
-  /// What each decision gives up, and when to make it again.
+  /// What each decision gives up, and when to revisit it.
   private var costsOfDecisions: [String] {
     let recommendation = result.recommendation.value
     let kept = recommendation.explainsDecisions || isForReview ? recommendation.kept : []
@@ -58,7 +58,7 @@ extension MarkdownReport {
     }
   }
 
-  /// The steps of an existing system include these.
+  /// A proposal's minor findings. For an existing system, they appear as steps instead.
   private var minorFindings: [String] {
     guard isFull, isProposal else { return [] }
     return result.problems.value.filter { $0.severity < .medium }.map(\.compactLine)

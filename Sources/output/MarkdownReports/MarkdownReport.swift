@@ -55,10 +55,10 @@ package struct MarkdownReport {
     return view
   }
 
-  /// A limit of the default report.
+  /// Returns `count`, or the general row limit for a full report.
   func limit(_ count: Int) -> Int { isFull ? ReportResult.rowLimit : count }
 
-  /// The sentence that says where to find what a limit has cut; `nil` if nothing is cut.
+  /// A sentence that says where to find the omitted items; `nil` if there are none.
   func omission(_ count: Int, _ noun: String) -> String? {
     count <= 0
       ? nil

@@ -14,7 +14,7 @@ package struct PageAnchor: Hashable {
   package static let staleness = PageAnchor(text: "staleness")
   package static let findingsFilter = PageAnchor(text: "findingsFilter")
 
-  /// A paragraph with this mark is the label of a section that is closed at first, up to the end mark.
+  /// Marks the label paragraph of a collapsed section, which extends to `foldEnd`.
   package static let foldStart = PageAnchor(text: "foldStart")
   package static let foldEnd = PageAnchor(text: "foldEnd")
 

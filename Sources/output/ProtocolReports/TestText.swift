@@ -176,7 +176,7 @@ extension TestCoverage {
 }
 
 extension TestReport.Counterexample {
-  /// A key for its script that needs no quotes.
+  /// A name for the counterexample's scripted schedule that needs no quotes as a YAML key.
   package var scheduleName: String {
     "breaks "
       + violation.name.filter { $0 != "'" }.split { !$0.isLetter && !$0.isNumber }.joined(

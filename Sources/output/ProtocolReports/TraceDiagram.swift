@@ -8,7 +8,7 @@ import TextFormatting
 struct TraceDiagram {
   private let events: [TraceEvent]
 
-  /// The fewest columns for the text beside the lifelines. With less, it goes below them.
+  /// The minimum width of the text beside the lifelines. With less room, the text goes below them.
   private static let narrowestText = 30
 
   /// A longer trace is abridged.
@@ -17,7 +17,8 @@ struct TraceDiagram {
   /// Whether statements are left out.
   let isAbridged: Bool
 
-  /// In a long trace, a run that nothing interrupts shows no statements on `databases`, unless it is one of the last two.
+  /// In a long trace, hides the statements on `databases` of each uninterrupted run, except for the
+  /// last two runs.
   init(_ trace: [TraceEvent], databases: [String]) {
     var hidden: Set<Int> = []
     let starts = trace.indices.filter { trace[$0].kind == .start }

@@ -29,7 +29,7 @@ struct GuaranteeChange: Hashable {
 
   /// The failure, such as `zone us-east/a`, if the change concerns a single failure.
   var loss: String?
-  /// The loss of data that starts or ends, if nothing else about that failure changes.
+  /// The data loss that appears or disappears, if nothing else about the failure changes.
   var lostData: String?
 
   init(
@@ -63,7 +63,7 @@ extension GuaranteeChange {
     let before = Dictionary(results(old).map { ($0.key, $0.result) }) { first, _ in first }
     return results(new).compactMap { key, result, isEstimate in
       guard let was = before[key], was != result, !isEstimate else { return nil }
-      // A result that is merely no longer verified fails no run.
+      // A requirement that only becomes unverified does not count as weaker, so it fails no run.
       let direction: GuaranteeOrder? =
         result == .notMet && was.holds ? .weaker : !was.holds && result.holds ? .stronger : nil
       var change = GuaranteeChange(key[0], "result", recorded(was), recorded(result), direction)

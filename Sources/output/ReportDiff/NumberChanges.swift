@@ -50,7 +50,7 @@ struct NumberComparison {
     let path: [String]
     let title: String
     let unit: NumberChange.Unit
-    /// Whether the result of a requirement depends on it. The first key of its path names the requirement.
+    /// Whether a requirement's result depends on this number. `path[0]` names the requirement.
     var hasTarget = false
 
     /// The recorded result; `nil` if the operation has no such requirement, or the result is undecided.

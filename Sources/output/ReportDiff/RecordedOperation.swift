@@ -20,7 +20,7 @@ struct RecordedOperation {
   /// The operation's JSON entry.
   let value: JSONValue
 
-  /// - Parameter ways: The report's `numbers.ways`.
+  /// - Parameter routes: The report's `numbers.ways`.
   init(_ value: JSONValue, routes: [JSONValue]) {
     let consistency = value["consistency"] ?? .null
     self.value = value

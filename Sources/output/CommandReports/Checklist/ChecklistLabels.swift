@@ -7,7 +7,7 @@ import ReportBuilder
 
 /// Descriptions of checklist answers. All output formats use the same descriptions.
 enum ChecklistLabels {
-  /// The word for an answer. A proposal only plans its safeguards.
+  /// The label for an answer. A proposal's labels say "planned", because nothing is built yet.
   static func answer(_ answer: ChecklistAnswer?, _ plan: ChecklistPlan?) -> String {
     guard plan != nil else { return answer?.rawValue ?? "unknown" }
     return switch answer {

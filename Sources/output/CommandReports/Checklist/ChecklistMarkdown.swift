@@ -36,7 +36,7 @@ package struct ChecklistMarkdown {
     return text
   }
 
-  /// The verdict of the analysis, if no answers can make up for it.
+  /// The verdict of the analysis; `nil` if it is clear. Checklist answers cannot override it.
   private var verdict: String? {
     let verdict = Report(analysis).verdict
     guard !verdict.isClear else { return nil }

@@ -15,7 +15,8 @@ package struct ChecklistPlan {
     /// Markdown that names its subjects.
     let text: String
     let isCaveat: Bool
-    /// The IDs of the checklist items that it answers, or else the rule whose finding it fixes.
+    /// The IDs of the checklist items that the line answers, or else the rule whose finding it
+    /// fixes.
     let items: [String]
     let rule: FindingRule?
   }

@@ -88,7 +88,8 @@ package struct RecordFolder {
   /// The topic of a record that compares specs. Its subjects are the names of those specs.
   private static let optionsTopic = "decision"
 
-  /// Refreshes or replaces the record that compares two of the same specs, or else adds one.
+  /// Refreshes or supersedes an active record that compares at least two of these specs, or else
+  /// adds a record.
   private mutating func cover(_ compared: ReportedOptions) {
     let (files, body) = (compared.options.map(\.file), RecordText.text(of: compared, in: result))
     let earlier = records.firstIndex {

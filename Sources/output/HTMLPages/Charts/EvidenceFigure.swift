@@ -1,7 +1,7 @@
 import Markup
 import ReportModel
 
-/// A comparison's chart: a timeline for the first one, if it has requests, and otherwise bars.
+/// A comparison's chart. The first comparison gets a timeline if it has requests; others get bars.
 struct EvidenceFigure {
   let comparison: ReportedEvidence.Benchmark
   /// The index among all comparisons, which makes the element IDs unique.

@@ -71,7 +71,8 @@ struct LayeredLayout {
       }
       let ready = waiting.filter { box in
         let uppers = links.filter { $0.lower == box }.map(\.upper)
-        // A box without upper neighbors waits for its turn, which keeps its edges short.
+        // Place a box without upper neighbors only when it is next in order, to keep its edges
+        // short.
         return box == first || !uppers.isEmpty && !uppers.contains(where: waiting.contains)
       }
       let lanes = Self.gap * Double(open.count)
@@ -192,7 +193,7 @@ struct LayeredLayout {
 
   private func height(of row: Int) -> Double { rows[row].map { cells[$0].size.height }.max() ?? 0 }
 
-  /// The centers nearest to the wanted ones at which the items keep their order and do not touch.
+  /// Returns the centers closest to the preferred positions that keep the items ordered and apart.
   private static func spread(
     _ items: [(wanted: Double, width: Double)], gap: Double, from start: Double, to end: Double
   ) -> [Double] {
