@@ -42,7 +42,7 @@ extension Comparison.MeasuredValue {
     margin = nil
   }
 
-  /// The value as a table gives it: with its interval, unless that is within 5%.
+  /// The value for a table, with its confidence interval unless the margin is below 5%.
   package var text: String {
     guard let margin, margin > 0, margin >= 0.05 * value else { return amount }
     switch unit {
@@ -50,7 +50,8 @@ extension Comparison.MeasuredValue {
       let (size, name) = MetricValue.timeUnit(value)
       return "\(amount.dropLast(name.count))± \(Self.rounded(margin / size, digits: 1)) \(name)"
     case "share":
-      // The range of an omitted input is far wider than the interval.
+      // An upper bound gets no margin, because the omitted input is far more uncertain than the
+      // sample.
       return isUpperBound || margin < 1e-5
         ? amount : "\(amount.dropLast()) ± \(Self.rounded(100 * margin, digits: 1))%"
     case _ where margin < 0.001: return amount

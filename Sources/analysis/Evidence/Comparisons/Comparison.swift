@@ -13,7 +13,7 @@ package struct Comparison: Sendable {
     /// Infinite if the run has no value, as for an outage that lasts as long as its fault.
     package var value: Double
     package var unit: String
-    /// The value as a sentence gives it, without its interval.
+    /// The formatted value for a sentence, without its confidence interval.
     var amount: String
     /// The simulation that produced the value; `nil` unless it ran a protocol.
     var trial: Trial?
@@ -63,7 +63,7 @@ package struct Comparison: Sendable {
   /// The heading of the column that names the options.
   package var heading: String
   package var columns: [String]
-  /// The simpler option or the one that a fix replaces, then its alternatives.
+  /// The baseline (the simpler option, or the option that a fix replaces), then its alternatives.
   package var rows: [Row]
   /// What the figures mean for the stated requirement, as a sentence.
   package var conclusion: String

@@ -40,8 +40,8 @@ extension ComparisonPlanner {
       today.kind == .wall ? .sufficient(for: result) : .kept(for: result))
   }
 
-  /// The shortest round trip between two nodes that timestamp writes. A write cannot follow one that
-  /// it has read much sooner.
+  /// The shortest round trip between two nodes that timestamp writes. This approximates the minimum
+  /// time between two causally dependent writes.
   private func gap(of name: String, isData: Bool) -> Double {
     let writers = (isData ? graph.item(name)?.writers.map(\.name) ?? [] : [name]).compactMap(
       inputs.operation)

@@ -72,8 +72,8 @@ extension ComparisonPlanner {
     }
   }
 
-  /// Measures and weighs the median latency. It never says that a target is met, because an
-  /// operation does more than the benchmark runs.
+  /// Measures the median latency and adds it to `tradeOff`. The result never claims that an SLO is
+  /// met, because the benchmark runs only part of the operation.
   func latency(
     of options: [ProtocolOption], from region: String, _ operation: String, unit: String,
     _ tradeOff: inout TradeOff

@@ -49,7 +49,7 @@ extension ComparisonPlanner {
   /// Returns `nil` if the fault would take too long to simulate.
   private func trial(of option: ProtocolOption, under fault: FaultKind) -> Trial? {
     var target = option.target
-    // Only a tail latency needs the long run.
+    // Only tail latencies need the extra requests, so drop that override.
     target.changes.removeAll { $0.parameter == .calls }
     let deployment = option.built.run.deployment
     let (first, clients) = (option.built.sites[0], deployment.clients.map { deployment.places[$0] })
@@ -57,7 +57,7 @@ extension ComparisonPlanner {
       fault == .regionLoss && $0.region == first.region
         || fault == .zoneLoss && $0.zone == first.zone
     }
-    // If an outage takes every client with it, measure from beside the nodes instead.
+    // If the outage also takes down every client, use clients that are co-located with the nodes.
     if losesClients, case .store(let store, _) = target.subject {
       target.subject = .store(store, operation: nil)
     }

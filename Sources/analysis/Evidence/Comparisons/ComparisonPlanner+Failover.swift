@@ -63,7 +63,7 @@ extension ComparisonPlanner {
       let median = latency(of: options, from: region, writer, unit: "write", &tradeOff)
       columns.append(median)
 
-      // The clients of a lost region would move too.
+      // Skip this column for a region outage, because the region's clients would move too.
       let later = results[1].later
       if !domain.isRegion, later.value.isFinite, later.value > 2 * median.figures[1].value + 5 {
         columns.append(Column("Median after failover", results.map(\.later)))

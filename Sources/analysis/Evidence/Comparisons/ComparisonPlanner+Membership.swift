@@ -33,7 +33,7 @@ extension ComparisonPlanner {
     ) {
       var options = options
       let messages = steady([.messages], of: options)[0]
-      // A member sends a heartbeat to every other one, whereas it probes only one.
+      // Heartbeat traffic per member grows with the group. Gossip probes only one member at a time.
       let growth = [Double(members - 1) / Double(simulated - 1), 1]
       let (delay, limit) = (gossip.built.run.settings.interval / 2, gossip.built.recovery)
       let gossiped = MembershipTrial(seeded(gossip.built), delay: delay, within: limit)
@@ -42,7 +42,7 @@ extension ComparisonPlanner {
         (gossiped.detection.value / max(1, detector.interval.milliseconds) + 0.5).rounded())
       let tuned = RunTarget(.detection(name), .heartbeat, changes: [.init(.missed, missed)])
       options[0] = ProtocolOption(all.builder, tuned)?.titled(options[0].title) ?? options[0]
-      // Each member judges by itself, so more members would only add events.
+      // Each member detects failures independently, so more members would only add events.
       var few = seeded(options[0].built)
       few.deployment.nodes = Array(few.deployment.nodes.prefix(4))
       let trials = [MembershipTrial(few, delay: delay, within: limit), gossiped]

@@ -6,7 +6,8 @@ import SystemModel
 import TextFormatting
 
 extension ComparisonPlanner {
-  /// A fix that gives an item one home region, or lets an operation reject requests in a partition.
+  /// Compares a fix that gives an item one home region, or makes an operation reject requests
+  /// during a partition.
   func changedStance(at path: [String], in fixed: RunBuilder) -> PlannedComparison? {
     guard path[0] == "operations" else {
       return graph.item(path[1])?.writers.lazy.compactMap { stance(of: $0.name, isFix: true) }.first
@@ -17,8 +18,8 @@ extension ComparisonPlanner {
     return stances[0] != .refuse && stances[1] == .refuse ? stance(of: path[1], isFix: true) : nil
   }
 
-  /// Compares writing on both sides of a partition with writing on one. Only a store in which several
-  /// regions can accept writes offers both.
+  /// Compares accepting writes on both sides of a partition (AP) with accepting them on one side
+  /// (CP). Only a store in which several regions can accept writes has this choice.
   func stance(of name: String, isFix: Bool = false) -> PlannedComparison? {
     guard let operation = inputs.operation(name),
       isFix

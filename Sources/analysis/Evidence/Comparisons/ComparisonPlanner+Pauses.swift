@@ -5,7 +5,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The comparisons whose harm is a process pause that is taken for a crash.
+/// The comparisons in which a process pause is mistaken for a crash.
 extension ComparisonPlanner {
   /// Compares a lease without fencing and with it.
   func fencing(of name: String, isFix: Bool = false) -> PlannedComparison? {
@@ -16,7 +16,8 @@ extension ComparisonPlanner {
       let fenced = ProtocolOption(
         builder, RunTarget(.coordination(name), .fencedLease), isSpecified: lock.isFenced)
     else { return nil }
-    // The protocol renews its lease, so it cannot model a run that outlasts an unrenewed one.
+    // The simulated holder renews its lease, so it cannot model work that outlasts an unrenewed
+    // lease.
     let durations = graph.operations.map(\.value).filter { $0.holds?.value == name }
       .compactMap { $0.duration?.value.longest?.inMilliseconds }
     guard lock.renewal.assumption == nil || durations.allSatisfy({ $0 < lock.term.milliseconds })
@@ -78,7 +79,8 @@ extension ComparisonPlanner {
     return detectors(name, [today], .sufficient(for: nil))
   }
 
-  /// Another detector's timing depends on product internals that the spec does not state.
+  /// The option for a heartbeat or health-check detector. The timing of other detectors depends on
+  /// product internals that the spec does not state.
   private func heartbeats(_ name: String, _ builder: RunBuilder, isSpecified: Bool = false)
     -> ProtocolOption?
   {

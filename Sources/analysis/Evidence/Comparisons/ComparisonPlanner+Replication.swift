@@ -5,7 +5,7 @@ import SystemGraph
 import SystemModel
 
 extension ComparisonPlanner {
-  /// The option that runs a store as a builder's spec has it.
+  /// The option that simulates a store as the spec of `builder` configures it.
   func option(_ builder: RunBuilder, _ store: String, _ writer: String, isSpecified: Bool = false)
     -> ProtocolOption?
   {
@@ -63,7 +63,8 @@ extension ComparisonPlanner {
 
   // MARK: Changes
 
-  /// The recommended way to survive a region outage with two regions: five replicas in three.
+  /// Compares the recommended fix for a two-region store that must survive a region outage: five
+  /// replicas in three regions.
   func thirdRegion(_ finding: Finding) -> PlannedComparison? {
     guard finding.subject.kind == .store,
       finding.choice?.recommendedOption.favours == "availability",
@@ -80,7 +81,7 @@ extension ComparisonPlanner {
     ) { today, _ in
       let shape = CommitShape(today.built)
       guard !shape.kind.isByzantine, shape.kind != .multiLeader else { return nil }
-      // A store without a listed layout has the one of its replication scheme.
+      // If no layout is listed for the store, use the default layout of its replication scheme.
       let isRing = shape.kind == .leaderlessQuorum
       let near =
         change?.places.count { $0.region == leader.region }
@@ -108,7 +109,7 @@ extension ComparisonPlanner {
       let places = today.built.places
       let local = places.count { $0.region == places[0].region }
       guard today.built.run.kind == .synchronous, local < places.count else { return nil }
-      // The standbys in the primary's region answer first, so one more is the nearest remote one.
+      // Local standbys respond first, so waiting for one more includes the nearest remote standby.
       return (variant(of: today, nil, .init(.standbys, local)), .fix)
     }
   }
@@ -119,8 +120,9 @@ extension ComparisonPlanner {
 
   // MARK: Mechanisms that stay
 
-  /// Compares a store's scheme with its main alternative. That is the other way to replace a leader,
-  /// unless the commit crosses regions, or the store exists and can change only its configuration.
+  /// Compares a store's replication scheme with its main alternative: failover versus election.
+  /// Commit policies are compared instead if the commit crosses regions, or if the store already
+  /// exists and only its configuration can change.
   func keptScheme(_ store: StoreInputs) -> PlannedComparison? {
     let isOpen = recommendations.isProposal || graph.store(store.name)?.product == nil
     let crosses = graph.store(store.name)?.commitsAcrossRegions == true
@@ -129,7 +131,7 @@ extension ComparisonPlanner {
       : keptReplication(store) ?? succession(in: store.name)
   }
 
-  /// Compares a commit that the report leaves as it is with the other one that the product offers.
+  /// Compares a commit policy that the report keeps with the alternative that the product offers.
   func keptReplication(_ store: StoreInputs) -> PlannedComparison? {
     guard keeps(.replication, of: store.name), let node = graph.store(store.name) else {
       return nil

@@ -43,7 +43,7 @@ extension ComparisonPlanner {
       let operation = inputs.operation(name),
       let region = [first, second].clientRegions.first
     else { return nil }
-    // A coordinator without a log can get one, or give way to a saga.
+    // If the fix adds a log to the coordinator, also compare a saga.
     let isLogAdded =
       first.isSpecified && first.kind == .twoPhaseCommit && second.kind == .twoPhaseCommit
     let options = [first, second, isLogAdded ? steps(builder, name, .saga) : nil].compactMap(\.self)
@@ -133,7 +133,7 @@ extension ComparisonPlanner {
       of: name, steps(builder, name, isSpecified: isStated), steps(fixed, name), .fix)
   }
 
-  /// Compares the pattern of an operation with the one that it improves on.
+  /// Compares an operation's transaction pattern with the pattern that it improves on.
   func pattern(_ option: String, of operation: OperationInputs) -> PlannedComparison? {
     let name = operation.name
     let standing = Standing.kept(for: met([.atomicity], by: name))

@@ -23,7 +23,8 @@ package struct Recommendations: Sendable {
     let option: String
     let subjects: [String]
 
-    /// Whether it completes the choice to accept writes at several replicas.
+    /// Whether the decision is about conflict handling or clocks, which multi-writer replication
+    /// needs.
     var isAboutMerging: Bool { [.conflicts, .clock].contains(ComparisonTopic(rawValue: topic)) }
 
     package init(topic: String, option: String, subjects: [String]) {
@@ -79,7 +80,7 @@ package struct ComparisonPlanner: Sendable {
     }
   }
 
-  /// The most events that one comparison may need, whatever the budget. Short timers could otherwise
+  /// The maximum number of events per comparison, whatever the budget. Short timers could otherwise
   /// take hours to simulate.
   var ceiling: Int { 5_000_000 * depth.seeds }
 
@@ -94,7 +95,7 @@ package struct ComparisonPlanner: Sendable {
   }
 
   /// Runs the most important comparisons, at most one for each decision. They are selected before
-  /// they run, so no result can remove one.
+  /// they run, so their results cannot bias the selection.
   ///
   /// - Parameter budget: The limit on the estimated number of simulated events.
   package func run(budget: Int = .max) -> EvidenceReport {
@@ -145,7 +146,7 @@ package struct ComparisonPlanner: Sendable {
   /// The most subjects of one kind that are considered.
   private static let subjectLimit = 8
 
-  /// The resolutions of conflicts, then the steps, then the mechanisms that stay.
+  /// The possible comparisons, in order: conflict resolutions, steps and unchanged mechanisms.
   private var candidates: [Candidate] {
     var all: [Candidate] = []
     func add<Subject>(
@@ -309,7 +310,7 @@ package struct ComparisonPlanner: Sendable {
   }
 }
 
-/// A name or a key within a sentence.
+/// Wraps a name or key in `ValueText.nameMarks`, for use in a sentence.
 func marked(_ name: String) -> String {
   "\(ValueText.nameMarks.start)\(ValueText.unmarked(name))\(ValueText.nameMarks.end)"
 }

@@ -1,6 +1,6 @@
 import Benchmarks
 
-/// One screen with the options of each decision, for plain `bench`.
+/// A short table of each decision's options, which `bench` prints by default.
 package enum DecisionSummary {
   /// Summarizes one comparison of each topic. The table fits 80 columns.
   package static func table(_ comparisons: [Comparison]) -> BenchmarkTable {

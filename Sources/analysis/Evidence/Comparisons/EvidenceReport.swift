@@ -49,6 +49,6 @@ package enum EvidenceDepth: String, Sendable, Hashable, CaseIterable {
   case full
 
   var seeds: Int { self == .quick ? 2 : 25 }
-  /// The faults over which a harm is averaged.
+  /// The number of faults over which a harm is averaged.
   var faults: Int { self == .quick ? 32 : 256 }
 }

@@ -6,7 +6,7 @@ import TextFormatting
 enum Standing {
   /// A finding calls for the second option.
   case fix
-  /// The spec keeps the second option, for the requirement if one is given.
+  /// The spec keeps the second option. The value is the requirement that justifies it, if any.
   case kept(for: RequirementResult?)
   /// The spec keeps the first, simpler option, and no finding about the requirement opposes it.
   case sufficient(for: RequirementResult?)
@@ -30,9 +30,9 @@ struct TradeOff {
   var benefits: [String] = []
   var costs: [String] = []
 
-  /// Weighs a harm, if the two intervals do not overlap.
+  /// Records a harm as a benefit or a cost, if the two confidence intervals do not overlap.
   ///
-  /// - Parameter faults: The plural of the fault for which the harm is counted, if it is counted so.
+  /// - Parameter faults: The plural name of the fault, if the harm is counted per fault.
   mutating func weigh(
     harm figures: [Comparison.MeasuredValue], _ noun: String, per faults: String? = nil
   ) {
@@ -55,7 +55,7 @@ struct TradeOff {
     }
   }
 
-  /// Weighs a quantity that both options have, if it differs by more than the noise.
+  /// Records a quantity as a benefit or a cost, if the options differ by more than the noise.
   mutating func weigh(
     _ figures: [Comparison.MeasuredValue], _ noun: String, moreIsBetter: Bool = false,
     remark: String = ""

@@ -18,7 +18,7 @@ extension RunBuilder {
     return operation.period == nil ? rates[name].flatMap { $0.runs > 0 ? $0.runs : nil } : nil
   }
 
-  /// The rate of all writes to a store, if that of any writer is known.
+  /// The total write rate of a store; `nil` if no writer's rate is known.
   func writeRate(of store: StoreInputs) -> Double? {
     let derived = (graph.store(store.name)?.writers ?? []).filter { $0.value.rate == nil }
       .compactMap { rate(of: $0.name) }
@@ -39,8 +39,8 @@ extension RunBuilder {
     built.hasStatedKeys = true
   }
 
-  /// The share of its time in which a lock's holder works; `nil` unless the spec gives the rate and
-  /// the duration of that work.
+  /// The fraction of time that a lock holder is busy; `nil` unless the spec gives the rate and the
+  /// duration of its work.
   func busyShare(of lock: String) -> Double? {
     let shares = graph.operations.map(\.value).filter { $0.holds?.value == lock }.compactMap {
       operation -> Double? in

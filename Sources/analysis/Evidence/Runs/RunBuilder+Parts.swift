@@ -111,7 +111,7 @@ extension RunBuilder {
     plan.addNode(home)
     plan.disk = DiskModel(sync: inputs.typicalFlush)
 
-    // The service learns of its commit one round trip after it asks for it.
+    // The service receives the acknowledgment one round trip after it requests the commit.
     let trip = inputs.way(operation.entry(from: home.region) ?? home, home).medianMilliseconds
     plan.disks[0] = DiskModel(
       sync: .shifted(byMilliseconds: trip, rows.map(commit)?.sync ?? plan.disk.sync), overlaps: true
@@ -155,8 +155,7 @@ extension RunBuilder {
       run: ProtocolRun(
         wanted ?? (lock.isFenced ? .fencedLease : .lease), on: plan.site, settings: settings),
       pauseMilliseconds: inputs.pause.milliseconds)
-    // Only a pause during a job does harm, so short jobs that take the same share of the time stand
-    // for the real ones.
+    // Only a pause during a job does harm, so simulate short jobs with the same duty cycle.
     let busy = busyShare(of: name)
     built.run.load.perSecondBeforeFault =
       (busy ?? 0.4) * 1e9 / Double(settings.work) / Double(lock.holders)

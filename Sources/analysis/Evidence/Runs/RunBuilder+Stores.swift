@@ -75,7 +75,7 @@ extension RunBuilder {
     return built
   }
 
-  /// Takes from the analysis which replicas a request waits for, and which it can do without.
+  /// Configures which replicas a request waits for, according to the analysis.
   private func setVoters(
     of store: StoreInputs, on places: [Place], _ kind: ProtocolKind,
     _ settings: inout ProtocolSettings
