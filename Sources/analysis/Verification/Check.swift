@@ -212,9 +212,9 @@ package struct PropertyViolation: Sendable {
   package private(set) var severity: Severity
   /// Whether the violation passes the threshold for inclusion in the default report.
   package private(set) var isReported: Bool
-  /// Whether the trace has neither a fault nor an error. Such a violation is always a finding.
+  /// Whether the trace has neither a fault nor an error. If so, the violation is always a finding.
   package var needsNoFailure: Bool { witness.counterexample.cost == 0 && !isQuestion }
-  /// Whether the spec may only have omitted the transition. Reports ask about it.
+  /// Whether the transition may be legal and merely missing from the spec, so that reports ask.
   package let isQuestion: Bool
   /// Whether the spec shows that the violation can occur without any fault.
   package let isEveryday: Bool
@@ -227,24 +227,24 @@ package struct PropertyViolation: Sendable {
   package let operations: [String]
   /// The finding about another operation's write that starts the race.
   let cause: FindingKey?
-  /// Whether it harms valuable data or a stated requirement.
+  /// Whether the violation affects valuable data or a stated requirement.
   package let matters: Bool
   /// Whether the spec's requirements or invariants ask for the property.
   let isRequired: Bool
-  /// The names of the lock, service or store at which it happens, and of the harmed item.
+  /// The names of the lock, service or store where the violation occurs, and of the affected item.
   let component: String?
   let item: String?
-  /// The write that `cause` is about, if this violation is the one that blames it.
+  /// The stale write that starts a race, if this violation reports that write as the root cause.
   let blamed: Witness.StaleWrite?
   /// Whether the operation already has the safeguard that the rule advises.
   let hasSafeguard: Bool
 
   let witness: Witness
 
-  /// Whether it withholds approval, although it is below the threshold for a finding.
+  /// Whether the violation blocks approval, although it is below the threshold for a finding.
   var isUnreportedRisk: Bool { matters && !isReported }
 
-  /// The violation as a finding to verify, if it is such a doubt.
+  /// The violation, promoted to a medium-severity finding if `isUnreportedRisk` is true.
   var reportedIfRisk: PropertyViolation {
     var violation = self
     if isUnreportedRisk { (violation.isReported, violation.severity) = (true, .medium) }

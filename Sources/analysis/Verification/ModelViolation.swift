@@ -44,7 +44,7 @@ package final class ModelViolation: Sendable {
   package let operations: [String]
   /// Whether the spec's requirements or invariants ask for the property.
   package let isRequired: Bool
-  /// The names of the lock, service or store at which it happens, and of the harmed item.
+  /// The names of the lock, service or store where the violation occurs, and of the affected item.
   package let component: String?
   package let item: String?
   private let lazyTrace: Once<Trace>

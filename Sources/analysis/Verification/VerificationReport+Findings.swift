@@ -6,7 +6,7 @@ extension VerificationReport {
   /// that passes the reporting threshold. The fix search skips all remaining violations.
   ///
   /// - Parameter found: The findings of the rules that have conditions.
-  /// - Parameter withDoubts: Whether to report every violation that withholds approval.
+  /// - Parameter includingUnlikely: Whether to report every violation that blocks approval.
   package func findings(
     given found: [FindingKey], searchesFixes: Bool, includingUnlikely: Bool = false
   )
@@ -37,7 +37,7 @@ extension VerificationReport {
       cause.violations.map(\.key).uniqued().flatMap { key -> [SearchFinding] in
         let own = cause.violations.filter { $0.key == key }
         var reports = matches[key].map { [SearchFinding.Report.describedBy($0)] } ?? []
-        // A property's own rule says nothing that another finding with the same cause does not.
+        // A property's generic rule adds nothing to another finding with the same cause.
         let isGeneric =
           Property(rawValue: key.rule) != nil && !own[0].witness.group.isWorkflow
           || [.staleLockHolder, .lostInMemory].contains(own[0].kind)
@@ -49,7 +49,7 @@ extension VerificationReport {
         let usesAdvice =
           key == cause.violations[0].key && cause.fix == nil && own[0].kind != .dualWrite
 
-        // Whether a safeguard is missing hardly matters if a certain problem needs the same fix.
+        // A presumed violation hardly matters if a stated violation needs the same fix.
         let isMoot = own[0].basis == .presumed && cause.violations[0].basis == .stated
         if !isGeneric || reports.isEmpty && key == cause.violations[0].key,
           let report = separateReport(
@@ -68,7 +68,7 @@ extension VerificationReport {
     }
   }
 
-  /// The violations that withhold approval, although none with their key passes the threshold.
+  /// The violations that block approval, although none with their key passes the threshold.
   package var unlikelyViolations: [PropertyViolation] {
     let all = checks.flatMap(\.violations)
     let reported = Set(all.filter(\.isReported).map(\.key))
@@ -185,7 +185,7 @@ extension VerificationReport {
     guard violation.isReported || violation.needsNoFailure,
       let rule = checker.labels[violation.kind]
     else { return nil }
-    // The finding also answers to every other rule that fits it, unless that rule has its own finding.
+    // Every other matching rule becomes an alias of the finding, unless it has its own finding.
     let aliases: [String] = violations.flatMap { violation in
       (violation.witness.kinds.compactMap { checker.labels[$0]?.id } + [
         violation.check.property.rawValue

@@ -103,7 +103,7 @@ package final class VerificationReport: Sendable {
   let checker: Checker
   package let knowledge: KnowledgeBase
   package let facts: any SpecFacts
-  /// The large searches that found no fix, for this spec or for the one that it is an edit of.
+  /// The large searches that found no fix, for this spec or for its version before an edit.
   let failedSearches: Mutex<[FindingKey: SearchCost]>
 
   fileprivate init(
@@ -132,8 +132,8 @@ package final class VerificationReport: Sendable {
     }
   }
 
-  /// The operations among which a check holds, if the searches with some others are left out. It is
-  /// empty if the check shows nothing without them.
+  /// The operations for which a check holds, ignoring the searches that involve `excluded`. The
+  /// result is empty if the remaining searches prove nothing.
   package func operations(passing check: Check, without excluded: Set<String> = []) -> [String] {
     let names = checker.design.operations
     let parts = check.parts.filter { !$0.operations.contains { excluded.contains(names[$0].name) } }

@@ -21,7 +21,7 @@ struct KeyFields: Sendable {
   }
 }
 
-/// Decides what a safeguard on one item does for another.
+/// Decides whether a safeguard on one item also protects another item.
 extension AbstractDesign {
   /// Whether two requests for the same row of one cell can use different rows of the other, because
   /// the declared keys differ and nothing links the items.

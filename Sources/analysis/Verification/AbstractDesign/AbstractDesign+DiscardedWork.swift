@@ -2,7 +2,7 @@ import SystemModel
 
 /// Finds the operations that can acknowledge work that they have not done.
 extension AbstractDesign {
-  /// A state test that an event can fail only because it has come too early.
+  /// A state test that an event can fail merely because the event arrived too early.
   struct AwaitedState {
     let cell: Int
     let test: StateSet
@@ -47,8 +47,8 @@ extension AbstractDesign {
     }
   }
 
-  /// Whether a write of an error step leaves a row as a successful run does, so that the test of
-  /// the next attempt stops it.
+  /// Whether an error step's write leaves the row in the same state as a successful run, so that a
+  /// retry's state test treats the work as done.
   func marksFailureAsDone(_ write: Write, in operation: Operation) -> Bool {
     guard write.step.map({ operation.steps[$0].isErrorHandler }) == true,
       write.details.to != 0 || write.details.creates && !write.details.hasImpliedKey

@@ -36,7 +36,8 @@ extension AbstractDesign {
       !creates && (![nil, .overwrite].contains(update) || to != 0 || !fields.isEmpty)
     }
     var changesState: Bool { to != 0 || creates || update == .delete || writesAllFields }
-    /// Whether the write makes its own test fail, so that only one of two such writes applies.
+    /// Whether the write invalidates its own precondition, so that only one of two concurrent
+    /// attempts succeeds.
     var isExclusive: Bool { from.map { to != 0 ? !$0.has(to) : $0 == .absent } ?? false }
   }
 
@@ -149,7 +150,8 @@ extension AbstractDesign {
     }
   }
 
-  /// An operation that tests a state and leaves it for good is meant to act once.
+  /// Infers `oncePer` for an operation that tests a row's state and then moves the row to a state
+  /// from which the test can never pass again.
   private mutating func inferOncePerEntity(_ index: Int) {
     let steps = operations[index].steps.filter { !$0.isErrorHandler }
     let ownRows = steps.flatMap(\.writes).flatMap { children(of: $0, in: operations[index]) }
@@ -185,13 +187,13 @@ extension AbstractDesign.Item {
     return found
   }
 
-  /// The states that may follow a state, and the later ones from which no transition returns to it.
+  /// The direct successors of `state`, plus the later states from which `state` is unreachable.
   func successors(skippingFrom state: UInt8) -> StateSet {
     let later = reachable(from: state)
     return successors[Int(state)].union(states { later.has($0) && !reachable(from: $0).has(state) })
   }
 
-  /// Returns the states that lead to the accepted ones, and to which no transition returns.
+  /// Returns the states that lead to `accepted` but are unreachable from it.
   func states(before accepted: StateSet) -> StateSet {
     let later = states { state in
       states.indices.contains {

@@ -50,7 +50,7 @@ extension AbstractDesign {
     var oncePer: Int?
     /// The failure after which the step runs. Such steps come last.
     var condition: StepCondition?
-    /// The steps whose failures it handles. An empty array means all of them.
+    /// The steps whose failures this error step handles. An empty array means all steps.
     var handledSteps: [Int] = []
     var ignoresErrors = false
     var isLookup = false
@@ -115,7 +115,7 @@ extension AbstractDesign {
     var progress: ProgressStorage?
     /// The operations that list this one under `repairs`.
     var repairers: [Int] = []
-    /// Those that cannot run within its deadline. They are not in `repairers`.
+    /// The repairers that cannot run within this operation's deadline. They are not in `repairers`.
     var lateRepairers: [Int] = []
     /// Whether one of the `repairers` is trusted to complete the partial work. If it tests a state, the search
     /// determines that instead.
@@ -123,7 +123,7 @@ extension AbstractDesign {
     /// A poll that sends this operation's events, although the spec does not say for which rows.
     var likelyRepairer: Int?
     var isInWorkflow = false
-    /// The item for each row of which the operation acts once, if only its state tests show that.
+    /// The item inferred for `oncePer` from the operation's state tests, if the spec declares none.
     var inferredEntity: Int?
     /// Whether each process runs the job on a buffer in its own memory.
     var drainsOwnBuffer = false
@@ -174,7 +174,7 @@ extension AbstractDesign {
     var firesOn: ScheduleScope?
     var acknowledgesFirst = false
     var ignoresErrors = false
-    /// Whether it declares an outbox or a redelivery that its product does not offer.
+    /// Whether the operation declares an outbox or redelivery that the product does not support.
     var lacksDeliverySafeguard = false
     var requiresExactlyOnce = false
     var mayLoseNothing = false

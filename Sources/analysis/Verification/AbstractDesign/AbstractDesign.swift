@@ -12,7 +12,7 @@ struct AbstractDesign: Sendable {
   var cells: [Cell] = []
   var locks: [Lock] = []
   var operations: [Operation] = []
-  /// The operations that only stand for the load of a blueprint. Its own tests judge their protocol.
+  /// The operations that only model a blueprint's load. The blueprint's tests check their protocol.
   var blueprintOperations: Set<Int> = []
   var practices = Practices()
   /// The longest process pause that the spec declares.
@@ -185,7 +185,7 @@ struct AbstractDesign: Sendable {
     var hasDeclaredInsert = false
     /// The row that this item belongs to, and the states in which that row needs it.
     var owner: (cell: Int, states: StateSet)?
-    /// The items whose rows set a part of this one aside.
+    /// The items whose rows reserve a part of this item.
     var reservations: [Int] = []
 
     var cell: Int { cells.lowerBound }

@@ -144,7 +144,7 @@ extension DesignReader {
     let retries = (attempts ?? 1) > 1
     operation.attempts = owner == .operation ? nil : attempts
     operation.countsAttemptsInRow = node.countsAttemptsInRow
-    // A consumer or job has no caller that waits, so either party has the same effect.
+    // No caller waits for a consumer or job, so it does not matter which side retries.
     operation.retriesCalls =
       retries ? owner.map { $0 == .operation } ?? (node.isRequest ? nil : true) : false
   }

@@ -5,7 +5,8 @@ import Knowledge
 import Parallel
 import SystemModel
 
-/// Builds a `AbstractDesign` from the plans and facts of a spec, so that the compiler and the search need neither.
+/// Builds an `AbstractDesign` from the plans and facts of a spec, so that the compiler and the
+/// search need neither.
 struct DesignReader: Sendable {
   let graph: Graph
   let spec: SystemDescription

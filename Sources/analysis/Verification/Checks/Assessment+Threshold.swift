@@ -105,8 +105,8 @@ extension Assessment {
     return actors[0].listedSteps < 2 || targets.count < 2
   }
 
-  /// Whether the culprit already has what the usual advice describes: it records a call first, and
-  /// makes it with an idempotency key.
+  /// Whether the blamed operation already follows the usual advice: it records a call first, and
+  /// makes the call with an idempotency key.
   var hasAdvisedSafeguard: Bool {
     guard property == .atomicity, let operation = actors.first,
       let call = operation.steps.firstIndex(where: { !$0.calls.isEmpty && $0.hasKey })

@@ -9,7 +9,7 @@ struct Assessment {
   let weights: FindingWeights
   /// The rule that reports each kind of violation.
   let labels: [ViolationKind: FindingRule]
-  /// The stale write that gets the blame instead of the culprit.
+  /// The stale write to report as the cause, in place of the witness's `culprit`.
   var blamed: Witness.StaleWrite?
 
   /// The weight of money, orders and other business records.
@@ -81,8 +81,8 @@ struct Assessment {
       blamed: blamed, hasSafeguard: blamed == nil && hasAdvisedSafeguard, witness: witness)
   }
 
-  /// The impact sets the level. It rises by one in normal operation, and falls by one if the
-  /// violation is rare.
+  /// The impact sets the base severity. The severity rises one level if the violation occurs in
+  /// normal operation, and falls one level if the violation is rare.
   private func severity(_ impact: Impact, faults: Int, isEveryday: Bool) -> Severity {
     let levels: [Severity] = [.low, .medium, .high, .critical]
     let isCoincidence = isCoincidence
@@ -108,9 +108,9 @@ struct Assessment {
     return trace.faultCount - (isAbandoned ? 1 : 0)
   }
 
-  /// Whether the trace starts with one of the `rareFaults`. An expired lease is not rare for a
-  /// release, because it is the very case that a release has to handle, or if the spec declares a
-  /// longer pause.
+  /// Whether the trace starts with one of the `rareFaults`. Lease expiry does not count as rare if
+  /// the spec declares a longer pause, or if the violation is in the lock release, which must
+  /// handle expiry.
   private var needsRareFault: Bool {
     guard let cause = trace.cause, witness.kind != .lockReleasedByFormerHolder else { return false }
     return cause.isFault && Self.rareFaults.contains(cause.kind) && !isLeaseOutlasted
@@ -139,9 +139,9 @@ struct Assessment {
     return counts.reduce(0) { $0 + $1.value * (weights.less[$1.key] ?? 0) }
   }
 
-  /// Whether two different operations must reach one row within milliseconds, although one of them
-  /// starts at an unrelated time, or both are infrequent and the only harm is a wrong status. A double
-  /// submit or a redelivery is no coincidence.
+  /// Whether the race needs unlikely timing: two different operations must reach one row within
+  /// milliseconds. That is unlikely if one starts at an unrelated time, or if both are infrequent
+  /// and the only harm is a wrong status. A double submit or a redelivery does not count.
   private var isCoincidence: Bool {
     if let blamed {
       return blamed.isNarrow
@@ -214,9 +214,9 @@ struct Assessment {
     }
   }
 
-  /// Whether the harm is at most a second notification or log entry, or a wrong status of one. Such
-  /// data is valuable because it is complete, which it still is. A second reversal finds nothing to
-  /// reverse, and a stale cache entry expires.
+  /// Whether the harm is minor: a duplicate notification, log entry or reversal, a wrong status on
+  /// a message or log entry, or a stale cache entry with a TTL. The log stays complete, a second
+  /// reversal has no effect, and the cache entry expires.
   private var isNuisance: Bool {
     let isLog = [.messages, .auditLog].contains(stake)
     switch property {
@@ -306,7 +306,7 @@ struct Assessment {
     switch property {
     case .noLostMessage where actors[0].mayLoseNothing && witness.kind == .acknowledgedEarly: true
     case .atMostOnce, .oncePerEntity, .noLostMessage:
-      // A key asks for a single effect, which the callee is declared to defeat.
+      // An idempotency key requires a single effect, but the spec declares a non-idempotent callee.
       actors[0].requiresExactlyOnce
         || actors[0].hasKey && witness.repeatTarget(in: design)?.isCertain == true
     case .mutualExclusion: isLeaseOutlasted

@@ -25,7 +25,8 @@ struct Checker: Sendable {
     return Chunks.map(deepened, smallest: 1) { $0.map(addingSmallSearches) }.flatMap(\.self)
   }
 
-  /// Adds what the small parts of an unfinished check's workflow show. These searches use no budget.
+  /// Adds the results of searching small parts of an incomplete check's workflow. These searches do
+  /// not count against the budget.
   private func addingSmallSearches(to check: Check) -> Check {
     guard !check.isComplete, var planned = planner.check(check.id) else { return check }
     var check = check
@@ -105,8 +106,8 @@ struct Checker: Sendable {
           search = sliced
         }
       }
-      // Once one search has failed, a larger one of another group cannot decide the check. Every
-      // caller uses the same limits, so that they share the cached searches.
+      // After one search hits its limit, a larger search of another group cannot decide the check.
+      // Every caller uses the same limits, so that they share the cached searches.
       while !search.outcome.isDecided, reached == nil, group.stateLimit < limit, spent < allowance {
         group.stateLimit = budget.limit(after: group.stateLimit)
         search = self.search(group, assuming: .allAbsent)
@@ -126,7 +127,8 @@ struct Checker: Sendable {
       bound.faults = max(bound.faults, group.faultBudget)
       assess(group, search)
       guard !group.isAlone, !group.allowsSkippedStates else { continue }
-      // A write has one trace, so a skipped state could hide a move back or out of a final state.
+      // Each write gets only one trace, so a skipped state could hide a backward transition or an
+      // exit from a final state. Search again with skipping allowed.
       if search.witnesses.contains(where: { $0.undeclaredTransition(in: design) != nil }) {
         var lenient = group
         lenient.allowsSkippedStates = true
@@ -195,7 +197,8 @@ struct Checker: Sendable {
       let copy = group.cells[1]
       linker.copyIsRefreshed = design.isRebuilt(copy, from: source)
       if let timeToLive = design.timeToLive(of: copy) {
-        // Only a stated bound excuses an eviction that is meant to keep the copy current, and does not.
+        // An eviction shows that the copy must stay current. If the eviction comes too early, only
+        // a stated staleness bound makes the TTL acceptable.
         let limit =
           design.staleness(of: copy)
           ?? (design.item(of: copy).isEvictedEarly ? .zero : AbstractDesign.defaultStaleness)
@@ -332,7 +335,8 @@ struct Checker: Sendable {
       guard let failed, case .webhook(let sender) = design.operations[webhook].trigger else {
         return true
       }
-      // Any cause leads to the webhook's own failure, or to one that does not involve its sender.
+      // The choice of call is irrelevant if the webhook itself fails, or if the failure does not
+      // involve the webhook's sender.
       let operation = design.operations[failed]
       return failed != webhook
         && (operation.trigger == .webhook(sender: sender)
@@ -341,7 +345,8 @@ struct Checker: Sendable {
     return webhooks.isEmpty ? [] : [.webhookCause(operations: webhooks)]
   }
 
-  /// The spec does not say when a webhook is sent, unless it answers a call or competes with another webhook.
+  /// Returns the inference that an event can arrive early, unless the spec implies that. For a
+  /// webhook, it does if the webhook follows a call or competes with another webhook.
   private func earlyArrival(in witness: Witness) -> [Inference] {
     guard witness.kind == .earlyEventDiscarded, let subject = witness.culprit,
       let mover = witness.counterexample.decisive.flatMap({

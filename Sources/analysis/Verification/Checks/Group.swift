@@ -32,13 +32,13 @@ struct Group: Sendable {
   var constrainedCells = 0
   var inferences: [Inference] = []
   var concern: Concern?
-  /// The cells whose rows count as part of cell 0, because they set some of it aside.
+  /// The cells whose rows count as part of cell 0, because they reserve some of its amount.
   var reservations: [Int] = []
-  /// Whether the first role checks a bound, and the subject takes from it later.
+  /// Whether the first role checks a bounded item, and the subject later consumes from that item.
   var isApproval = false
-  /// The rows that order the two requests only if both happen to use the same one.
+  /// The rows that serialize the two requests only if both requests happen to use the same row.
   var incidentalRows: [Protection] = []
-  /// The rows of which the two requests use different ones.
+  /// The cells in which the two requests use different rows.
   var separateRows: [Int] = []
   /// Whether a declared guard is on an item whose key differs from that of the subject.
   var hasSeparateGuard = false

@@ -256,7 +256,7 @@ extension Planner {
     return groups
   }
 
-  /// The ways in which an operation can start. Each event of a consumer has its own delivery.
+  /// The roles in which an operation can start. A consumer has one role for each event.
   private func starts(of operation: Int) -> [Group.Role] {
     (0..<max(design.operations[operation].consumes.count, 1)).map {
       .operation(operation, consumption: $0)

@@ -9,7 +9,7 @@ extension Planner {
     let lock: Int?
     let mutex: Plan.Mutex?
     let fields: [[String]]
-    /// The operation itself, if its state tests or deliveries set it apart from all others.
+    /// The operation's index, if its state tests or deliveries make it unique.
     let identity: Int?
     let unknowns: Int
   }
@@ -21,7 +21,7 @@ extension Planner {
     return equivalents(operations, cell: cell, byReads: byReads).flatMap { $0.prefix(2) }.sorted()
   }
 
-  /// Returns the witnesses' groups again for each operation that their culprits stood in for.
+  /// Returns copies of the witnesses' groups for each operation that is equivalent to a culprit.
   func groupsOfEquivalents(to witnesses: [Witness]) -> [Group] {
     guard let first = witnesses.first?.group, [.noLostUpdate, .invariant].contains(first.property),
       design.cells[first.cells[0]].writers.count > 2

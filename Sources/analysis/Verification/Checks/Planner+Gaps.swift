@@ -2,7 +2,7 @@ import SystemModel
 import TextFormatting
 
 extension Planner {
-  /// The external services that a handler of a refusal relies on to repeat it.
+  /// The services that are assumed to return the same rejection for the same idempotency key.
   var servicesRepeatingRejections: [String] {
     plans.flatMap {
       $0.actions.filter { $0.instruction.mayBeRefused && $0.instruction.keyMemory == .outcome }

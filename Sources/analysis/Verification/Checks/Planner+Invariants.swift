@@ -120,7 +120,7 @@ extension Planner {
       }
   }
 
-  /// Returns the groups in which two requests each set a part of the item aside.
+  /// Returns the groups in which two requests each reserve a part of the item.
   private func reservationGroups(of item: AbstractDesign.Item) -> [Group] {
     let cells = item.reservations.map { design.items[$0].cell }
     let creators = cells.flatMap { cell in
@@ -136,7 +136,8 @@ extension Planner {
     }
   }
 
-  /// Returns the groups in which one operation checks a bound and a later handler takes from it.
+  /// Returns the groups in which one operation checks a bounded item and a later message handler
+  /// consumes from that item.
   private func approvalGroups(by approver: Int, of item: Int) -> [Group] {
     let cell = design.items[item].cell
     guard !design.operations[approver].writes(cell) else { return [] }

@@ -1,4 +1,4 @@
-/// Cuts a workflow off from what only feeds it.
+/// Slices a workflow by removing the upstream operations that only provide its inputs.
 extension Planner {
   /// Returns the workflow without the entities and operations that only decide when one of its
   /// inputs runs, or `nil` if that removes nothing.

@@ -27,7 +27,7 @@ extension Planner {
     var group = whole
     var repairers = omitted.filter { isEventual && mayRepair($0, culprit) }
     if whole.roles.count > Model.maximumPrograms || whole.cells.count > Model.maximumCells {
-      // Without a model of the whole, nothing shows that the trace is possible in it.
+      // The full workflow has no model, so the trace is not known to be possible there.
       let cell = whole.property.subjectKind == .data ? whole.cells[0] : nil
       let groups = workflowGroups(whole.property, seeds: [culprit], cell: cell, among: active)
       (group, repairers) = (groups[whole.concurrentRuns == 1 ? 0 : 1], omitted)

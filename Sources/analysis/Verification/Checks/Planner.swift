@@ -15,7 +15,7 @@ struct Planner: Sendable {
   let variants: [[(consumption: Int, plan: Plan)]]
   /// For each order in which a transaction locks two rows, the first operations that use it.
   let lockOrders: [LockOrder: [Int]]
-  /// For each row, the rows that some transaction locks while it holds that one.
+  /// For each row, the rows that some transaction locks while it holds that row's lock.
   let lockedAfter: [Int: [Int]]
   /// The operations of workflows that have each effect.
   let performers: [Effect.Identity: [Int]]
@@ -101,7 +101,7 @@ struct Planner: Sendable {
       isTruncated: groups.count > Self.maximumGroups)
   }
 
-  /// Returns the group once for each way in which its intents can be delivered.
+  /// Returns a copy of the group for each delivery variant of its intents.
   private func withEachDelivery(_ group: Group) -> [Group] {
     // `soloGroups` already covers every event.
     guard group.roles.count > 1 || group.roots.count > 1 else { return [group] }
@@ -276,7 +276,7 @@ struct Planner: Sendable {
       property: property, roles: first == second ? [.init(first)] : [.init(first), .init(second)],
       roots: first == second ? [0, 0] : [0, 1], cells: cells, faultBudget: sharesLock ? 1 : 0,
       faults: .leaseExpiry, inferences: inferences, incidentalRows: incidental)
-    // A lock is there for the runs that nothing else keeps apart.
+    // A lock must exclude the runs that per-key ordering does not already serialize.
     group.hasSeparateKeys = hasOtherKey || property == .mutualExclusion
     group.hasSeparateGuard = separate.contains(where: guarded.contains)
     // The other row could still be a parent, unless the subject has `guard: none`.
@@ -319,7 +319,8 @@ struct Planner: Sendable {
       plans[$0].write(of: cell)?.kind != .insert || plans[$0].modifies(cell)
     }
     let pairs = pairs(of: updaters) { plans[$0].modifies(cell) }.filter {
-      // A copy that is written back has the changes of its own operation.
+      // Do not pair a write-back with itself, because the copy includes the operation's own
+      // changes.
       ($0 != $1 || !plans[$0].inferences.contains(.writtenBack(operation: $0, item: item)))
         && (!design.items[item].isEntity || !areSeparated($0, $1) && !areSeparated($1, $0))
     }

@@ -7,14 +7,14 @@ import Parallel
 struct StateBudget: Sendable {
   static let defaultTotal = 2_000_000
   private static let freeLimit = 10_000
-  /// The most states of large checks that are searched again in full for each fix.
+  /// The maximum total states of the large checks that are repeated in full for each fix.
   private static let repeatedStates = 200_000
   /// With this factor, the searches that a later round repeats add at most a third to its cost.
   private static let growth = 4
   /// The checks that run in parallel. A constant keeps the results equal on any number of cores.
   private static let batchSize = 2
 
-  /// The most states of one search.
+  /// The maximum number of states in one search.
   let stateLimit: Int
 
   var firstLimit: Int { min(stateLimit, Self.freeLimit) }
@@ -24,11 +24,11 @@ struct StateBudget: Sendable {
 
   func limit(after limit: Int) -> Int { min(stateLimit, limit * Self.growth) }
 
-  /// The limits for checking a fix against the earlier checks.
+  /// The state limits for repeating the earlier checks on a fixed spec.
   ///
-  /// The checks that the fix must pass get more states than before. So do the others, unless they were
-  /// undecided, or the spec is too large to repeat them for every fix. They then have no limit here,
-  /// and are repeated with one run at a time.
+  /// Each target gets a higher limit than before. Other checks do too, unless they were incomplete
+  /// or are too large to repeat for every fix. Those checks have no entry in the result, and are
+  /// repeated with one run at a time.
   func limits(repeating checks: [Check], for targets: Set<Check.ID>) -> [Check.ID: Int] {
     let large = checks.filter { $0.stateLimit > firstLimit }
     let isAffordable = large.reduce(0) { $0 + $1.states } <= Self.repeatedStates

@@ -201,7 +201,7 @@ extension Witness {
     }
   }
 
-  /// Tells a duplicate from an exceeded bound, and a check that races from a missing check.
+  /// Distinguishes a duplicate from an exceeded bound, and a racy check from a missing check.
   private func shapeOfUnprotectedWrite(of item: AbstractDesign.Item?) -> ViolationKind {
     let plan = plans[culpritRole]
     let cell = group.cells[0]

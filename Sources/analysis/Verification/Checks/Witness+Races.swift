@@ -1,6 +1,6 @@
-/// The parts that several operations have in one counterexample.
+/// Identifies the role of each operation in a race.
 extension Witness {
-  /// A write that changes a row whose state is no longer the one that its run has checked.
+  /// A write to a row whose state has changed since the same run checked it.
   struct StaleWrite: Sendable {
     let commit: Occurrence
     let operation: Int

@@ -115,7 +115,7 @@ struct Witness: Sendable {
     group.hasSeparateGuard || inferences.contains(where: \.limitsSafeguard)
   }
 
-  /// Whether a retry after the failure takes the partial work for finished work.
+  /// Whether a retry after the failure mistakes the partial work for finished work.
   var retryReturnsEarly: Bool {
     failure != nil
       && counterexample.occurrences[counterexample.violation.upperBound...].contains {

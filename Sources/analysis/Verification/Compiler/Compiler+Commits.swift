@@ -69,7 +69,7 @@ extension Compiler {
       return switch write.details.guardKind {
       case .uniqueIndex?, .compareAndSet?, .version?: true
       case .constraint?: unit.writes.contains { design.item(of: $0.cell).hasCheckedInvariant }
-      // New rows need no lock if the row that decides on them is locked.
+      // Inserts need no lock of their own if the row that they depend on is locked.
       case .rowLock?, .serializable?:
         operation.reads(write.cell)
           && unit.writes.allSatisfy { operation.reads($0.cell) || $0.kind == .insert }

@@ -1,6 +1,6 @@
 import SystemModel
 
-/// Decides which steps can fail, and which repeats a key of the entity prevents.
+/// Decides which steps can fail, and which duplicates a per-entity idempotency key prevents.
 extension Compiler {
   /// Marks the actions that can raise an error, if an error has other consequences than a crash.
   mutating func markErrors() {
@@ -77,7 +77,8 @@ extension Compiler {
     return instruction
   }
 
-  /// Error steps are taken to begin after the claim of a row, unless one of them names that step.
+  /// Whether the action claims a row by changing its state. Error steps are assumed to cover only
+  /// the actions after a claim, so an action whose step they name does not count.
   private func isClaim(_ action: PlannedAction) -> Bool {
     action.writes.contains { design.item(of: $0.cell).isEntity && $0.details.changesState }
       && !operation.steps.contains { step in action.step.map(step.handledSteps.contains) == true }
@@ -113,7 +114,8 @@ extension Compiler {
     return !isHandled ? .never : operation.attempts == nil ? .anyFailure : .lastDelivery
   }
 
-  /// Such a write, like a call, can keep failing while the status could still be recorded.
+  /// Whether the action writes to a store that holds none of the operation's entities. Like a call,
+  /// that write can keep failing while the entity's status can still be recorded.
   private func writesOutsideEntityStores(_ action: PlannedAction) -> Bool {
     let entities = operation.steps.flatMap(\.writes).filter { design.item(of: $0).isEntity }
     let stores = entities.map { design.cells[$0].store }

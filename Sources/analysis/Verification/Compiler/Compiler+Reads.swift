@@ -28,7 +28,7 @@ extension Compiler {
     return losesConcurrentWrites(cell, step: step)
   }
 
-  /// Whether the operation takes only what a row that it tests has set aside.
+  /// Whether the operation consumes only an amount that is held by a reservation row that it tests.
   func isReserved(_ cell: Int) -> Bool {
     design.item(of: cell).reservations.contains { reservation in
       operation.steps.contains { step in
@@ -49,7 +49,8 @@ extension Compiler {
       }
   }
 
-  /// Adds the earlier read that has filled such a copy. No lock or transaction of this run covers it.
+  /// Adds the earlier read that filled a copy which this run writes back. No lock or transaction of
+  /// this run covers that read.
   mutating func compileCachedRead(of cell: Int, step: Int) {
     plan.inferences.append(.writtenBack(operation: index, item: design.cells[cell].item))
     var action = PlannedAction(.read, step: step)
@@ -142,7 +143,7 @@ extension Compiler {
       && operation.access(to: design.cells[cell].store).seesWritesInRegion
   }
 
-  /// A read through a cache that the plan only assumes is modeled for these operations alone.
+  /// Reads through a cache that the plan only assumes are modeled only for read-only requests.
   private var isReadOnlyRequest: Bool {
     operation.trigger == .request && operation.steps.allSatisfy(\.writes.isEmpty)
   }

@@ -167,7 +167,7 @@ extension Compiler {
     }
     let isHarmless = details.isExclusive || step.tolerates.contains(.duplicate)
     if isInsert(cell, step: step) {
-      // Only the class says that there is no row to lock.
+      // Only the data class suggests that this write is an insert, which has no row to lock.
       if details.update == nil, details.guardKind == .rowLock, operation.reads(cell),
         item.holdsClaims,
         item.invariants.isEmpty, item.type == nil

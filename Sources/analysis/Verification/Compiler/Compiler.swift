@@ -196,7 +196,7 @@ struct Compiler {
     let locksReads = step.guardKind == .rowLock || !step.hasOwnGuard
     return (step.reads + step.writes).uniqued().filter { cell in
       let own = members.map { operation.steps[$0].details(of: cell) }.first(where: \.hasOwnGuard)
-      // Another step's lock is taken to include the items that go with the locked ones.
+      // Assume that another step's lock also covers the items that are related to the locked items.
       let isIncluded = locking.contains { other in
         let locked = other.reads + other.writes
         return locked.isEmpty || !locked.allSatisfy { design.areSeparate($0, cell) }

@@ -22,7 +22,7 @@ struct Effect: Sendable {
   var isOwed = false
   var obliges = false
   var isOncePerEntity = false
-  /// 1 if the effect adds to its target, -1 if it takes from it, and 0 if the spec does not say.
+  /// 1 if the effect adds to its target, -1 if it subtracts, and 0 if the spec does not say.
   var direction = 0
   /// The name of a call's idempotency key, if the key is derived from an entity.
   var key: String?
@@ -31,7 +31,7 @@ struct Effect: Sendable {
 
   var isCall: Bool { if case .service = identity.target { true } else { false } }
 
-  /// Whether the two effects are the same. A callee knows a call by its key.
+  /// Whether the two effects are the same. A callee identifies a call by its idempotency key.
   func equals(_ other: Effect) -> Bool {
     identity.target == other.identity.target && !opposes(other)
       && (identity == other.identity || key != nil && key == other.key)
@@ -115,7 +115,8 @@ extension Plan {
           effects[effects.count - 1].obliges = false
         }
         guard item.transient.has(state) else { continue }
-        // `no-stuck-state` covers what follows this write, and its loss if the row was transient before.
+        // `no-stuck-state` checks the effects after this write. If the row was already in a
+        // transient state, it also detects the loss of the write itself.
         let wasTransient =
           operation.steps.contains {
             $0.tests(of: write.cell).contains { $0.states.isSubset(of: item.transient) }

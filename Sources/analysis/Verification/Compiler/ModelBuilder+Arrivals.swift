@@ -57,7 +57,7 @@ extension ModelBuilder {
       workflow.ownerTransient = design.item(of: owner.cell).transient
     }
     workflow.awaited = programs[group.subject].accesses.first { !$0.early.isEmpty }
-    // If setting a state is all that the event does, any other operation can do that for it.
+    // If the event only sets a state, nothing is lost when another operation sets that state.
     if plans[group.subject].effectCount == 1,
       let write = programs[group.subject].accesses.first(where: { $0.to != 0 })
     {
@@ -108,7 +108,7 @@ extension ModelBuilder {
     }
   }
 
-  /// Keeps work apart that the spec's times separate.
+  /// Orders the work that cannot overlap according to the timing in the spec.
   private func linkOrder(of role: Int, into programs: inout [Program], triggered: [UInt16]) {
     guard let later = operation(role) else { return }
     for (earlier, gap) in later.notBefore {
@@ -143,7 +143,7 @@ extension ModelBuilder {
   }
 
   /// Whether a job sets only states from which the subject's webhook can never take effect. The
-  /// event has still happened at its sender, so such a job does not make up for its loss.
+  /// event has still happened at the sender, so the job does not repair a lost webhook.
   private func abandonsWebhook(_ role: Int) -> Bool {
     guard group.property == .noLostMessage, case .webhook? = operation(group.subject)?.trigger,
       operation(role)?.publishes.isEmpty == true
@@ -201,7 +201,7 @@ extension ModelBuilder {
       }
       return arrival
     }
-    // A run that inserts a row of its own finishes nothing for an earlier one.
+    // A run that inserts its own row cannot complete an earlier run's work.
     let isRepeatSeparate =
       group.property == .atomicity && first.change == .insertNew
       && !program.code.contains(where: \.isKeyedByEntity)

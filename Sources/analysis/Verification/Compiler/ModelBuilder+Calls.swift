@@ -22,7 +22,8 @@ extension ModelBuilder {
 
   // MARK: Idempotency keys
 
-  /// Returns the bit of a key that several programs send and one of them can see refused, or else 0.
+  /// Returns the bit for the call's idempotency key if several programs send that key and one of
+  /// them handles a rejection. Otherwise, returns 0.
   func sharedKey(of action: PlannedAction, role: Int) -> UInt8 {
     guard action.instruction.opcode == .call, action.instruction.isKeyedByEntity else { return 0 }
     let keyed = calls.filter(\.action.instruction.isKeyedByEntity)
@@ -33,8 +34,8 @@ extension ModelBuilder {
     return shared.firstIndex { repeats(Call(role: role, action: action), $0) }.map { 1 << $0 } ?? 0
   }
 
-  /// Whether two calls are the same request. A key of the same name does not show that alone, because
-  /// a charge and its refund can both derive theirs from one row.
+  /// Whether two calls are the same request. Equal key names are not enough, because a charge and
+  /// its refund can derive their keys from the same row.
   private func repeats(_ one: Call, _ other: Call) -> Bool {
     guard one.action.service == other.action.service,
       let first = group.roles[one.role].operation, let second = group.roles[other.role].operation
@@ -131,7 +132,8 @@ extension ModelBuilder {
         && !isTooLate(design.operations[index].steps.prefix(action.step ?? 0), for: enabled)
   }
 
-  /// Whether a later call of the same run could be the real cause, so that nothing may rely on this one.
+  /// Whether a later call of the same run could cause the webhook instead of the call at
+  /// `position`.
   func mayNotCause(_ webhook: Int, at position: Int, of role: Int) -> Bool {
     operation(webhook)?.causes.isEmpty == true
       && plans[role].actions.prefix(plans[role].finish).dropFirst(position + 1).contains {

@@ -101,7 +101,8 @@ extension ModelBuilder {
     }
   }
 
-  /// A run that tests for the state that it has set owes nothing more if the row has moved on.
+  /// Links each state test to the run's earlier writes of that state. If the test fails, another
+  /// operation has superseded those writes, and the run need not finish.
   private func linkSuperseded(_ watched: [Effect], into program: inout Program, role: Int) {
     for (position, instruction) in program.code.enumerated().prefix(plans[role].finish) {
       for index in (0..<Int(instruction.accessCount)).map({ $0 + Int(instruction.firstAccess) }) {
@@ -166,8 +167,8 @@ extension ModelBuilder {
     return finalStates(among: unknown).filter { !others.map(\.identity).contains($0) }
   }
 
-  /// The states in which a job that undoes nothing hands a row over to a person. The subject can still
-  /// record a success or a refusal there, so such a state claims neither.
+  /// The states in which a job escalates a row to an operator without undoing anything. The subject
+  /// can still record a success or a rejection from these states, so they imply neither outcome.
   private func unknownOutcomes(of cell: Int) -> StateSet {
     let steps = operation(group.subject)?.steps.filter { $0.details(of: cell).isExclusive } ?? []
     guard let success = steps.last(where: { !$0.isErrorHandler })?.details(of: cell).from,
@@ -182,8 +183,8 @@ extension ModelBuilder {
       .subtracting(design.item(of: cell).transient)
   }
 
-  /// Returns the status changes that an error step's final state stands in for. It cannot stand in
-  /// for one that follows a call or a write to another item, because those remain in effect.
+  /// Returns the status changes that an error step's final state replaces. Changes that follow a
+  /// call or a write to another item are excluded, because that call or write remains in effect.
   private func statuses(replacedBy failure: Effect, among watched: [Effect]) -> UInt64 {
     guard case .cell(let cell) = failure.identity.target,
       !design.item(of: cell).transient.has(failure.identity.state)
@@ -198,7 +199,8 @@ extension ModelBuilder {
     }
   }
 
-  /// A row that has passed a state has reached it, and nothing is owed to a deleted or parked row.
+  /// The row states in which effects count as done. A later state implies the earlier states, and a
+  /// row that is deleted or in one of the `parkedStates` needs no further effects.
   func milestones(of watched: [Effect]) -> [Workflow.Milestone] {
     let parked = parkedStates
     return group.cells.prefix(group.entities).enumerated().flatMap {

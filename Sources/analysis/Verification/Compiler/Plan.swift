@@ -80,7 +80,7 @@ struct PlannedAction: Sendable {
   var validated: [Int] = []
   /// The state tests of a read, or of the writes for which rows are locked.
   var tests: [(cell: Int, test: AbstractDesign.StateTest)] = []
-  /// For a call, the bounded cells that the operation has checked but takes from only afterward.
+  /// For a call, the bounded cells that the operation checks before the call and consumes after it.
   var reliesOn: [Int] = []
   /// The callee of a call, or of a read from a service.
   var service: Int?
@@ -126,7 +126,7 @@ struct Write: Sendable {
   /// Whether every run of the operation writes the same value.
   var isConstant = false
   var followsRead = false
-  /// Whether the write takes only what a reservation has set aside.
+  /// Whether the write consumes only an amount that was already reserved.
   var isReserved = false
   /// The states that the latest earlier read of the row accepts, if it tests the state.
   var acceptedStates: StateSet = []

@@ -84,7 +84,8 @@ extension AbstractDesign {
     case .recovery(let index, let sweeper):
       edit(operation: sweeper, "repairs", to: operations[index].name)
     case .sharedRow(let index, let cell):
-      // A guard on that row says that the requests share it. If it has one, it is on the wrong item.
+      // A guard on the row declares that the requests share it. If the row already has a guard,
+      // that guard is on the wrong item, so guard the step that writes the other item.
       edit(
         operation: index,
         step: operations[index].guardedCells.contains(cell)

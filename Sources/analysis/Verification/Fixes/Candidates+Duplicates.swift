@@ -26,8 +26,8 @@ extension Candidates {
       candidates += keyRelocation(operation) + keys(for: action, of: operation)
     }
     if trace.contains(.timedOut) { candidates += reconciliation }
-    // A callee that does not support idempotency keys cannot deduplicate a repeated call, so the
-    // caller has to ask it for the outcome instead. If it cannot, money is worth a person's time.
+    // A callee without idempotency keys cannot deduplicate a repeated call, so the caller must look
+    // up the outcome. If there is no lookup and money is involved, escalate to an operator.
     let movesMoney = steps.flatMap(\.writes).contains { design.item(of: $0).dataClass == .money }
     if let service = action.service, design.services[service].deduplicates == false,
       hasLookup(service) || movesMoney, let step = action.step, steps[step].position != nil
@@ -59,7 +59,8 @@ extension Candidates {
           summary: "\(record). After a timeout or a crash, \(resolution).",
           edits: edits))
     }
-    // Pollers on every instance share the work and cover for each other, which one would not.
+    // Pollers on every instance share the load and provide failover, which a single poller does
+    // not.
     let job = design.operations[operation]
     if job.trigger == .schedule || job.isPeriodic && job.firesOn != .everyInstance,
       trace.contains(.overlapped)
@@ -80,7 +81,7 @@ extension Candidates {
     return witness.isStated ? candidates : [declaration] + candidates
   }
 
-  /// The key that identifies one effect. It must stay the same for a row if the effect is due once for each.
+  /// The idempotency key for one effect. If the effect is due once per row, the key is per row too.
   private func key(of index: Int, step: Int?) -> (value: YAMLValue, meaning: String) {
     let operation = design.operations[index]
     if let step, operation.steps[step].oncePer != nil {

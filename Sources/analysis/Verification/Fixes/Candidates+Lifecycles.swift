@@ -92,16 +92,16 @@ extension Candidates {
     // Whether the write may skip states is the user's decision, so the fix leaves that as it is.
     let legal = item.states { item.successors(skippingFrom: $0).has(write.details.to) }
       .intersection(accepted)
-    // A retry has to get past its own write if further steps follow.
+    // If further steps follow, the condition must accept the state that the first attempt wrote.
     let own = StateSet(states: [write.details.to])
     let repeatable = legal.isEmpty && accepted == .any ? [] : legal.union(own)
-    // A run that got past its own write could repeat a call.
+    // Accepting that state would let a retry repeat a call that cannot be deduplicated.
     let choices = hasKeylessCall(operation) ? [legal] : [legal, repeatable]
     return choices.flatMap { condition(on: write, of: operation, states: $0) }
       + conditionsOnAllWrites(of: operation)
   }
 
-  /// An operation that sets one status without a condition often sets several.
+  /// Adds conditions to all unconditional status writes, because an operation often has several.
   private func conditionsOnAllWrites(of operation: Int) -> [Candidate] {
     let writes = witness.plans[witness.culpritRole].actions.flatMap(\.writes).filter {
       $0.details.to != 0 && $0.details.from == nil && !$0.details.creates
@@ -133,7 +133,7 @@ extension Candidates {
     let operation = design.operations[index]
     let cell = design.items[entity].cell
     var candidates: [Candidate] = []
-    // Each run that has only checked the state must claim the row, or the other still passes.
+    // Every run that only checks the state must claim the row, or a concurrent run still passes.
     let claims = witness.roles.compactMap { role -> Candidate? in
       guard let actor = role.operation, let position = group.roles.firstIndex(of: role),
         let test = design.operations[actor].steps.compactMap({ $0.readTests[cell] }).first,
@@ -285,7 +285,7 @@ extension Candidates {
     ]
   }
 
-  /// The states before the stuck one to which the lifecycle allows a return.
+  /// The earlier states to which the lifecycle allows the stuck row to return.
   private var releasedStates: [UInt8] {
     let item = design.item(of: group.cells[0])
     let stuck = trace.cells[0]
@@ -384,7 +384,7 @@ extension Candidates {
     }
   }
 
-  /// Moves the write that takes from a bounded item ahead of the call that relies on it.
+  /// Moves the write that consumes from a bounded item ahead of the call that depends on the write.
   var takingFirst: [Candidate] {
     guard let (index, call) = actions(.called).first, let step = call.step else { return [] }
     let steps = design.operations[index].steps

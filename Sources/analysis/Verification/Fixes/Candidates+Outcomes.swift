@@ -19,7 +19,7 @@ extension Candidates {
       let awaited = design.awaitedState(of: operation),
       let step = operation.steps.firstIndex(where: { !$0.tests(of: awaited.cell).isEmpty })
     else { return [] }
-    // A retry would also meet the states in which the event is a duplicate, and never end.
+    // Other triggers would also retry in the states where the event is a duplicate, and never stop.
     guard case .poll = operation.trigger else { return [] }
     let access = operation.steps[step].readTests[awaited.cell] == nil ? "writes" : "reads"
     let path = [access, design.item(of: awaited.cell).name, "otherwise"]

@@ -134,8 +134,8 @@ extension Candidates {
     return candidates
   }
 
-  /// Adds a unique index for each other item that the commit inserts after a check. Without one, a guard
-  /// on the whole step would only make the model read that insert as an update.
+  /// Adds a unique index for each other item that the commit inserts after a check. Without the
+  /// index, a guard on the whole step would only make the model treat that insert as an update.
   private func indexingInserts(
     _ candidate: Candidate, besides guarded: Write, of operation: Int, in action: PlannedAction
   ) -> Candidate {
@@ -158,7 +158,8 @@ extension Candidates {
         })
   }
 
-  /// A sentence on the rival in the trace whose late write no guard on the operation stops.
+  /// A warning about a concurrent operation whose blind write can still overwrite the result,
+  /// whatever guard `operation` gets; empty if there is none.
   private func blindOverwrite(of cell: Int, racing operation: Int) -> String {
     let rival = group.operations.first { rival in
       rival != operation && design.operations[rival].trigger != .request

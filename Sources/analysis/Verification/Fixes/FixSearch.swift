@@ -60,7 +60,7 @@ struct FixSearch {
   let checks: [Check]
   /// How many more edited specs may be checked.
   var budget: Int
-  /// How many more states the checks that an edit changes may have.
+  /// The remaining state budget for the checks that edits change.
   var states: Int
   /// The checker for the spec with the earlier fixes, once the search has applied them.
   var repaired: Checker?
@@ -205,7 +205,8 @@ struct FixSearch {
     let lifecycles = checks.filter { $0.transitions != nil }.compactMap {
       before.planner.check($0.id)
     }
-    // A write that must not recreate a row stops creating rows, so only the others have to.
+    // A fix for `no-resurrection` stops a write from creating rows, so the edited operation need
+    // not keep its own transitions.
     let edited =
       target.check.property == .noResurrection ? [] : attempt.steps.flatMap(\.edits).operations
     return !before.design.losesTransition(
@@ -289,7 +290,7 @@ struct FixSearch {
     }
   }
 
-  /// Charges the checks that the edits have changed, and finds the first obstacle.
+  /// Deducts the states of the changed checks from the budget, and finds the first obstacle.
   private mutating func record(
     _ results: [Check], in attempt: inout Attempt, target: PropertyViolation
   ) {

@@ -2,8 +2,8 @@ import TextFormatting
 
 /// What a fix must not take away from a design, or add to it, even if no check gets worse.
 extension AbstractDesign {
-  /// Whether an operation that could reach its end no longer can. One that has left every workflow is not
-  /// searched, so nothing is known about it.
+  /// Whether an operation that could complete before the edit no longer can. An operation that is
+  /// no longer in any workflow is not searched, and is ignored.
   func losesSuccess(from earlier: [Check], to checks: [Check]) -> Bool {
     let complete = Set(checks.filter(\.isComplete).map(\.id))
     let succeeding = Set(checks.flatMap { $0.completes.filter(\.value).keys })
@@ -15,8 +15,8 @@ extension AbstractDesign {
     }
   }
 
-  /// Whether an edit takes away a transition. An edited operation must keep its own. Those of the
-  /// others may have followed from the defect, so it is enough if any operation still makes them.
+  /// Whether an edit removes a transition. An edited operation must keep its own transitions. Other
+  /// operations' transitions may have resulted from the defect, so any operation may make them.
   func losesTransition(from earlier: [Check], to checks: [Check], editing edited: Set<String>)
     -> Bool
   {
@@ -187,15 +187,15 @@ extension Planner {
     }
   }
 
-  /// The names of the items in which an operation first records such an effect.
+  /// The names of the items in which an operation first records a webhook event or external call.
   private func records(of index: Int) -> [String] {
     let commit = actionsAfterExternalEffect(of: index).first { $0.instruction.opcode == .commit }
     return (commit?.writes ?? []).map { design.item(of: $0.cell) }
       .filter { [.money, .auditLog, .messages].contains($0.dataClass) }.map(\.name)
   }
 
-  /// The states of other rows that stop the operation before it commits a record, as clauses. A state
-  /// that shows the work to be done already is none of them.
+  /// The states of other rows that stop the operation before it commits a record, as clauses.
+  /// States that show that the work is already done are excluded.
   private func blockingStates(of record: String, in index: Int) -> [String] {
     let actions = actionsAfterExternalEffect(of: index)
     let commit = actions.firstIndex { action in

@@ -27,8 +27,8 @@ extension VerificationReport {
   private static let bytesForFixes = 1_000_000
   private static let statesForFixes = 5_000_000
   private static let statesPerFix = 800_000
-  /// A search of this many states that finds no fix is not repeated after the spec is edited. Smaller
-  /// ones are, because the edits may have removed their obstacle.
+  /// A failed fix search of at least this many states is not repeated after the spec is edited.
+  /// Smaller searches are repeated, because the edits may have removed their obstacle.
   private static let statesOfLargeSearch = 100_000
 
   /// What the search for one fix has spent.
@@ -48,12 +48,13 @@ extension VerificationReport {
     let byKey = Dictionary(grouping: violations, by: \.key)
     var explained: Set<FindingKey> = []
     var causes: [Cause] = []
-    // A wrong status explains much of what follows it, and its fix is only a condition.
+    // Fix illegal transitions first: they cause many other violations, and need only a condition.
     let wrong = violations.filter { $0.check.property == .legalTransition && $0.basis == .stated }
     let victims = Dictionary(grouping: violations, by: \.cause)
     let ranked = wrong.filter { $0.faults == 0 } + wrong + violations
     let order = violations.filter { victims[$0.key] != nil } + ranked
-    /// Adds the cause with its victims: those that its fix saves, or all of them if it has none.
+    /// Adds the cause with the consequences that its fix resolves. Without a fix, it gets the
+    /// consequences that have no other cause.
     func add(_ cause: Cause) {
       var cause = cause
       let root = cause.violations[0].key
@@ -75,7 +76,8 @@ extension VerificationReport {
         continue
       }
       if let failed = failedSearches.withLock({ $0[first.key] }) {
-        // It is charged again, so that its budget is not spent on further searches instead.
+        // Deduct the failed search's cost again, so that its budget does not go to further
+        // searches.
         attempts -= failed.attempts
         states -= failed.states
         add(cause)
@@ -89,7 +91,8 @@ extension VerificationReport {
       let related = relatedCauses(of: first, among: causes)
       let earlier = related.flatMap { causes[$0].fix?.edits ?? [] }.uniqued()
       var result = search.fix(cause.violations[0], after: earlier)
-      // A later step of a fix can be the whole fix of another cause, which is then no consequence.
+      // A later step of a fix can be the whole fix of another violation, which is then a separate
+      // cause.
       if case .consequence? = result,
         case let index = blamed(for: first, among: related, in: causes),
         let root = causes[index].fix, root.parts.count > 1,
@@ -128,7 +131,7 @@ extension VerificationReport {
       }
       add(cause)
     }
-    // A described change explains other violations, but no patch may rely on it.
+    // A change that is only advice can explain other violations, but no patch may depend on it.
     let described = Set(causes.compactMap(\.fix).filter { !$0.isPatch }.flatMap(\.edits))
     for index in causes.indices {
       guard let fix = causes[index].fix else { continue }
@@ -180,7 +183,7 @@ extension VerificationReport {
 }
 
 extension VerificationReport.Cause {
-  /// A problem that may not exist cannot explain one that does.
+  /// A presumed violation cannot be the cause of a stated violation.
   fileprivate func canExplain(_ violation: PropertyViolation) -> Bool {
     violations[0].basis == .stated || violation.basis == .presumed
   }

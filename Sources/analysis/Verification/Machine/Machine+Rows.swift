@@ -26,7 +26,7 @@ extension Machine {
         if status != 0, status == context.state[statuses + access.cell], access.otherwise == .stop {
           context.begun.pointee &= ~access.superseded
         }
-        // Nothing is owed to a row that another operation has deleted.
+        // The subject need not finish its work on a row that another operation has deleted.
         if status == 0, property == .atomicity, context.job.pointee.delivery.isSubject,
           access.test == .present, access.change == .update,
           context.state[Global.deleted] &>> access.cell & 1 != 0
@@ -59,7 +59,7 @@ extension Machine {
     {
       return jump(to: job.pointee.compensation, context)
     }
-    // The row need never become ready, so any postponement can be the last attempt.
+    // The row may never become ready, so any postponement can be the last attempt.
     if retries, ![.never, .anyFailure].contains(job.pointee.delivery.exhaustion) {
       return raise([], context, isTransient: false, isLast: true)
     }

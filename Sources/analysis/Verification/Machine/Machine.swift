@@ -94,7 +94,7 @@ final class Machine: TransitionSystem {
     static var hasMissed: Int { 7 }
     /// Whether the run has done nothing yet that another run could observe.
     static var isFresh: Int { 8 }
-    /// Whether the run is handling an error that a retry would not meet again.
+    /// Whether the run is handling a transient error, which would not recur on a retry.
     static var hasError: Int { 9 }
     /// The cells for which the run has inserted a row other than the one that the model follows.
     static var otherRows: Int { 10 }

@@ -32,7 +32,7 @@ struct Model: Hashable, Sendable {
   var concern: Concern?
 }
 
-/// A way to violate a property that needs a search of its own.
+/// A kind of violation that needs a separate search.
 enum Concern: Sendable {
   /// An event is discarded because its row has yet to reach the state that it needs.
   case earlyEvent
@@ -144,7 +144,7 @@ struct Delivery: Equatable, Sendable {
   var handlesErrors = false
   var exhaustion = Exhaustion.never
   var unique: JobUniqueness?
-  /// Whether every run sends the same messages, so that one that is still waiting stands for both.
+  /// Whether every run sends the same messages, so that one pending message represents them all.
   var isPeriodic = false
   /// Whether the program is a poll with `older_than`.
   var waitsForAge = false
@@ -205,7 +205,7 @@ struct Instruction: Equatable, Sendable {
     case token, unfenced
   }
 
-  /// What a callee answers again if it gets the same idempotency key.
+  /// Which responses a callee replays for a repeated idempotency key.
   enum KeyMemory: UInt8, Sendable {
     case nothing
     /// A refusal rolls the key back, so a later attempt can succeed.
@@ -228,7 +228,7 @@ struct Instruction: Equatable, Sendable {
   /// The programs that the instruction triggers, and those whose work can arrive after it.
   var sends: UInt16 = 0
   var enables: UInt16 = 0
-  /// Those of `enables` whose work need not arrive.
+  /// The programs in `enables` whose work may never arrive.
   var allows: UInt16 = 0
   /// The programs whose read-modify-write of cell 0 would overwrite this commit.
   var outdates: UInt16 = 0
@@ -264,8 +264,8 @@ struct Instruction: Equatable, Sendable {
   var isSkippedOnRestart = false
   /// Whether the commit relies on the run's earlier reads to preserve the invariant.
   var decides = false
-  /// Whether the instruction passes on work that the run's read of a bounded item has approved, and
-  /// whether it takes from that item on the strength of such an approval.
+  /// Whether the instruction forwards work that the run approved after reading a bounded item.
+  /// `takesApproved` says whether it consumes from that item based on an earlier approval.
   var approves = false
   var takesApproved = false
   /// Whether `lockRows` stands for a write, which also locks the key of an absent row.
@@ -286,8 +286,8 @@ struct Instruction: Equatable, Sendable {
   var keyMemory = KeyMemory.nothing
   /// The bit of a key that other programs send too.
   var sharedKey: UInt8 = 0
-  /// Whether the operation tells a refusal of a call with a key from other errors. `effect + 1`
-  /// records that refusal.
+  /// Whether the operation distinguishes the rejection of a call with an idempotency key from other
+  /// errors. `effect + 1` records that rejection.
   var mayBeRefused = false
   var fencing = Fencing.exempt
 
@@ -295,7 +295,7 @@ struct Instruction: Equatable, Sendable {
   var timeout = Likelihood.never
   var mayFail = false
   var mayError = false
-  /// Whether the operation has steps for an error here, so that the first one is not a fault.
+  /// Whether the operation handles errors here, so that the first error does not count as a fault.
   var expectsError = false
   /// Whether a timeout can also be retried, besides being raised.
   var retriesTimeout = false
@@ -305,7 +305,7 @@ struct Instruction: Equatable, Sendable {
   var handles: Outcome = []
   /// The index of the instruction's step, if an error step depends on it.
   var step: UInt8 = 0
-  /// Whether the commit of an error step makes a retry take the work for done.
+  /// Whether the commit of an error step makes a retry treat the work as done.
   var marksDone = false
   /// The lookups that find a call after this instruction, and those that no longer do.
   var reaches: UInt8 = 0

@@ -17,7 +17,7 @@ extension StateSet {
 
 /// A write that takes a row from one state to another, or leaves it in its state.
 struct Transition: Hashable, Sendable {
-  /// The program in a search, and the operation in a check, where -1 is code outside the spec.
+  /// A program index in a search, or an operation index in a check (-1 for code outside the spec).
   let actor: Int
   let old: UInt8
   let new: UInt8
@@ -43,7 +43,8 @@ struct Workflow: Hashable, Sendable {
   var precondition: RowAccess?
   /// The test that an early event fails.
   var awaited: RowAccess?
-  /// The states in which cell 1 needs the row of cell 0, and those that it has yet to leave.
+  /// The states in which the owner (cell 1) needs the row of cell 0, and the owner's transient
+  /// states.
   var ownerNeeds: StateSet = []
   var ownerTransient: StateSet = []
   var concurrentRuns: Int
@@ -114,7 +115,7 @@ struct Arrival: Hashable, Sendable {
   /// The programs that must have no work left, and those that cannot start afterward.
   var awaits: UInt16 = 0
   var closes: UInt16 = 0
-  /// The programs of which one must have run.
+  /// At least one of these programs must have run before the work arrives.
   var comesAfter: UInt16 = 0
   /// Whether another program comes after this one.
   var isRecorded = false

@@ -1,4 +1,4 @@
 import TextFormatting
 
-/// A name from the spec, as the model checker's texts enclose it.
+/// Encloses a name from the spec in backticks, for the model checker's texts.
 func code(_ name: String) -> String { CodeSpans.enclosing(name) }

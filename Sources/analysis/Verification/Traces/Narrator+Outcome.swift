@@ -84,7 +84,7 @@ extension Narrator {
         let despite = witness.failure?.kind == .timedOut ? "" : ", although \(calls) succeeded"
         return sentence("\(subjectName) records \(recorded)\(despite)")
       }
-      // The next run of a job is no retry, and only a key or a state test shows why it skips the work.
+      // A job's next run is not a retry. Only a key or a state test explains why it skips the work.
       let explainsRetry = subjectOperation.map { !$0.isPeriodic || $0.testsState || $0.hasKey }
       let retry =
         witness.retryReturnsEarly && explainsRetry == true
