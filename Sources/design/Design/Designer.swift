@@ -15,8 +15,8 @@ package enum Designer {
   /// The name of a target spec that differs from its source.
   package static let fileName = "target.yaml"
 
-  /// The most candidates that are model checked. The next one is checked only if the checker finds
-  /// fault with the earlier ones.
+  /// The maximum number of candidates to model check. A further candidate is checked only if the
+  /// earlier ones have problems.
   private static let finalistLimit = 3
 
   /// The limit on the analyses that check the approach.
@@ -152,7 +152,7 @@ package enum Designer {
     brief.schemes = approach.sketch.schemes.filter { brief.spec.data[$0.key] != nil }
     var design = withoutOwnDefects(brief)
     design.approachScore = approach.score
-    // Prices decide between data paths, and a report has the same ones with or without products.
+    // Reuse the data paths chosen by price, so that reports with and without products agree.
     let paths = design.selection.filter { !$0.key.hasPrefix("store ") }
     design.lazyVendorFree = Once { [brief = brief.vendorFree, products = design.stores] in
       let selection = approach.sketch.selection.merging(paths) { own, _ in own }
@@ -189,7 +189,8 @@ package enum Designer {
     let plainest = search.plainest
     for index in unique(search.ranking.prefix(finalistLimit) + [plainest].compactMap(\.self)) {
       let candidate = search.candidates[index]
-      // Checking adds problems, but the fix of a setting can save the design with plainer stores.
+      // Model checking only worsens a score, but fixing a setting can still make the candidate
+      // closest to the default stores win.
       let isRepairable =
         index == plainest && !candidate.score.flaws.contains { $0.kind == .overloaded }
       guard
@@ -255,7 +256,8 @@ extension Analysis {
 }
 
 extension TargetDesign {
-  /// The first choice that adds something with a serious finding, or with a miss that is only its own.
+  /// The first choice that adds an element with a high-severity finding, or with a shortfall that
+  /// none of the user's operations has.
   fileprivate var defectiveChoice: Choice? {
     let shortfalls = score.shortfalls.filter { $0.size > 0 }
     let theirs = shortfalls.filter { source.description.operations[$0.subject] != nil }.map(

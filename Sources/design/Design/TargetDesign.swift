@@ -14,19 +14,19 @@ package struct TargetDesign: Sendable {
   /// Whether the spec describes a system that has no architecture yet.
   package internal(set) var isProposal = false
   package internal(set) var isChanged = false
-  /// The ways out of conflicts that it takes; `nil` if it keeps the stated requirements.
+  /// The conflict options that the design applies; `nil` if it keeps the stated requirements.
   package internal(set) var settled: SettledSpec?
   /// Whether the target spec keeps the comments and the layout of the original.
   package internal(set) var keepsLayout = true
   /// The stores that the design adds, completes or replaces.
   package internal(set) var stores: [NewStore] = []
   package internal(set) var choices: [Choice] = []
-  /// The designs that lost, with those that an engineer would ask about first.
+  /// The rejected designs, most relevant first.
   package internal(set) var alternatives: [Alternative] = []
   /// The number of candidates, and whether the limit on them left alternatives untried.
   package internal(set) var searched = (count: 0, isExhausted: false)
   package internal(set) var skillGaps: [SkillGap] = []
-  /// Whether it has the patches of the report's plan.
+  /// Whether the target includes the patches of the report's plan.
   package internal(set) var followsPlan = false
   /// The question of where the data of a legacy store goes, if the spec does not say.
   package internal(set) var migrationQuestion: String?
@@ -36,7 +36,7 @@ package struct TargetDesign: Sendable {
   package internal(set) var obstacles: [String] = []
   /// Whether the spec has a summary or comments, which the designer does not read.
   package internal(set) var hasProse = false
-  /// The operations that the design leaves out, because every design for them is absurd.
+  /// The operations that the design omits, because they need an unreasonable cost or cluster size.
   package internal(set) var declined: [Declined] = []
   /// The uses of blueprints, on the target's stores.
   package internal(set) var blueprints: [BlueprintDesign] = []

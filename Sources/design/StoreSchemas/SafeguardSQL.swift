@@ -42,7 +42,7 @@ package struct SafeguardSQL {
     }
     switch (keys.last, value) {
     case ("idempotency_key", _):
-      // An effect that is due once for a row must not happen again when a key expires.
+      // Keys for a `once_per` effect never expire, or the effect could happen again.
       let expires = operation.plan.steps.allSatisfy { $0.oncePer == nil }
       let record = IdempotencyKeys(name: "idempotency_keys").insert(
         value, of: operation.name, window: nil, keepsResponse: false, expires: expires)

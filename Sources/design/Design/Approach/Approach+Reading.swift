@@ -6,7 +6,8 @@ import SystemGraph
 import SystemModel
 
 extension Approach {
-  /// The most subjects of a topic that are read, and the most of one option whose parameters are given.
+  /// The maximum number of subjects read per topic, and of subjects per option whose parameters are
+  /// reported.
   private static let (subjectLimit, detailLimit) = (500, 4)
   private static let aspects: [String: DesignTopic] = [
     "cap-stance": .partitions, "consistency-model": .consistency, Scheme.topic: .replication,
@@ -69,7 +70,7 @@ extension Approach {
         topic: topic, option: topic.options[index], subject: subject,
         arguments: decision.arguments(for: index))
     }
-    // The products of a proposal are not its reasons.
+    // Take the reasons for replication from the vendor-free design, so they depend on no product.
     let reference = proposal?.vendorFree.map { Approach($0.analysis, proposal: $0) }
     let all = (planned + declared).groups { [$0.topic.id, $0.option.id] }.map { uses in
       var decision = Self.decision(uses, analysis, proposal)
@@ -89,7 +90,8 @@ extension Approach {
   ) -> Int? {
     let (topic, name) = (decision.topic, decision.subject.name)
     let behavior = operations.first { $0.name == name }
-    // A model is no decision if the operation gets a stronger one anyway, or works on an offline copy.
+    // Skip the consistency model if the operation gets a stronger model anyway, or works on an
+    // offline copy.
     if topic.decides == .consistency, let behavior,
       let index = analysis.description.operations.position(of: name),
       behavior.isCoordinated != analysis.operations[index].needs.needsCoordination
@@ -197,9 +199,9 @@ extension Approach {
 }
 
 extension Approach.Decision {
-  /// A protocol that the application runs shapes a system more than one that its store runs.
-  ///
-  /// - Parameter isMerged: Whether a store takes writes at several replicas, so that merges follow from it.
+  /// The sort key. Protocols that the application runs come before those that a store runs.
+  /// - Parameter isMerged: Whether a store accepts writes at several replicas, which makes conflict
+  ///   handling a consequence of replication.
   fileprivate func rank(isMerged: Bool) -> Int {
     switch aspect {
     case .replication: option.id == "byzantine" ? 0 : 4

@@ -22,11 +22,11 @@ package struct Approach: Sendable {
     package let summary: BoundText
     /// The strongest reason comes first.
     package var reasons: [Reason]
-    /// Its configuration on the spec's topology, as sentences.
+    /// The option's configuration for the spec's topology, as sentences.
     package let parameters: [String]
     package let alternative: String?
     package let steps: [String]
-    /// The condition that shows that the steps are done, as a clause.
+    /// The acceptance test for the steps, as a clause.
     package let test: String?
     package let costs: [BoundText]
     /// The conditions under which to decide again.
@@ -40,11 +40,11 @@ package struct Approach: Sendable {
     case argument(BoundText)
     /// A stated requirement that the option meets.
     case requirement(RequirementKind, text: String)
-    /// No requirement calls for more.
+    /// The option is the simplest that meets the requirements.
     case simplest
   }
 
-  /// The decisions, with the one that shapes the system most first.
+  /// The decisions, most significant first.
   package let decisions: [Decision]
   package let operations: [OperationBehavior]
 

@@ -48,12 +48,12 @@ struct ApproachFigures {
     graph.description.topology?.value.pauses?.value.max?.value.inSeconds
   }
 
-  /// The reported pause, if a timer is longer.
+  /// The longest process pause in the spec, if it is shorter than `seconds`.
   private func outlasted(by seconds: Double?) -> String? {
     pause.flatMap { $0 < seconds ?? 0 ? timeText($0) : nil }
   }
 
-  /// What can be spent after a share has run out, because a reader still saw some of it.
+  /// Figures for how far an escrow share can be overspent because of stale reads.
   private func overspend(of item: DataNode) -> Figures {
     let readers = item.readers.filter { !$0.writes.contains(identical: item) }
     let rate = unique(item.writers).reduce(0) { $0 + analysis.budgets.rate(of: $1) }

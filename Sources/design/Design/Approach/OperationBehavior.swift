@@ -17,7 +17,7 @@ package struct OperationBehavior: Sendable {
   /// Whether the model depends on a protocol that the application has yet to implement.
   package let isToImplement: Bool
   package let stance: Stance?
-  /// What it does on the wrong side of a partition, as a predicate.
+  /// The operation's behavior when a partition isolates it, such as "serves stale data".
   package let inPartition: String?
 
   /// Whether its model needs coordination between replicas.
@@ -84,7 +84,7 @@ package struct OperationBehavior: Sendable {
     case .pauses: return (isStrong ? .consistent : nil, waiting)
     case .goesOn where node.writes.contains { $0.isEscrowed }:
       return (.available, "stays available within its share")
-    // Clients that are next to the leader survive a partition between regions, but not every one.
+    // Clients near the leader survive a partition between regions, but not every partition.
     case _ where isStrong: return (.consistent, waiting)
     case .goesOn: return (.available, "stays available")
     case .ageing: return (.available, "serves stale data")

@@ -11,14 +11,14 @@ package struct ProductExample: Sendable, Hashable {
 }
 
 extension Brief {
-  /// The permitted products that can stand in for a placement, which comes first if it has a product.
+  /// The permitted products that can implement a placement. Its own product, if any, comes first.
   func examples(of placement: Placement, carrying load: [LoadMeasure: Double]) -> [ProductExample] {
     let brief = withProducts
     let (kinds, needs) = placement.demand
     let layouts = ([placement.layout.id] + placement.layout.substitutes).compactMap(catalog.layout)
     let isOrdinary = placement.archetype.replication == nil && !kinds.isEmpty
     let large = kinds.filter { kind in kind.envelope.allSatisfy { load[$0.key] ?? 0 <= $0.value } }
-    // A store that is made for such data comes before a general one.
+    // Prefer specialized stores to general-purpose stores.
     let suited = large.filter { $0.replication != nil } + large.filter { $0.replication == nil }
     let offered: [Placement] = (isOrdinary ? suited : [placement.archetype]).flatMap { kind in
       layouts.flatMap { brief.placements(of: kind, in: $0) }
@@ -48,7 +48,8 @@ extension Brief {
 extension TargetDesign.NewStore {
   private static let exampleLimit = 3
 
-  /// The best product, the best of the other way to run one, and the best of another kind.
+  /// The best product, the best with the other hosting model (managed or self-hosted), and the best
+  /// of another archetype.
   package var examples: [ProductExample] {
     guard let first = candidates.first else { return [] }
     let others = candidates.filter { !first.title.hasSuffix($0.title) }
@@ -63,12 +64,12 @@ extension TargetDesign.NewStore {
       .prefix(Self.exampleLimit))
   }
 
-  /// Takes the examples of the product that the search chose for the same data, which suits its load.
+  /// Puts first the product that the search chose for the same data, because it suits the load.
   mutating func prefer(_ products: [Self]) {
     let same = products.first {
       items.isEmpty ? $0.archetype == archetype : $0.items.contains(items[0])
     }
-    // A store for special data does not provide the scheme of a general one.
+    // An in-memory store does not provide the replication scheme of a general-purpose store.
     guard let best = same?.candidates.first, same?.kind != .memory || kind == .memory else {
       return
     }

@@ -6,7 +6,7 @@ import SystemModel
 struct Scheme: Sendable {
   let option: DecisionOption
   let layout: StoreLayout
-  /// Whether it comes with a store for special data, and was not chosen by the topic.
+  /// Whether a specialized store implies the scheme, rather than the topic choosing it.
   var isImplied = false
 
   static let topic = "replication"
@@ -16,7 +16,7 @@ struct Scheme: Sendable {
 
   /// Whether a product in a layout can stand in for the vendor-free store of this scheme.
   func isImplemented(by product: Placement) -> Bool {
-    // A store for special data comes with its own protocol, but it must not change who may write.
+    // A specialized store has its own protocol, so only require that it agrees on local writes.
     guard product.archetype.replication == nil, !isImplied else {
       return product.layout.has(.localWrites) == layout.has(.localWrites)
     }

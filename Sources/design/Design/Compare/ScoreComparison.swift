@@ -30,7 +30,7 @@ package struct ScoreComparison: Sendable {
   /// The design that the designer would choose, and why the other ranks lower; `nil` for a tie.
   package var ranking: (preferred: Side, objection: String)? {
     for (side, winner, loser) in [(Side.new, new, old), (.old, old, new)]
-    // The earlier of two equal scores ranks first, so a better one must win from second place.
+    // Ties go to the earlier score, so list the winner second to test that it is strictly better.
     where Score.ranking([loser.score, winner.score])[0] == 1 {
       return loser.score.objection(preferring: winner.score).map { (side, $0) }
     }

@@ -53,7 +53,7 @@ package struct ScoredDesign: Sendable {
   {
     let weighed = Set(shortfalls.map { [$0.subject, $0.requirement] })
     let results = analysis.facts.graph.operations.flatMap { operation in
-      // A gap that the score does not count is not a requirement of this operation.
+      // Omit an unstated requirement whose gap the score does not count.
       analysis.requirements[operation].byKind.filter { kind, result in
         result.isStated || !result.hasGap || weighed.contains([operation.name, kind.rawValue])
       }.map { kind, result in

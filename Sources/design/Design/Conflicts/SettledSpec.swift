@@ -6,13 +6,13 @@ import SystemGraph
 import SystemModel
 import YAMLDocument
 
-/// The requirements of a new system, with the recommended way out of each of their conflicts.
+/// The spec of a new system, with the recommended option applied to each requirements conflict.
 package struct SettledSpec: Sendable {
-  /// A conflict, and the way that is taken.
+  /// A conflict and the edits of the chosen option.
   package struct ResolvedConflict: Sendable {
     /// The findings that state the conflict.
     package let findings: [Finding]
-    /// The array is empty if the way changes a flow, which an outline then follows.
+    /// Empty if the option changes an operation's flow, which an outline then describes.
     package let edits: [SpecEdit]
   }
 
@@ -20,10 +20,11 @@ package struct SettledSpec: Sendable {
   private(set) var analysis: Analysis
   package private(set) var resolutions: [ResolvedConflict] = []
 
-  /// One way can uncover or remove another conflict, so the spec is analyzed after each, up to this many times.
+  /// The maximum number of conflicts to try. Resolving one can uncover or remove another, so the
+  /// spec is analyzed again after each.
   private static let limit = 12
 
-  /// Returns `nil` if the requirements have no conflict with a way out that can be designed.
+  /// Returns `nil` if no conflict has a recommended option that the designer can apply.
   init?(_ original: Analysis) {
     (self.original, analysis) = (original, original)
     var tried: Set<String> = []
@@ -38,8 +39,9 @@ package struct SettledSpec: Sendable {
     if resolutions.isEmpty { return nil }
   }
 
-  /// A change of a flow or of the topology can make a relaxation unnecessary. But no new region is close to
-  /// clients in several others.
+  /// The order of resolution, lowest first. Flow and topology changes come early, because they can
+  /// make a relaxation unnecessary. A new region cannot be near clients in several regions, so
+  /// their relaxations precede topology changes.
   private func rank(_ finding: Finding) -> Int {
     if finding.choice?.recommendedOption.gives.isEmpty == true {
       return finding.subject.kind == .system ? 2 : 0
@@ -52,7 +54,7 @@ package struct SettledSpec: Sendable {
     Set(resolutions.filter(\.edits.isEmpty).flatMap(\.findings).map(\.subject.name))
   }
 
-  /// Whether the ways only add to the topology.
+  /// Whether the chosen options only extend the topology, and relax no requirement.
   var keepsRequirements: Bool {
     resolutions.allSatisfy {
       !$0.edits.isEmpty && $0.findings[0].choice?.recommendedOption.gives.isEmpty == true
@@ -81,7 +83,7 @@ package struct SettledSpec: Sendable {
     resolutions.append(ResolvedConflict(findings: findings, edits: edits))
   }
 
-  /// The edits of a finding's recommended way; empty if it needs more than an example.
+  /// The edits of a finding's recommended option; empty if the user must supply a value.
   private func edits(of finding: Finding) -> [SpecEdit] {
     let resolution = finding.resolution
     let operation =
@@ -101,7 +103,8 @@ package struct SettledSpec: Sendable {
       }.map { SpecEdit(["data", $0.name, "written_in"], to: nil) }
   }
 
-  /// Allows for the trip to a leader, its commit, and one more round trip at the tail.
+  /// Raises each latency target by three round trips: to the leader, for its commit, and for tail
+  /// latency.
   private func relaxedLatency(of operation: OperationNode) -> [SpecEdit] {
     guard case .duration(let trip)? = analysis.facts.all(.system).first?.record["largest_rtt"]
     else { return [] }
@@ -158,7 +161,7 @@ package struct SettledSpec: Sendable {
       }
   }
 
-  /// The requirements of the original spec that the ways relax.
+  /// The requirements of the original spec that the chosen options relax.
   var relaxed: [StatedNeed] {
     guard let tree = SpecTree(original.facts.file) else { return [] }
     let stated = StatedNeed.all(in: tree)

@@ -9,7 +9,7 @@ import Verification
 /// Decides whether a fix may be shown or applied. In a full analysis of the edited spec, its finding
 /// must be closed, no new finding may be as severe, and there may be no `FixSideEffect`.
 package struct FixChecker: Sendable {
-  /// The number of fixes that take as long to apply as one analysis does.
+  /// The cost of one analysis, in units of the time to apply one fix.
   private static let analysisCost = 16
 
   /// The most analyses that one call of `failures` runs.
@@ -32,7 +32,7 @@ package struct FixChecker: Sendable {
     editor.value.applying(fixes.edits, of: fixes)
   }
 
-  /// The work that one call may do, in fixes.
+  /// The work limit of one call, in units of the time to apply one fix.
   private func budget(minimumAnalyses: Int) -> Int {
     WorkBudget(.fixes, of: analysis, atLeast: minimumAnalyses).analyses * (Self.analysisCost + 1)
   }
@@ -191,7 +191,7 @@ package struct FixChecker: Sendable {
     }
   }
 
-  /// Returns whether edits that belong to no finding can be made without any loss.
+  /// Returns whether edits that belong to no finding can be applied without a `FixSideEffect`.
   package func isHarmless(_ edits: [SpecEdit]) -> Bool {
     analyze(editor.value.applying(edits), fixing: []).map {
       FixSideEffect.all(from: (analysis, score.value), to: ($0, Score($0))).isEmpty

@@ -8,7 +8,7 @@ import Verification
 struct FixEffect {
   let closed: [Finding]
   let added: [Finding]
-  /// The violations that remain, but have a finding only once no serious problem is left.
+  /// The remaining violations that are reported only when no serious problem is left.
   let unlikelyViolations: Set<FindingKey>
   let losses: [FixSideEffect]
   /// The results of stated requirements that are worse, by the path of their subject.
@@ -25,7 +25,8 @@ struct FixEffect {
     let unlikelyViolations = Set(edited.verification.unlikelyViolations.map(\.key))
     self.unlikelyViolations = unlikelyViolations
     let missed = Set(analysis.requirements.stated.filter { $0.status == .notMet }.map(\.kind))
-    // If a requirement is still not met, another finding explains that, and so becomes more severe.
+    // A finding is not new if it now explains a requirement that was already unmet, even though
+    // that raises its severity.
     func reportsOldShortfall(_ new: Finding) -> Bool {
       guard let kind = new.broken, missed.contains(kind) else { return false }
       return before[new.fingerprint]?.contains { !$0.isPresumed } == true

@@ -3,7 +3,7 @@ import SystemModel
 
 /// Chooses which checked fixes to apply together.
 package struct FixSelection {
-  /// Findings that one instruction serves.
+  /// Findings that share one fix or one piece of advice.
   package struct Part {
     package var findings: [Finding]
     /// The fix of the first finding; `nil` if there is only the rule's advice.
@@ -17,7 +17,7 @@ package struct FixSelection {
     /// another, unless it includes the other's edits.
     fileprivate func replaces(_ other: Part) -> Bool {
       guard let own = fix?.fix, other.findings.allSatisfy(resolves) else { return false }
-      // A counterexample with a cause of its own is a step of its own in the report.
+      // A counterexample with a separate cause gets a separate step in the report.
       let first = other.findings[0]
       if first.rule.isSearched, first.violation?.fix != nil, first.rule.id != own.finding.rule.id,
         !own.finding.hasCause(of: first), !first.hasCause(of: own.finding)
@@ -72,7 +72,7 @@ package struct FixSelection {
     } else if let index = parts.firstIndex(where: { finding.sharesAdvice(with: $0.findings[0]) }),
       new.fix == nil || parts[index].fix == nil && new.fix?.fix.isFromModelChecker == false
     {
-      // The advice for the cause stands, so the fix of a symptom is not applied.
+      // Keep the advice for the cause, and do not apply the fix for its symptom.
       parts[index].findings.append(finding)
     } else {
       parts.append(new)

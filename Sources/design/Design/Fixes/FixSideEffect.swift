@@ -6,7 +6,7 @@ import SystemModel
 import TextFormatting
 import Verification
 
-/// Something that a spec has before an edit and lacks after it. No fix may cause one.
+/// A regression that an edit causes, such as a newly unmet requirement. It disqualifies a fix.
 struct FixSideEffect {
   /// The path of the part that is affected; empty for the whole system.
   let path: String

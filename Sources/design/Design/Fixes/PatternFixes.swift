@@ -22,9 +22,9 @@ extension FixChecker {
     return results
   }
 
-  /// Checks what the user would write for each finding without a patch: the recommended way out of a
-  /// conflict, or the example of a decision. That shows which other findings the same decision settles.
-  ///
+  /// Checks the edit that the user would make for each finding without a patch: the recommended
+  /// option of a conflict, or the example of a decision. The result shows which other findings the
+  /// same decision resolves.
   /// - Parameter fixes: The checked fixes of the findings.
   package func checkDecisions(besides fixes: [String: CheckedFix]) -> [String: CheckedFix] {
     guard canCheck(minimumAnalyses: 0) else { return [:] }
@@ -42,7 +42,8 @@ extension FixChecker {
       let root = checked.fix.finding
       guard root.choice != nil || checked.failure?.isSideEffect != false else { return nil }
       guard root.resolution.edits.isEmpty else { return checked }
-      // A decision can take months, so a patch does not wait for it unless its subject goes away.
+      // A decision can take months, so urgent findings keep their patches unless the decision
+      // removes their subject.
       let removed = checked.fix.edits.filter { $0.change == .remove }.map(\.path)
       let urgent = patched.filter {
         !removed.contains($0.subject.path) && (root.choice == nil || $0.rule.severity >= .high)

@@ -28,7 +28,7 @@ package struct Answer: Sendable {
   package var how: String
   /// The reasons of the operations that have the same status for another reason.
   package var others: [String] = []
-  /// Of two answers with the same status, the one with the larger figure is worse.
+  /// Breaks ties between answers with the same status. Larger is worse.
   var figure = 0.0
 
   static func met(_ how: String, figure: Double = 0) -> Answer {
@@ -49,7 +49,7 @@ extension Answer {
     self.init(status: status, how: sentence + ".", figure: conclusion.ratio)
   }
 
-  /// The worst answer, with the operations that it is about. Of equal ones, the first gives the reason.
+  /// The worst answer, with the operations that it applies to. In a tie, the first answer is used.
   package static func worst(of answers: [(name: String, answer: Answer)]) -> Answer? {
     answers.map(\.answer).max { ($0.status.rank, $0.figure) < ($1.status.rank, $1.figure) }?.naming(
       among: answers)

@@ -34,7 +34,7 @@ extension NeedsTable {
   func requirement(_ name: String, of operation: OperationNode, isInherited: Bool) -> Answer? {
     guard let kind = RequirementKind(rawValue: name) else { return nil }
     if let design = target.blueprints.owning(operation.name), kind.dependsOnProtocol {
-      // A deadline of the system is about background work.
+      // A system-wide deadline applies only to background work.
       if kind == .deadline, isInherited, design.text.needs[name] == nil { return nil }
       return answer(to: name, by: design)
     }
@@ -56,7 +56,7 @@ extension NeedsTable {
     if let outline = target.choices.answering(result, of: operation) { return Answer(outline) }
     if result.conclusion.status == .notMet {
       var answer = Answer(result.conclusion)
-      // Only a result that counts in the score tells the designs apart.
+      // Alternatives are compared by score, so suggest one only for a shortfall in the score.
       if target.score.shortfalls.contains(where: {
         $0.subject == operation.name && $0.requirement == name
       }) {
@@ -69,7 +69,7 @@ extension NeedsTable {
       return Answer(result.checked)
     }
     if result.conclusion.caveat == .needsOperator { return .yours(Answer(result.conclusion).how) }
-    // No instruction settles a finding.
+    // Build instructions cannot answer a result that has a finding.
     return (result.finding == nil ? work : nil) ?? Answer(result.conclusion)
   }
 

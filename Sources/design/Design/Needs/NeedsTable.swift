@@ -19,7 +19,7 @@ struct NeedsTable {
   var analysis: Analysis { target.analysis }
   var graph: Graph { analysis.facts.graph }
 
-  /// A row for each stated need, and for each miss of a requirement that the spec only implies.
+  /// A row for each stated need, and for each implied requirement that is not met.
   var rows: [ProposalVerdict.Row] {
     let stated =
       SpecTree(target.source.facts.file).map { tree in
@@ -88,7 +88,7 @@ struct NeedsTable {
     return match.map { .notDesigned("The design leaves out \(code($0.operation)).") }
   }
 
-  /// A requirement of the whole system is as good as its worst operation.
+  /// Answers a system-wide requirement with the worst answer of the operations that inherit it.
   private func shared(_ need: StatedNeed) -> Answer? {
     let tree = SpecTree(target.source.facts.file)
     let inheriting = target.source.description.operations.names.filter {
@@ -120,7 +120,8 @@ struct NeedsTable {
       figure: Double(shortfall.size))
   }
 
-  /// A miss for the first shown finding about a subject that has one of some categories or rules.
+  /// An answer that cites the first shown finding with a subject in `names` and a category or rule
+  /// ID in `kinds`.
   func missed(by kinds: [String], for names: [String]) -> Answer? {
     findings.first {
       (kinds.contains($0.rule.category) || kinds.contains($0.rule.id))
@@ -148,7 +149,7 @@ struct NeedsTable {
       .map(Answer.init)
   }
 
-  /// A miss if a budget of some kinds is exceeded, and otherwise its sum.
+  /// Compares demand with the limit for the subjects' most utilized budget of a kind.
   func budget(_ kind: Budget.Kind, of subjects: [Node]) -> Answer? {
     let all = analysis.budgets.budgets.filter { budget in
       budget.kind == kind && budget.status != .question && budget.bound != .expiry

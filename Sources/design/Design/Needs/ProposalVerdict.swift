@@ -9,7 +9,7 @@ package struct ProposalVerdict: Sendable {
     package let answer: Answer
     /// Whether the need follows from the data or the team, instead of being stated.
     package var isImplied = false
-    /// Whether a way out of a conflict gives it up.
+    /// Whether the need was relaxed to resolve a conflict.
     package var isRelaxed = false
   }
 
@@ -29,7 +29,7 @@ package struct ProposalVerdict: Sendable {
   /// The operations and items that have an outline.
   package let outlined: [String]
   private let isUnfinished: Bool
-  /// Those of them that leave the user something to decide.
+  /// The outlined subjects that still need a decision from the user.
   package let undecided: [String]
   package let declined: [Declined]
   /// The findings to show as problems. Their subjects are the user's, or they are serious.

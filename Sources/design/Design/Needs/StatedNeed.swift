@@ -13,8 +13,8 @@ package struct StatedNeed: Sendable {
   package let path: [String]
   package let value: YAMLValue
 
-  /// The keys that describe the workload, the user's own mechanisms or a third party, by section. A
-  /// section that is not listed here holds nothing else.
+  /// The keys that describe the workload, the user's own mechanisms or a third party, by section.
+  /// In an unlisted section, every key is an input.
   static let inputs: [String: Set<String>] = [
     "requirements": [], "constraints": [],
     "data": [
@@ -43,7 +43,7 @@ package struct StatedNeed: Sendable {
       "full_restart_tested", "deployment", "existing",
     ],
   ]
-  /// The values with which a key asks for nothing.
+  /// The value of each key that means "no requirement".
   private static let indifferent: [String: YAMLValue] = [
     "ordering": "none", "atomicity": "none", "staleness": "any", "progress": "none",
     "coordinated_by": "none", "tolerate_faults": "0",
@@ -64,7 +64,7 @@ package struct StatedNeed: Sendable {
       }
   }
 
-  /// The requirements of a use, and those of its answers that ask for something.
+  /// The requirements of a blueprint use, and its parameters that are marked as needs.
   static func all(of instance: BlueprintInstance, in tree: SpecTree) -> [StatedNeed] {
     let use = tree.rest["uses", instance.name] ?? [:]
     let named = use.entries.map {

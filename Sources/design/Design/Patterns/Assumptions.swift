@@ -5,7 +5,8 @@ import YAMLDocument
 
 /// Writes into the spec what the design takes for granted, so that the analysis and the prices use it.
 enum Assumptions {
-  /// The size of a row and the times for which rows are kept, and the size above which these matter.
+  /// The default row size in bytes, the default retention periods in seconds, and the total size in
+  /// bytes above which these assumptions matter.
   private static let usual = (
     itemSize: 500.0, retention: 365 * 86400.0, telemetry: 90 * 86400.0, notable: 100e9
   )
@@ -62,7 +63,7 @@ enum Assumptions {
         unsized.append(item)
       }
     }
-    // Most of the rest is in bulky items, or else in those that gain rows.
+    // Assign the remaining bytes to bulky items, or else to items that grow by inserts.
     let takers = [
       unsized.filter(\.isBulky),
       unsized.filter { workload.load(of: $0).rowsInserted > 0 && !$0.isShortLived },

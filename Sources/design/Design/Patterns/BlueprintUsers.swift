@@ -3,7 +3,7 @@ import Blueprints
 import SystemGraph
 import SystemModel
 
-/// Finds the races between an operation and a blueprint. The tests of neither cover them.
+/// Finds races between a user's operation and a blueprint, which neither one's checks cover.
 enum BlueprintUsers {
   static let rewrite: Rewrite = { name, _, workload in
     guard let operation = workload.graph.operation(name) else { return nil }
@@ -14,8 +14,8 @@ enum BlueprintUsers {
 }
 
 extension TargetDesign {
-  /// The user's items that a use works on while another use or one of the user's operations can change
-  /// them. A use works on the items that it writes, and on those whose change starts it.
+  /// The user's items that a blueprint use works on while another use or a user's operation can
+  /// change them. A use works on the items that it writes or that trigger it.
   package var sharedSubjects: [(item: String, uses: [String], operations: [String])] {
     let built = blueprints.filter { $0.fit != .outline }
     return analysis.facts.graph.data.compactMap { item in

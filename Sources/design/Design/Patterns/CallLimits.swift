@@ -5,11 +5,11 @@ import YAMLDocument
 
 /// The timeouts, concurrency and quotas of calls. They are the same for any protocol.
 enum CallLimits {
-  /// The fewest calls in progress that one destination is allowed.
+  /// The minimum concurrency limit per destination.
   private static let leastCap = 4
   /// A destination's cap as a multiple of the average concurrency, since destinations differ in load.
   private static let capFactor = 10.0
-  /// The fewest concurrent calls for which their number is worth a calculation.
+  /// The minimum number of concurrent calls worth reporting.
   private static let notableCalls = 5.0
   /// The share of a quota that a burst gets even if the other callers would need all of it.
   private static let leastShare = 0.1
@@ -55,7 +55,7 @@ enum CallLimits {
     return figures
   }
 
-  /// The time that the largest burst takes with what the other callers leave of a quota.
+  /// Figures for draining the largest burst with the quota that the other callers leave unused.
   private static func burst(
     among callers: [OperationNode], of callee: ServiceNode, quota: Double, _ workload: Workload
   ) -> Figures {

@@ -10,7 +10,8 @@ enum Convergence {
     workload.graph.item(name).map { figures(of: $0, in: workload.graph) }
   }
 
-  /// Has a vendor-free store deliver writes in causal order, which the operation's version vectors allow.
+  /// Makes a vendor-free store deliver writes in causal order, using the operation's version
+  /// vectors.
   static let causalOrder: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name),
       workload.needs(of: operation).consistency.contains(where: { $0.implies(.causal) })

@@ -78,7 +78,7 @@ enum DerivedViews {
     ]
   }
 
-  /// Counts in the search index of the item, if it has one.
+  /// Serves an aggregate query from the item's search index, if there is one.
   static let facets: Rewrite = { name, sketch, workload in
     guard let (_, read) = read(name, workload, where: { $0 == .aggregate }),
       sketch.data["\(read.item.name)-index"]["derived_from"] == .texts([read.item.name])

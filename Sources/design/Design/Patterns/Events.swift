@@ -91,7 +91,7 @@ struct Events {
     }
     let inTables = open.filter { routes[$0].flatMap(workload.graph.store)?.isSourceOfTruth == true }
     var rest = open.filter { routes[$0] == nil }
-    // Without an event in a table, the option is that of a broker.
+    // If no event uses a table, this option duplicates the broker options.
     if usingTables, inTables.isEmpty { return nil }
     let brokered = rest
     // A log runs one handler for each partition, so long jobs get a queue beside it.
@@ -139,7 +139,7 @@ struct Events {
       !$0.calls.isEmpty || $0.duration?.inSeconds ?? 0 > Self.quickHandler
         || $0.consumes.contains { sketch.placement(of: routes[$0.event])?.hasRowLocks == false }
     }
-    // The row of a crashed worker must be free again in time.
+    // A crashed worker's lease must expire before the deadline.
     let deadlines = slow.compactMap { $0.plan.requirements.deadline?.value.inSeconds }
     let relayed = brokered.filter {
       table(for: $0, sketch).map { sketch.placement(of: $0.name)?.archetype.kind != .memory }
@@ -196,7 +196,7 @@ struct Events {
     _ event: String, in receiver: OperationNode, from store: String, _ sketch: inout Sketch
   ) {
     let order = workload.needs(of: receiver).ordering
-    // A conditional transition or an insert can do without an order, if one busy key would hold it up.
+    // Conditional transitions and inserts can run unordered, so that a hot key does not delay them.
     let mayBeUnordered =
       order == "none"
       && receiver.plan.writes.allSatisfy { !$0.states.isEmpty || $0.update.value == .append }

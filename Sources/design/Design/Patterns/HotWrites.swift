@@ -4,7 +4,7 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// Ways to take more writes of one row than its lock allows.
+/// Patterns for a row whose write rate exceeds the throughput of its lock.
 enum HotWrites {
   /// The updates per second that one row is planned for, as in the condition of the topic.
   static let rowLimit = 250.0
@@ -55,7 +55,7 @@ enum HotWrites {
     ]
   }
 
-  /// Has the regions send each other their own counts.
+  /// Adds a job that exchanges per-region counts between the regions.
   static let exchange: Rewrite = { name, sketch, workload in
     guard let item = workload.graph.item(name), item.isSummable,
       let regions = sketch.placement(of: item.home?.name)?.regions
@@ -95,7 +95,7 @@ enum HotWrites {
     ]
   }
 
-  /// Has one writer for each key apply the waiting requests in one transaction.
+  /// Makes a single writer per key commit the waiting requests in one transaction.
   static let groupCommit: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name), operation.value.batch == nil else {
       return nil

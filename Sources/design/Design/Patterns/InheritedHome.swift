@@ -11,7 +11,7 @@ enum InheritedHome {
     }
     let owners = users.map { ($0.reads + $0.writes).filter { $0.value.home != nil } }
     let homes = DataGroup(items: Array(owners.joined()), store: nil).homes(workload)
-    // A request without such a row would not know the region.
+    // An operation that accesses no item with a `home` could not determine the region.
     guard homes.count > 1, !owners.contains(where: \.isEmpty) else { return nil }
     sketch.data[name].fill(["written_in": .texts(homes), "home": "per-item"])
     return ["owner": owners.joined().labels]

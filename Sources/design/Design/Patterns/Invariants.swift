@@ -3,7 +3,7 @@ import SystemGraph
 import SystemModel
 import YAMLDocument
 
-/// Has the store enforce the invariants of an item.
+/// Enforces an item's invariants in its store.
 enum Invariants {
   /// Supplies a figure for each invariant, so that the option can say what enforces it.
   static let rewrite: Rewrite = { name, _, workload in

@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 import YAMLDocument
 
-/// Has an operation work on a local copy at a device or site, and send its changes later.
+/// Makes an operation work on a local copy at a device or site, and sync its changes later.
 enum OfflineWork {
   /// The rate per second from which a site uploads its log entries in batches.
   private static let bulkRate = 1000.0
@@ -42,7 +42,7 @@ enum OfflineWork {
       sketch.addWorker("\(name)-online", beside: nil, online)
       value["from"] = .texts(regions)
     }
-    // The session at a location does not include the writes of those clients.
+    // Session guarantees at an offline location do not cover the writes of online clients.
     let own = unique(operation.reads.flatMap(\.writers)).filter {
       $0.value.from.values.contains { regions.contains($0.region) }
     }
@@ -177,7 +177,7 @@ enum OfflineWork {
         || item.readers.contains(where: {
           $0.value.from.values.contains { workload.brief.offline.contains($0.region) }
         }),
-      // What only the locations write is there already.
+      // Data that only the offline locations write needs no download.
       item.writers.isEmpty || item.value.home == nil && !item.isLog
         || item.writers.contains(where: {
           !$0.value.from.values.contains { workload.brief.offline.contains($0.region) }

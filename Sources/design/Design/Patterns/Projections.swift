@@ -48,7 +48,7 @@ enum Projections {
     ]
   }
 
-  /// Keeps a derived item current where the writers of its sources do not write it.
+  /// Updates a derived item from events, if the writers of its sources do not write it.
   static let feed: Rewrite = { name, sketch, workload in
     guard let item = workload.graph.item(name) else { return nil }
     let sources = item.value.derivedFrom.values.compactMap(workload.graph.item)

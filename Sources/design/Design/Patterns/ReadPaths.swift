@@ -17,7 +17,7 @@ enum ReadPaths {
   private static let localLimit = 250e6
   /// The size from which a response is worth a conditional request, in bytes.
   private static let largeResponse = 100e3
-  /// The most configuration entries of unknown size that are taken to fit `localLimit`.
+  /// The maximum number of configuration entries of unknown size assumed to fit in `localLimit`.
   private static let localEntries = 100_000
   /// The required models that REPEATABLE READ provides to a read-only transaction.
   private static let snapshotModels: Set = [
@@ -79,9 +79,9 @@ enum ReadPaths {
       && workload.graph.store(store.name)?.provided.has(.freshCopies) == true
   }
 
-  /// Reads from a replica near the client, or from one that spares the primary.
+  /// Reads from a replica, either to be near the client or to offload the primary.
   static let replica: Rewrite = { name, sketch, workload in
-    // Each party reads its own node, which the steps of the ledger say.
+    // Each party reads from its own node. The ledger's build steps already explain this.
     if let operation = workload.graph.operation(name),
       let ledger = operation.readStores.first(where: \.isLedger)
     {

@@ -26,7 +26,8 @@ enum ReadThrough {
     ]
   }
 
-  /// The hit ratio that keeps the calls within the quota, as a percentage; `nil` if none is needed or enough.
+  /// The hit ratio that keeps the calls within the quota, as a percentage; `nil` if the calls
+  /// already fit, or if no hit ratio would be enough.
   private static func hitRatio(for service: ServiceNode, in facts: FactBase) -> String? {
     func rate(cached: Bool) -> Double {
       unique(service.callers).filter { ($0.readThrough?.service === service) == cached }.reduce(0) {

@@ -11,7 +11,7 @@ enum Retention {
   /// How long rows stay in their store, depending on whether an operation reads them. They also
   /// outlast the window of an idempotency key by a margin, so that a late retry finds its row.
   private static let hotTime = (unread: 7 * day, read: 90 * day, margin: 3 * day)
-  /// A cold tier is worth its job only if rows live this many times as long as they are hot.
+  /// The minimum ratio of a row's lifetime to its hot period that justifies a cold tier.
   private static let coldFactor = 4.0
   /// The longest lifetime with daily partitions. Monthly partitions keep their number small beyond it.
   private static let dailyLimit = 90 * day
@@ -62,7 +62,7 @@ enum Retention {
   }
 
   static let partitions: Rewrite = { name, sketch, workload in
-    // A partition of old rows can hold one that was overwritten a moment ago.
+    // Dropping an old partition could delete a row that was just overwritten.
     guard let item = workload.graph.item(name),
       item.isLog
         || !item.writers.flatMap(\.plan.writes).contains(where: {

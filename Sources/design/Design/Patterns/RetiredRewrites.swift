@@ -4,7 +4,7 @@ import Knowledge
 
 /// The rewrites that a user's option can name although they no longer exist.
 package enum RetiredRewrites {
-  /// The outline that stands for each rewrite that wrote a protocol into the spec.
+  /// The outline that replaces each retired rewrite.
   private static let outlines = [
     "saga": "saga", "send-after-commit": "send-after-commit",
     "accept-and-queue": "send-after-commit",
@@ -40,6 +40,5 @@ package enum RetiredRewrites {
     }
   }
 
-  /// Whether an outline stands for the rewrite.
   static func hasOutline(_ rewrite: String) -> Bool { outlines[rewrite] != nil }
 }

@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 import YAMLDocument
 
-/// Orders requests that depend on one row.
+/// Serializes requests that depend on the same row.
 enum RowLocks {
   /// Takes each number from a locked counter row.
   static let counter: Rewrite = { name, sketch, workload in
@@ -40,7 +40,7 @@ enum RowLocks {
     ]
   }
 
-  /// Locks a row whose state the operation tests, and which another operation can move on.
+  /// Locks a row whose state the operation tests and another operation can change.
   static let testedRow: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name), operation.value.steps.isEmpty,
       operation.calls.isEmpty,
@@ -102,10 +102,11 @@ enum RowLocks {
     }) {
       return ["webhook": ""]
     }
-    // The busiest key takes all of its numbers from one row, which needs a budget.
+    // The hottest key takes all its sequence numbers from one row. Declare that row, so that its
+    // load is checked.
     for item in operation.writes.prefix(1) where operation.value.steps.isEmpty {
       let entry = sketch.data[item.name]
-      // Any item with the same key shows how uneven that key is.
+      // Take the key's skew from any item with the same key.
       let alike = workload.graph.data.filter { $0.value.key?.value == item.value.key?.value }
       let entries = ([item] + (item.value.key == nil ? [] : alike)).map { sketch.data[$0.name] }
       guard workload.isOpen(item),

@@ -2,7 +2,7 @@ import SystemGraph
 import SystemModel
 import YAMLDocument
 
-/// Makes every change of an item's state conditional on the state that it leaves.
+/// Makes every state transition of an item conditional on its current state.
 enum Transitions {
   static let rewrite: Rewrite = { name, sketch, workload in
     guard let item = workload.graph.item(name), let lifecycle = item.value.states?.value else {
@@ -45,7 +45,7 @@ enum Transitions {
       : nil
   }
 
-  /// Like `unguarded`, unless a store takes no locks.
+  /// Like `unguarded`, but does not apply if a written store has no locks.
   static let lockable: Rewrite = { name, sketch, workload in
     let placements =
       workload.graph.operation(name)?.writtenStores.compactMap { sketch.placement(of: $0.name) }

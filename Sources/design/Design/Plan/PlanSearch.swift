@@ -11,9 +11,9 @@ package struct PlanSearch {
 
   private var plan: RepairPlan
   private let check: Check
-  /// The recommended ways out, by step. No other patch may contradict them.
+  /// The recommended option of each conflict, by step. No other patch may contradict these.
   private var conflictFixes: [(step: Int, checked: CheckedFix)] = []
-  /// A finding that returns after its patch gets no second one, so two patches cannot undo each other.
+  /// The fingerprints of patched findings. Each is patched once, so patches cannot undo each other.
   private var patched: Set<String> = []
   private var round = 0
   private var budget: WorkBudget
@@ -23,9 +23,8 @@ package struct PlanSearch {
     budget = WorkBudget(.plan, of: plan.source, atLeast: 1)
   }
 
-  /// - Parameters:
-  ///   - fixes: The result of checking each finding's fix alone.
-  ///   - ways: The result of checking the recommended way out of each conflict.
+  /// - Parameter fixes: The result of checking each finding's fix alone.
+  /// - Parameter conflictFixes: The result of checking the recommended option of each conflict.
   package static func plan(
     _ steps: [RepairPlan.Step], checker: FixChecker, fixes: [String: CheckedFix],
     conflictFixes: [String: CheckedFix]
@@ -34,7 +33,7 @@ package struct PlanSearch {
     for (index, step) in steps.enumerated() {
       for conflictFix in step.findings.compactMap({ conflictFixes[$0.fingerprint] })
       where !conflictFix.fix.finding.resolution.edits.isEmpty {
-        // The user weighs the side effects of a way, so its step lists them.
+        // Side effects do not disqualify an option. Its step lists them for the user to weigh.
         if conflictFix.failure?.isSideEffect != false, search.admits(conflictFix, in: index) {
           search.conflictFixes.append((index, conflictFix))
         } else {
@@ -132,7 +131,8 @@ package struct PlanSearch {
     return true
   }
 
-  /// Spends one analysis of the budget, and all of it if another such search is not affordable.
+  /// Analyzes a plan and charges the budget. Ends the search if too few states remain for another
+  /// model check of the same size.
   private mutating func analyze(_ next: RepairPlan) -> RepairPlan? {
     budget.analyses -= 1
     guard let analyzed = next.analyzed() else { return nil }
@@ -147,7 +147,7 @@ package struct PlanSearch {
     return analyzed
   }
 
-  /// Tries a fix that only trades its finding for another, together with the fix of that one.
+  /// Retries a fix that was rejected for adding a finding, together with the new finding's fix.
   private mutating func addPatchWithFollowUps() -> Bool {
     for step in plan.steps.indices {
       for finding in plan.open(in: step)
@@ -200,7 +200,8 @@ package struct PlanSearch {
     }
   }
 
-  /// The other patches were found without the ways, so they hold whatever the user chooses.
+  /// Adds the conflicts' recommended options. The other patches were found without them, and so
+  /// hold whichever option the user chooses.
   private mutating func addConflictFixes() {
     var next = plan
     let open = conflictFixes.filter { !plan.open(in: $0.step).isEmpty }
@@ -220,7 +221,7 @@ package struct PlanSearch {
 }
 
 extension SpecFix {
-  /// Whether it sets every key of a patch again.
+  /// Whether this fix overwrites every key that a patch sets.
   fileprivate func replaces(_ patch: RepairPlan.Patch) -> Bool {
     !patch.isChoice && Set(patch.fix.edits.map(\.components)).isSubset(of: edits.map(\.components))
   }

@@ -6,9 +6,9 @@ import SystemModel
 /// The steps that repair a spec, their patches, and the analysis of the spec with exactly those patches.
 package struct RepairPlan: Sendable {
   package struct Step: Sendable {
-    /// The findings that need a change of their own, followed by those that its patches uncover.
+    /// The findings that need their own change, followed by those that the step's patches uncover.
     package internal(set) var findings: [Finding]
-    /// The findings that are expected to disappear with them.
+    /// The findings that are expected to disappear once `findings` are fixed.
     let consequences: [Finding]
     /// The fingerprints of the findings that its patches uncover.
     package internal(set) var uncovered: Set<String> = []
@@ -25,7 +25,7 @@ package struct RepairPlan: Sendable {
     let round: Int
 
     package var fix: SpecFix { checked.fix }
-    /// Whether it takes a way out of a conflict, which only the user may do.
+    /// Whether the patch applies an option of a conflict, which only the user may choose.
     package var isChoice: Bool { fix.finding.choice != nil }
   }
 
@@ -95,7 +95,7 @@ package struct RepairPlan: Sendable {
     return tests.lazy.map { steps(where: $0) }.first { !$0.isEmpty } ?? []
   }
 
-  /// The other steps without whose patches those of a step do not work.
+  /// The other steps whose patches this step's patches depend on.
   package func prerequisites(of index: Int) -> [Int] {
     let own = steps[index].patches
     let edits = Set(own.flatMap(\.fix.prerequisites))
@@ -151,7 +151,7 @@ package struct RepairPlan: Sendable {
     let listed = stepIndices()
     let known = Set(listed.keys).union(source.majorFindings.map(\.fingerprint))
     for finding in plan.result.majorFindings where !known.contains(finding.fingerprint) {
-      // If it explains a result that fell short before, it belongs to the step about that result.
+      // A finding that explains an existing shortfall belongs to the step for that shortfall.
       let explained = plan.result.requirements.all.filter {
         $0.finding?.fingerprint == finding.fingerprint
       }

@@ -14,9 +14,9 @@ package struct SimplerDesign: Sendable {
   package let replaced: [String]
   /// The monthly price of today's design, in dollars.
   package let currentPrice: Double
-  /// Why today's design is too much, as a clause.
+  /// Why the current design is oversized, as a clause.
   package let reason: String
-  /// The fingerprints of the findings that go with today's stores.
+  /// The fingerprints of the findings that replacing the current stores resolves.
   package let closed: Set<String>
 
   /// The requests per second that one database serves with a hundredfold margin.
@@ -29,7 +29,8 @@ package struct SimplerDesign: Sendable {
     "operations": ["settings", "reads_from", "session_by", "isolation", "coordinated_by"],
   ]
 
-  /// Returns `nil` unless the load, the team or the budget is far below the design, and less will do.
+  /// Returns `nil` unless the design is far too large for its load, team or budget, and a smaller
+  /// design meets the requirements.
   package init?(_ analysis: Analysis) {
     let graph = analysis.facts.graph
     guard Designer.hasTarget(analysis), !graph.isUnbuilt,
@@ -76,7 +77,7 @@ package struct SimplerDesign: Sendable {
 
   private static func mismatch(in analysis: Analysis, costing cost: CostEstimate) -> String? {
     let (spec, stores) = (analysis.description, analysis.facts.graph.stores)
-    // Without a stated load, the designer would size for none.
+    // Without a stated load, the designer would size for zero load.
     guard
       let load = spec.system.value.scale?.value.peakRate?.value.perSecond
         ?? spec.operations.compactMap({ $0.value.rate?.value.perSecond }).max()

@@ -14,7 +14,7 @@ struct StoreMigration {
     var destination: String?
     /// The copy in that store, if the spec declares one.
     var copy: DataNode?
-    /// Whether the user has yet to say where it goes.
+    /// Whether the user has yet to choose the destination.
     var isOpen = false
   }
 

@@ -26,7 +26,7 @@ extension TargetDesign {
       )
     }
     guard !fixes.isEmpty, let editor = plan.editors(withChoices: false)?.last else { return }
-    // The comments move lines, so the analysis is repeated, but it reuses the model checks of this one.
+    // Comments shift line numbers, so analyze again, reusing the plan's model checks.
     var next = self
     next.analysis = plan.unconditional
     next.choices += added

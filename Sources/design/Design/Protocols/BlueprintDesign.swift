@@ -25,7 +25,7 @@ package struct BlueprintDesign: Sendable {
   /// The name of the database, and of its product.
   package let store: String
   package let product: String
-  /// All stores that have its tables.
+  /// All stores that hold the blueprint's tables.
   package let stores: [String]
   package let tested: BlueprintProtocol
   package let text: BlueprintText
@@ -57,7 +57,7 @@ package struct BlueprintDesign: Sendable {
       instance, on: figures, tested, after: earlier.filter { $0.fit != .outline }.map(\.instance))
   }
 
-  /// The store of a use's tables that suits it least.
+  /// The least suitable of the stores that hold a blueprint instance's tables.
   static func database(of instance: BlueprintInstance, in analysis: Analysis) -> (
     store: StoreNode, fit: Fit
   )? {
@@ -118,7 +118,8 @@ extension SystemDescription {
 }
 
 extension DataNode {
-  /// The use whose protocol keeps the item in its database. Objects and the blueprint's other stores are not in it.
+  /// The name of the blueprint use that owns the item as a database table; `nil` for blobs and for
+  /// items in a store that a blueprint declares.
   func tableOwner(in spec: SystemDescription) -> String? {
     guard !isBlob, spec.blueprints.owner(of: home?.name ?? "", in: "stores") == nil else {
       return nil

@@ -15,7 +15,7 @@ enum Flow {
   private static let safeguards: Set = [
     "guard", "isolation", "from", "ordering_by", "timers", "timeout", "retries",
   ]
-  /// These are safeguards too, unless they would reach a call.
+  /// Keys that count as safeguards only if the operation makes no call with side effects.
   private static let localSafeguards: Set = ["idempotency_key", "idempotent", "transaction"]
   private static let dataRules = [
     "class", "type", "invariants", "states", "transient", "belongs_to", "reserves", "derived_from",
@@ -35,7 +35,7 @@ enum Flow {
     var ignored = plumbing
     if !operation.lacksProtocol { ignored.formUnion(safeguards) }
     if !operation.lacksProtocol, operation.effects.isEmpty { ignored.formUnion(localSafeguards) }
-    // The type says that a write adds, and without a bound the direction does not matter.
+    // A counter's writes are additive, and without a bound their sign does not matter.
     if !operation.lacksProtocol, !operation.writes.isEmpty,
       operation.writes.allSatisfy({ $0.value.type?.value == .counter && $0.invariants.isEmpty }),
       operation.plan.writes.allSatisfy({ [nil, .increment].contains($0.update.value) })

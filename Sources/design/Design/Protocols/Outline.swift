@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// A pattern in words that are true for any purpose. Nothing of it is written into the spec or checked.
+/// A generic prose description of a protocol. It is neither written into the spec nor checked.
 ///
 /// Outlines are derived from a complete spec, so a target has the same outlines as its proposal.
 package struct Outline: Sendable {
@@ -15,7 +15,7 @@ package struct Outline: Sendable {
     /// The rows per second at peak, and on average.
     let rate: Double
     let averageRate: Double
-    /// The seconds after which the job takes a new row, and for which it then holds the row.
+    /// The delay before the recovery job claims a new row, and the claim's duration, in seconds.
     package let wait: Double
     package let lease: Double
 
@@ -48,7 +48,7 @@ package struct Outline: Sendable {
   package var recovery: Recovery?
   /// Whether the outline stands in for the steps of its operation, and not only for their recovery.
   package var isWhole = false
-  /// The paths of what it designs along with its operation: a lock, or the rows of a job.
+  /// The paths of the other subjects that the outline covers: a lock, or the rows of a job.
   var parts: [String] = []
 
   /// The outlines of a system that is still to be built.
@@ -70,7 +70,7 @@ package struct Outline: Sendable {
         else { return nil }
         let wanted = RetiredRewrites.outlines(for: subject, in: facts, topics: own)
         let isPending = operation != nil && pending.contains(subject.name)
-        // A job can finish only a request that has a row.
+        // A pending request needs an option with a table, so that a job can finish it.
         let option =
           options.first { wanted.contains($0.id) } ?? options.first {
             !isPending || $0.recipe.table != nil
@@ -82,7 +82,7 @@ package struct Outline: Sendable {
             figures: item.map { figures(of: $0, in: graph) } ?? [:]
           )
         }
-        // The premise of an outline for a whole operation is that its steps are open.
+        // An outline for a whole operation applies only if the spec does not give its steps.
         let isWhole = option.recipe.covers.contains(Self.wholeHazard)
         guard !isWhole || operation.lacksProtocol else { return nil }
         let sums = OutlineSums(operation, facts)
@@ -142,7 +142,8 @@ extension [TargetDesign.Choice] {
       return nil
     }
     let required = operation.plan.requirements
-    // No steps make a keyless call take effect exactly once, or isolate separate commits.
+    // No protocol makes a call without an idempotency key take effect exactly once, or isolates
+    // separate commits.
     let isBeyondOutline =
       switch result.kind {
       case .exactlyOnce:

@@ -45,14 +45,14 @@ struct OutlineSums {
     let run = max(
       operation.callTimeout * Double(callees.count), operation.duration?.inSeconds ?? 0)
     var age = roundTime(2 * min(run, 86400) + max(facts.outage(of: [operation]), pause ?? 0))
-    // An early repeat only wastes a call, so a deadline may shorten the wait.
+    // An early retry only wastes a call, so a deadline may shorten the wait.
     let deadline = operation.plan.requirements.deadline?.value.inSeconds
     if isRepeatable, let deadline { age = min(age, roundTime(max(1.5 * run, deadline / 4))) }
     let stated = operation.value.retries?.value.maxElapsed?.value.inSeconds
     let keySpan =
       callees.contains(where: \.takesKeys) && !operation.tolerates(.duplicate) ? window / 2 : nil
     let span = [stated, keySpan].compactMap(\.self).min()
-    // A repeat must start well before the repeats have to stop.
+    // The first retry must start well before the retry window ends.
     if isRepeatable || keySpan != nil, let span, age >= span { age = roundTime(span / 2) }
     return Outline.Recovery(
       age: age, interval: roundTime(max(1, age / 9)),

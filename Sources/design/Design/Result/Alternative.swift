@@ -18,10 +18,9 @@ package struct Alternative: Sendable {
   /// The most alternatives that a design keeps.
   private static let limit = 8
 
-  /// Of each kind of difference, the best design that differs least. Those that an engineer would ask
-  /// about come first: a design that would meet a missed requirement, then the simpler ones.
-  ///
-  /// - Parameter others: The other candidates, each with its score after model checking, if it has one.
+  /// The best of the designs closest to the winner, for each kind of difference. Designs that meet
+  /// a requirement which the winner misses come first, then the simpler designs.
+  /// - Parameter others: The other candidates, each with its score after model checking, if any.
   static func all(
     _ others: [(Candidate, Score?)], losingTo winner: Candidate, checked: Score, _ brief: Brief
   ) -> [Alternative] {
@@ -45,9 +44,10 @@ package struct Alternative: Sendable {
         reason: (isRepriced
           ? shown.objection(preferring: checked) : score.objection(preferring: against)) ?? "",
         analysis: other.analysis)
-      // A design that splits off some items, or breaks a constraint, matters only if it meets more.
+      // Keep a design that splits off items or breaks a constraint only if it meets a requirement
+      // that the winner misses.
       let isPlain = other.sketch.broken.isEmpty && !difference.isSplit
-      // One product can be of two kinds.
+      // A product can belong to two archetypes, which would list the same alternative twice.
       let isRepeat = best.contains {
         $0.key != difference.kind && $0.value.alternative.reason == alternative.reason
           && $0.value.alternative.products == alternative.products

@@ -27,11 +27,11 @@ extension TargetDesign {
     package var recipe: [String] = []
     /// The configuration of a pattern of the approach, as sentences.
     var parameters: [String] = []
-    /// The condition that shows that it has been built, as a clause.
+    /// The acceptance test, as a clause.
     package var test: String?
     /// What the choice cannot guarantee.
     package var caveats: [String] = []
-    /// What it takes for granted although the spec does not say it.
+    /// What the choice assumes beyond the spec.
     package var assumptions: [String] = []
     /// The steps, rules and caveats that answer items of the checklist, with the IDs of those items.
     package var checklist: [(text: String, items: [String])] = []
@@ -43,7 +43,7 @@ extension TargetDesign {
 
     /// The operations and items that the choice adds.
     var added: [String] = []
-    /// The texts that lack a figure.
+    /// An error message for each figure that the option's texts use but lack.
     var errors: [String] = []
     /// Whether the problem is a contradiction in the spec's own figures.
     package var isAboutFigures = false

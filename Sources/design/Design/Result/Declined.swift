@@ -6,7 +6,7 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// An operation that the design leaves out, because the best design for it is absurd.
+/// An operation that the design omits, because it would need an unreasonable cost or cluster size.
 package struct Declined: Sendable {
   package let operation: String
   /// The items that no other operation uses.
@@ -16,11 +16,12 @@ package struct Declined: Sendable {
 
   /// The key under which the target keeps what it leaves out. The analysis ignores it.
   package static let key = "x-not-designed"
-  /// The multiple of the budget above which a design is absurd.
+  /// The multiple of the budget above which a design is unreasonable.
   private static let budgetFactor = 3.0
-  /// A store with this many nodes for less than this many bytes is absurd.
+  /// A store is unreasonable if it has at least this many nodes for fewer than this many bytes.
   private static let cluster = (nodes: 12, bytes: 100e6)
-  /// The monthly dollars that any small system can cost. Leaving out operations does not avoid them.
+  /// The baseline monthly cost of a small system in dollars, which omitting operations cannot
+  /// avoid.
   private static let floor = 1000.0
   /// The most operations that are left out.
   private static let limit = 2
@@ -64,7 +65,7 @@ package struct Declined: Sendable {
     return store.data.max { rate($0) < rate($1) }?.hasSize == true
   }
 
-  /// Returns `nil` if the design is not absurd.
+  /// Returns `nil` if the design is reasonable, or if no operation can be omitted.
   private init?(in design: TargetDesign) {
     let cost = design.score.cost
     let facts = design.analysis.facts
@@ -116,7 +117,8 @@ package struct Declined: Sendable {
 }
 
 extension Analysis {
-  /// Analyzes the spec with some entries moved under an ignored key. Returns `nil` if it needs them.
+  /// Analyzes the spec with the declined entries moved under an ignored key. Returns `nil` if the
+  /// spec is invalid without them.
   fileprivate func without(_ declined: [Declined]) -> Analysis? {
     guard var tree = SpecTree(facts.file) else { return nil }
     var moved: YAMLValue = [:]

@@ -35,7 +35,7 @@ struct Difference {
 
   var size: Int { max(choices.count, stores.count) }
 
-  /// What differences have in common if a reader would take them for the same idea.
+  /// A key that groups differences which a reader would see as the same alternative.
   var kind: String {
     choices.first.map { "\($0.topic) \($0.id)" } ?? stores.first.map {
       "\($0.archetype) \($0.layout)"

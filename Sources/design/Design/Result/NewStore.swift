@@ -29,11 +29,11 @@ extension TargetDesign {
     package let replaces: String?
     /// The product and its layout, without names.
     package let title: String
-    /// The seconds that an operator needs to move its writes to another region; `nil` if none has to.
+    /// The duration of a manual regional failover, in seconds; `nil` if there is none.
     package let manualFailover: Double?
     /// What any product for the store must provide, as noun phrases.
     package let mustProvide: [String]
-    /// Products that provide it, best first.
+    /// The products that satisfy `mustProvide`, best first.
     var candidates: [ProductExample]
     /// The titles of the products that missed a requirement in the search.
     var unfit: [String] = []
@@ -43,7 +43,7 @@ extension TargetDesign {
 }
 
 extension TargetDesign.NewStore {
-  /// The rows in one run from which a job is a load of its own.
+  /// The minimum rows per run at which a job counts as a bulk load.
   private static let bulkRows = 100_000
 
   static func all(of candidate: Candidate, _ brief: Brief) -> [Self] {
@@ -85,7 +85,7 @@ extension TargetDesign.NewStore {
     mustProvide = placement.mustProvide
     candidates = brief.examples(of: placement, carrying: profile.load)
     var planned = profile.load
-    // A batch counts as one write, but a reader thinks in rows.
+    // A batch counts as one write, but users expect the number of rows.
     planned[.writes] = max(planned[.writes] ?? 0, planned[.rowsWritten] ?? 0)
     if store.isCache { planned[.size] = nil }
     let isShared = placement.layout.has(.separate) && profile.deployments > 1

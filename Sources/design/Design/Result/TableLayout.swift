@@ -174,8 +174,8 @@ extension OperationNode {
     (plan.steps + plan.errorSteps).flatMap(\.writes)
   }
 
-  /// Whether a poll claims each row for a time. Otherwise the transaction that selects a row also
-  /// takes it out of the poll.
+  /// Whether a poll leases each row. Otherwise the transaction that selects a row also deletes or
+  /// changes it, so that the poll no longer matches it.
   package var leasesRows: Bool {
     guard let item = polledItem, let polls = value.polls?.value else { return false }
     guard polls.lease == nil,

@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// What keeps the products of a proposal from standing for its approach.
+/// Detects when a proposal's products fail to implement its approach.
 extension TargetDesign {
   /// The requirements that a replication scheme decides, whatever the load and the price.
   private static let guarantees: [RequirementKind] = [

@@ -9,7 +9,7 @@ extension CostEstimate {
   private struct Guess {
     /// What is assumed, as a noun phrase.
     let text: String
-    /// What replaces the guess, as a sentence without its period.
+    /// How to confirm the figure, as a sentence without its period.
     let remedy: String
     let dollars: Double
   }
@@ -60,7 +60,7 @@ extension CostEstimate {
       caveat: low <= budget ? .rough : nil)
   }
 
-  /// The total if every guess is far too high.
+  /// The total if every guess is too high by a factor of `guessError`.
   func leastTotal(in facts: FactBase) -> Double {
     guesses(in: facts).reduce(total) { $0 - $1.dollars * (1 - 1 / Self.guessError) }
   }

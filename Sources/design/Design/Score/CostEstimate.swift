@@ -65,7 +65,7 @@ package struct CostEstimate: Sendable {
   }
 
   package var total: Double { lines.reduce(0) { $0 + $1.dollars } }
-  /// The assumption on which much of the total rests, as a phrase with a leading space; otherwise empty.
+  /// The main assumptions behind the total, as a phrase to append to it; empty if there are none.
   package func proviso(in spec: SystemDescription) -> String {
     let hasSites = spec.topology?.value.regions.entries.contains { $0.value.kind?.value == .site }
     return assumption(in: spec) + (hasSites == true ? ", without the machines at the sites" : "")
@@ -97,14 +97,13 @@ package struct CostEstimate: Sendable {
   }
 
   /// An amount as a range, such as `$1,000 to $2,000`.
-  ///
-  /// - Parameter lead: The words before a range. An amount that is too small for one has none.
+  /// - Parameter lead: A prefix for the range. It is omitted for `under $10`.
   package static func rangeText(_ dollars: Double, after lead: String = "") -> String {
     let (low, high) = range(dollars)
     return high < 10 ? "under $10" : "\(lead)\(dollarText(low)) to \(dollarText(high))"
   }
 
-  /// Whether this estimate is within the tolerance of a lower one, without the costs that both have.
+  /// Whether this estimate is within `tolerance` of `lower`, excluding the costs that they share.
   func isAbout(_ lower: CostEstimate) -> Bool {
     func byProduct(_ estimate: CostEstimate) -> [String: Double] {
       Dictionary(

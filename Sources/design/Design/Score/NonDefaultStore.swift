@@ -12,7 +12,7 @@ struct NonDefaultStore: Sendable {
   let product: String
   /// The load that exceeds one relational primary, as a phrase; `nil` if one would carry it.
   let excess: String?
-  /// Whether it is the kind of store that its data calls for, so that it does not count against a design.
+  /// Whether the data needs this kind of store. If so, the store does not count against the design.
   let isCalledFor: Bool
   /// Whether only the size of its data rules out the default.
   private(set) var dependsOnSize = false

@@ -15,7 +15,7 @@ struct Pricing {
 
   /// The share of its planning figure up to which a server runs on a burstable machine.
   private static let burstableLoad = 0.4
-  /// The factors on the work of operating a product.
+  /// The multipliers for the cost of operating a product.
   private static let effort = (selfHosted: 3.0, withoutOperators: 6.0, unfamiliar: 2.0, second: 0.5)
 
   private var spec: SystemDescription { facts.graph.description }
@@ -150,7 +150,7 @@ struct Pricing {
     spec.team?.value.skills.isEmpty == false && [nil, .unskilled].contains(profile.skill)
   }
 
-  /// Business records get reports and constraints that nobody has described yet.
+  /// Business records usually need SQL later, for reports and constraints that the spec omits.
   private func lacksSQL(_ profile: StoreProfile) -> Bool {
     profile.archetype?.isGeneral == true && [nil, .unskilled].contains(profile.skill)
       && profile.archetype?.id.hasSuffix("sql") == false

@@ -9,7 +9,7 @@ package struct Score: Sendable {
   /// A reason why a design is not acceptable.
   package struct Flaw: Sendable {
     package let kind: FindingCategory.Flaw
-    /// What flaws of different designs have in common if they are the same problem.
+    /// Identifies the same problem across designs.
     package let key: String
     let subject: String
     /// The flaw, as a sentence.
@@ -61,7 +61,8 @@ package struct Score: Sendable {
       let over = analysis.budgets.budgets.first {
         $0.subject.record === finding.subject.record && $0.status == .over
       }
-      // A row that only replication makes too hot is the user's to split, and no reason to replicate less.
+      // If only replication latency overloads a row, the user should split the row. The score must
+      // not favor less replication.
       let local = over?.utilizationWithLocalCommit
       let isHotRow =
         finding.subject.kind == .data
@@ -130,8 +131,8 @@ package struct Score: Sendable {
     flaws.isEmpty && concerns.isEmpty && shortfalls.allSatisfy { $0.size + $0.risk == 0 }
   }
 
-  /// Whether every operation meets a requirement, without any condition. A design that stops in a
-  /// failure that it must survive says nothing about how soon it returns.
+  /// Whether every operation meets a requirement unconditionally. A design that fails `survive`
+  /// also fails `recovery_time` and `availability`.
   package func meets(_ requirement: String) -> Bool {
     let isUptime = [.recoveryTime, .availability].contains(RequirementKind(rawValue: requirement))
     return !shortfalls.contains {
@@ -157,13 +158,13 @@ package struct Score: Sendable {
       priorities.goals.map { goal in shortfalls.filter { $0.goal == goal }.map(size).reduce(0, +) }
     }
     let open = Set(concerns.map(\.rule.id)).count + unspecified.count
-    // A rough estimate comes after the distance, so that it never rules out the default store.
+    // Rough shortfalls rank after `distance`, so that they never rule out the default store.
     return flawSizes + sizes { $0.isRough ? 0 : $0.size } + [open, misplacements.count, distance]
       + sizes { ($0.isRough ? $0.size : 0) + $0.risk }
   }
 
-  /// How far the stores are from the default, and from those on which the blueprints are tested. Once
-  /// a design has left the default, a further store counts only if its load does not call for it.
+  /// A penalty for non-default stores, and for stores that the blueprints are not tested on. After
+  /// the first non-default store, another counts only if its load does not require it.
   var distance: Int {
     let counted = nonDefaultStores.filter { !$0.isCalledFor }
     return min(counted.count, 1) + counted.count { $0.excess == nil }
@@ -177,7 +178,7 @@ package struct Score: Sendable {
     levels == other.levels && abs(cost.total - other.cost.total) >= 1
   }
 
-  /// The indices of scores, best first. Of equal scores, the earlier one is better.
+  /// The indices of the scores, best first. Ties go to the earlier score.
   package static func ranking(_ scores: [Score]) -> [Int] {
     Dictionary(grouping: scores.indices) { scores[$0].levels }
       .sorted { $0.key.lexicographicallyPrecedes($1.key) }
@@ -185,7 +186,7 @@ package struct Score: Sendable {
         var rest = tied
         return tied.map { _ in
           let cheapest = rest.map { scores[$0].cost }.min { $0.ownership < $1.ownership }!
-          // An absurdly large cost loses its precision, and is then not even about itself.
+          // A huge cost can lose so much precision that `isAbout` fails even against itself.
           let best =
             rest.filter { scores[$0].cost.isAbout(cheapest) }.min {
               (scores[$0].cost.burden, scores[$0].cost.ownership.rounded())

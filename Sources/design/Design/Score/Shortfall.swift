@@ -5,7 +5,8 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The weight of a result in the ranking of designs. The team and a year of growth count too, although they have no result.
+/// An unmet or threatened requirement, weighted for ranking designs. Team size and a year of growth
+/// can cause shortfalls too, although they have no `RequirementResult`.
 package struct Shortfall: Sendable {
   /// The operation or store, or an empty string for the whole system.
   package let subject: String
@@ -20,15 +21,15 @@ package struct Shortfall: Sendable {
   let goal: Priority
   /// How badly the requirement is missed. It is 0 for a condition that the team must watch.
   package var size: Int
-  /// The size that the miss would have if an assumption held. It ranks designs, but is not reported as a miss.
+  /// The value of `size` if an assumption held. It ranks designs, but is not reported as unmet.
   var risk = 0
   /// Whether the shortfall is within the error of an estimate or of a guessed figure.
   var isRough = false
   /// Whether the result is "not met". Otherwise the requirement is only at risk, whatever its weight.
   package var isNotMet = true
 
-  /// The size of a requirement that is plainly not met, and of one that is only at risk. One
-  /// certain miss outweighs up to three risks.
+  /// The sizes for an unmet requirement and for a requirement at risk. One unmet requirement
+  /// outweighs up to three at risk.
   private static let (notMet, atRisk) = (4, 1)
   /// The availability from which a manual recovery misses the SLO. An operator takes more than the
   /// 13 minutes that four nines allow in a quarter.

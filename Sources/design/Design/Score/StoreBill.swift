@@ -35,7 +35,8 @@ struct StoreBill {
   /// The share of its planning figure, and the bytes, up to which a database runs on a burstable machine.
   private static let burstable = (load: 0.03, bytes: 100e9)
 
-  /// The smallest burstable machine: its share of the usual one's price, and the most that it carries.
+  /// The smallest burstable machine: its relative price, and its maximum request rate and data
+  /// size.
   static let micro = (price: 0.25, rate: 25.0, bytes: 5e9)
 
   private var store: StoreNode { profile.store }

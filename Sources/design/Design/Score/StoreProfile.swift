@@ -15,7 +15,7 @@ struct StoreProfile {
     var readUnits = 0.0
     var servedBytes = 0.0
     var scannedBytes = 0.0
-    /// The rows and messages of unknown size, and the bytes of the others.
+    /// The number of rows and messages of unknown size, and the total bytes of those of known size.
     var (unsizedWrites, writtenBytes) = (0.0, 0.0)
   }
 
@@ -32,7 +32,7 @@ struct StoreProfile {
   private(set) var coldBytes = 0.0
   /// The bytes that a new system gains only after its first year.
   private(set) var laterBytes = 0.0
-  /// The share of the time for which the store needs the nodes of its peak.
+  /// The fraction of time for which the store needs its peak node count.
   private let peakShare: Double
   let isOnClients: Bool
   let isAtSites: Bool
@@ -102,7 +102,7 @@ struct StoreProfile {
       add(table)
     }
     if store.isCache {
-      // A cache holds at most what misses bring in within one TTL.
+      // A cache holds at most the entries that cache misses load within one TTL.
       let policy = store.value.cache?.value
       let entries =
         (load[.reads] ?? 0) * (1 - facts.graph.defaults.hitRatio(of: store))
@@ -236,7 +236,7 @@ struct StoreProfile {
   }
   func peakBytes(assuming size: Double) -> Double { peak.writtenBytes + peak.unsizedWrites * size }
 
-  /// The product's own word for something, in any layout.
+  /// The product's term for a mechanism, independent of the layout.
   func term(_ mechanism: String) -> String? { offering?.term(mechanism, in: "all") }
 
   /// The reads of a store with one primary, as a multiple of what its readable nodes are planned for.
@@ -345,8 +345,8 @@ struct StoreProfile {
   /// The number of shards, or of nodes in each zone, that the load needs at the planning figures.
   var demand: Double { demands.values.max() ?? 0 }
 
-  /// The shards that are needed between short peaks; `nil` if all of them are. Only a service that moves
-  /// its own data can add the others on a schedule.
+  /// The off-peak shard count; `nil` if the store cannot scale down. Only a managed service that
+  /// rebalances its own data can add shards on a schedule.
   var usualShards: Int? {
     guard peakShare < 1, isManaged, !hasSinglePrimary, archetype?.isGeneral == true else {
       return nil

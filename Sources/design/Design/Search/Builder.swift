@@ -112,7 +112,7 @@ final class Builder: Sendable {
         next.operations.names[sketch.operations.names.count...]
         + Array(next.data.names[sketch.data.names.count...])
       choice.operations += next.operations.names[sketch.operations.names.count...]
-      // A difficulty of an operation that the design added is not one of the user's system.
+      // Do not report a problem for an operation that the design itself added.
       if subject.kind == .operation, brief.spec.operations[subject.name] == nil {
         choice.problem = nil
       }
@@ -124,8 +124,8 @@ final class Builder: Sendable {
 }
 
 extension Sketch {
-  /// Sets an option's keys on an entry, unless the entry has chosen differently for the first of them.
-  /// Returns whether anything changed.
+  /// Sets an option's keys on an entry, unless the entry already has the first key. Returns whether
+  /// anything changed.
   fileprivate mutating func fill(_ edits: YAMLValue, at path: [String]) -> Bool {
     let before = tree[path[0]][path[1]]
     for (index, edit) in edits.entries.enumerated() {

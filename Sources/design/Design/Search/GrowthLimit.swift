@@ -6,13 +6,14 @@ import YAMLDocument
 
 /// How far a design scales. It is found by designing again with larger rates and sizes.
 package struct GrowthLimit: Sendable {
-  /// The largest multiple of the load at which the same design, with more nodes, is as good.
+  /// The largest load multiple at which the same design, with more nodes, scores no worse.
   package private(set) var holdsAt = 1.0
-  /// The smallest multiple at which it is not; `nil` if there is none among those tried.
+  /// The smallest load multiple at which the design must change; `nil` if all those tried hold.
   package private(set) var breaksAt: Double?
-  /// What goes wrong there, as a sentence. It is `nil` if only a better pattern applies.
+  /// The problem at `breaksAt`, as a sentence; `nil` if a better pattern merely becomes applicable.
   package private(set) var reason: String?
-  /// What to do from there on, as a verb phrase; `nil` if no candidate is as good as today's design.
+  /// The change to make at `breaksAt`, as a verb phrase; `nil` if no candidate scores as well as
+  /// the current design.
   package private(set) var successor: String?
 
   private static let factors = [2.0, 3, 5, 10, 20, 50, 100]

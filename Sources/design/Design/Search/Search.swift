@@ -72,7 +72,7 @@ struct Search {
       Set(all.flatMap(\.names)).subtracting(subsystem.names)
     }
     var selection = best.sketch.selection
-    // The largest comes last, so that it decides the questions about the whole system.
+    // Merge the largest subsystem last, so that its system-wide choices win.
     for subsystem in searched.reversed() {
       let others = others(than: subsystem)
       guard let own = brief.without(others).map({ Search($0) }), let index = own.ranking.first
@@ -109,7 +109,7 @@ struct Search {
     evaluate(Array(neighbors(of: best, by: best.sketch.merges).prefix(budget)))
   }
 
-  /// Tries to remedy the best candidate with plainer stores than the winner, before it is ruled out.
+  /// Tries to repair the candidate closest to the default stores before it is ruled out.
   mutating func repairPlainest() {
     budget = Self.budget(for: brief, within: Self.combinationLimit)
     var expanded: Set<Int> = []
@@ -143,7 +143,7 @@ struct Search {
 
   private func next(besides expanded: Set<Int>) -> Int? {
     let (ranking, isSound) = (ranking, best?.score.isSound == true)
-    // Only a refutation sets the winners of the topics aside.
+    // A vendor-free search keeps each topic's best option unless the analysis finds a problem.
     let width = brief.isVendorFree ? (isSound ? 0 : 1) : isSound ? 1 : Self.beamWidth
     return ranking.prefix(width).first { !expanded.contains($0) }
   }
@@ -178,7 +178,7 @@ struct Search {
 }
 
 extension String {
-  /// The subject of a question, which follows its topic.
+  /// The subject in a `Selection` key, which has the form "topic subject".
   fileprivate var subject: String { String(drop { $0 != " " }.dropFirst()) }
 }
 

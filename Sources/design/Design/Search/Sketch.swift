@@ -6,7 +6,7 @@ import YAMLDocument
 /// The choices that distinguish a candidate from the first one, by the name of each open question.
 typealias Selection = [String: String]
 
-/// A way to get another candidate from one that has been built.
+/// A search move: the changes that turn one candidate's selection into another.
 struct Variation: Sendable {
   let changes: Selection
   /// If set, the move is worth a try only if one of these subjects has a flaw or misses a requirement.

@@ -70,7 +70,7 @@ struct DataGroup {
     }
   }
 
-  /// The service that alone uses the items, if other services reach them only by calling it.
+  /// The only service that accesses the items, if other services reach them by calling it.
   var owner: String? {
     let services = users.map(\.service)
     guard store == nil, let service = services.first ?? nil,
@@ -120,7 +120,7 @@ struct DataGroup {
     let brief = workload.brief
     let required = users.map(\.plan.requirements)
     let isHomed = items.contains { $0.value.home != nil || $0.isEscrowed }
-    // A copy of homed data stays where its source is.
+    // Derived data stays in the home region of its source.
     if homes(workload).count > 1, staysHome(workload) {
       return [brief.catalog.layout(isHomed ? "home-regions" : "independent")].compactMap(\.self)
     }
@@ -147,7 +147,7 @@ struct DataGroup {
       return writer.plan.requirements.onPartition?.value == .continue || isHurried
     }
     return brief.catalog.layouts.filter { layout in
-      // A service can supply the third region of a quorum.
+      // A managed service can supply the third region of a quorum, as a witness.
       let permitted = permittedRegions(workload)
       guard permitted.isEmpty || permitted.count >= layout.fewestRegions else { return false }
       guard brief.regions.count >= layout.fewestRegions - (layout.id == "quorum" ? 1 : 0),
@@ -163,7 +163,7 @@ struct DataGroup {
         return !items.contains(where: \.isContended) && !risksRecordsForNothing
           && pinned(brief).count != 1
       }
-      // Giving rows a home changes what the system does, so it needs a reason.
+      // Assigning rows a home region changes behavior, so do it only if the spec calls for it.
       if layout.has(.homed) {
         return isHomed || mustWriteLocally && !isIndivisible && items.contains(where: \.isBounded)
       }
@@ -181,8 +181,8 @@ struct DataGroup {
     return unique(named.isEmpty ? homed.flatMap(\.writers).flatMap(workload.brief.entries) : named)
   }
 
-  /// Whether each row keeps all of its copies in its home region. Only a need to survive the loss of
-  /// that region takes them out of it.
+  /// Whether all replicas of a row stay in its home region. They leave it only to survive a region
+  /// failure, and only if residency allows.
   func staysHome(_ workload: Workload) -> Bool {
     !homes(workload).isEmpty
       && (!permittedRegions(workload).isEmpty
@@ -281,7 +281,7 @@ struct DataGroup {
       ]
     }
     let pinned = pinned(brief).filter(available.contains)
-    // Equivalent regions cost the same, and the first of them would win.
+    // Equivalent regions have the same cost, so evaluate only the first of each class.
     let candidates = (pinned.isEmpty ? available : pinned).groups { region in
       [brief.regionClass(region)]
         + workload.graph.operations.map { entries[$0.name, default: []].contains(region) ? 1 : 0 }

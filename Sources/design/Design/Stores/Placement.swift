@@ -43,7 +43,7 @@ struct Placement: Sendable {
   var model: String {
     offering.layouts[layout.id] == nil && layout.id == "home-regions" ? "one-region" : layout.id
   }
-  /// The keys of the store; `nil` if the product does not have the layout.
+  /// The spec keys to set on the store; `nil` if the product does not support the layout.
   var keys: [YAMLValue.Entry]? { offering.layouts[model] }
 
   /// The product's own words for a mechanism.
@@ -55,7 +55,7 @@ struct Placement: Sendable {
   /// Whether every region that holds data takes writes itself.
   var writesEverywhere: Bool { layout.has(.localWrites) || term("writes") == "everywhere" }
 
-  /// The seconds that an operator needs to move the writes to another region; `nil` if none has to.
+  /// The duration of a manual regional failover, in seconds; `nil` if there is none.
   var manualFailover: Double? {
     guard ProductLayout(offering, layout).isPromotedManually else {
       return nil
@@ -160,7 +160,7 @@ extension Brief {
   func placements(of archetype: Archetype, in layout: StoreLayout, named product: String? = nil)
     -> [Placement]
   {
-    // The products of the other kinds have no vendor.
+    // Engines and CDNs are vendor-free already, so they need no reference store.
     if isVendorFree, let id = archetype.replication, ![.engine, .cdn].contains(archetype.kind) {
       let options = (archetype.kind == .device ? ["backup-only", id] : [id])
       return options.compactMap(replicationOption).compactMap {
@@ -235,7 +235,7 @@ extension Brief {
     }
     let places = ProductLayout(placement.offering, placement.layout).replicas(
       in: placement.regions, witness: placement.witness?.region, tolerating: faults, zones: zones)
-    // Without a product, only their roles say that all of the replicas accept writes.
+    // A vendor-free store shows that all replicas accept writes only through their `leader` role.
     return placement.offering.isVendorFree && placement.merges
       ? places.map { ["place": $0, "role": "leader"] } : places
   }

@@ -10,7 +10,7 @@ enum Servers {
   /// The requests per second that one instance handles.
   static let instanceRate = 1000.0
   private static let instanceCores = 2.0
-  /// Enough instances remain at peak if one zone of three is lost.
+  /// The overprovisioning factor that covers the peak load if one of three zones fails.
   private static let spare = 1.5
   private static let mostInstances = 900.0
   /// The time for which instances run before and after a peak, in seconds.
@@ -42,7 +42,8 @@ enum Servers {
     }
     let everywhere = unique(order.flatMap { placed[$0]?.regions ?? [] })
     let callees = workload.graph.services.filter { !$0.callers.isEmpty && !everywhere.isEmpty }
-    // If a store may be restored, so may a server. The search tries that if the budget is missed.
+    // If every store has a single node, one server may be enough too. The search tries that if the
+    // design is over budget.
     let isSingle =
       !sketch.placements.isEmpty && sketch.placements.allSatisfy(\.placement.layout.isSingleNode)
       && sketch.choose("servers system", among: ["two", "one"], remedies: [""]) == 1
@@ -87,8 +88,8 @@ enum Servers {
     ]
   }
 
-  /// The share of the time for which operations need the instances of their peak. It is 1 unless the
-  /// spec says how long a peak lasts, and their average load leaves room for few of them.
+  /// The fraction of time for which operations need their peak instance count. It is 1 unless the
+  /// spec gives a peak duration, and the average load implies that peaks are rare.
   static func peakShare(of operations: [OperationNode], _ facts: FactBase) -> Double {
     let peak = operations.reduce(0) { $0 + facts.budgets.rate(of: $1) }
     guard peak > 0,
@@ -107,8 +108,8 @@ enum Servers {
     return max(requests, busyCores(of: operation, budgets) / instanceCores * instanceRate)
   }
 
-  /// The runs of long background work that are in progress at peak, by Little's law. A run that calls
-  /// no service is assumed to compute.
+  /// The number of concurrent long background runs at peak, by Little's law. A run that calls no
+  /// service is assumed to be CPU-bound.
   private static func busyCores(of operation: OperationNode, _ budgets: BudgetSheet) -> Double {
     guard !operation.isRequest, operation.period == nil, operation.calls.isEmpty,
       operation.value.batch == nil, operation.value.durationPer?.value != .batch,

@@ -12,9 +12,9 @@ import YAMLDocument
 struct StoreChoice {
   private let workload: Workload
   private let groups: [DataGroup]
-  /// The service that keeps each group to itself, if any.
+  /// The service that exclusively owns each group, if any.
   private let owners: [String?]
-  /// The placements that can hold each group. The one to try first comes first.
+  /// The placements that can hold each group, in the order in which to try them.
   private var eligible: [[Placement]] = []
 
   /// The topic that says which kinds of store suit an item. Its options are named after archetypes.
@@ -126,7 +126,7 @@ struct StoreChoice {
     }
     let isNamed = group.store?.value.product != nil
     let isTables = group.holdsTables(workload)
-    // In the database of its source, a copy would only do the work of an index.
+    // A search copy needs a search store. In its source's database it would only be an index.
     if group.items.allSatisfy({ $0.isOf(.search) && brief.spec.data[$0.name] == nil }) {
       return [brief.catalog.archetype(.search)].compactMap(\.self)
     }
@@ -157,7 +157,7 @@ struct StoreChoice {
           .prefix(Self.productsTried)
       }
     }
-    // Without a capable product, the analysis says what the named one lacks.
+    // If the named product lacks a capability, use it anyway, so that the analysis reports the gap.
     if all.isEmpty, product != nil, !needs.isEmpty {
       return placements(
         kinds, [], layouts, product, scheme, isDivisible: isDivisible,
@@ -226,13 +226,13 @@ struct StoreChoice {
     }
   }
 
-  /// The end of the values of a group whose store is declared, or belongs to one service.
+  /// The `#` suffix of a group's selection values, if its store is declared or owned by a service.
   private func suffix(of index: Int) -> String {
     groups[index].store.map { "#\($0.name)" } ?? owners[index].map { "#/\($0)" } ?? ""
   }
 
-  /// Moves a group into the vendor-free store of another one that gives it at least as much, because
-  /// one store is simpler than two.
+  /// Moves each group into another group's vendor-free store if that has stronger replication,
+  /// because one store is simpler than two.
   private func consolidated(_ values: [String]) -> [String] {
     func strength(_ value: String, _ index: Int) -> [Int]? {
       guard let placement = placement(value, for: index), let scheme = placement.scheme,
@@ -380,7 +380,7 @@ struct StoreChoice {
     var kinds: Set<String> = []
     for index in members {
       for placement in eligible[index] where ids.insert(placement.id).inserted {
-        // Of a sound design's alternatives, one of each kind and layout is enough.
+        // If the design has no problems, one alternative per archetype and layout is enough.
         let isFirst = kinds.insert("\(placement.archetype.id) \(placement.layout.id)").inserted
         // Products that are built on consensus differ widely in price.
         let isPlain =
@@ -423,7 +423,7 @@ struct StoreChoice {
     return Variation(changes: Dictionary(uniqueKeysWithValues: changes), remedies: remedies)
   }
 
-  /// The names of everything whose problems another store for the groups could solve.
+  /// The subjects whose problems could be solved by moving the groups to another store.
   private func subjects(of indices: [Int], in store: String) -> [String] {
     [store, ""] + indices.flatMap { groups[$0].items.map(\.name) + groups[$0].users.map(\.name) }
   }

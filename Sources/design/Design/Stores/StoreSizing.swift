@@ -74,7 +74,7 @@ enum StoreSizing {
     ]
   }
 
-  /// Has an operator move the writes to another region, since replication to it can lag.
+  /// Makes regional failover manual, because cross-region replication can lag.
   static let regionalFailover: Rewrite = { name, sketch, workload in
     guard let placement = sketch.placement(of: name), placement.manualFailover != nil else {
       return nil

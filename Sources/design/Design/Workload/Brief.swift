@@ -5,7 +5,7 @@ import SystemGraph
 import SystemModel
 import YAMLDocument
 
-/// What the user's spec fixes, and what it leaves to the designer.
+/// The designer's input: what the user's spec has decided, and what it leaves open.
 struct Brief: Sendable {
   let analysis: Analysis
   /// The spec from which every candidate starts.
@@ -116,7 +116,7 @@ struct Brief: Sendable {
     if openItems.isEmpty { return nil }
   }
 
-  /// Whether the size that a sketch gives one of the user's items follows from no figure of the spec.
+  /// Whether the sketch's size for one of the user's items is a guess, with no basis in the spec.
   func guessesSize(of item: String, in sketch: Sketch) -> Bool {
     guard let given = analysis.facts.graph.item(item), sketch.data[item]["size"] != nil else {
       return false
@@ -187,7 +187,8 @@ struct Brief: Sendable {
     return names.isEmpty ? [region] : names.map { "\(region)/\($0)" }
   }
 
-  /// The index of the first region that has as many zones, and is as far from each other region.
+  /// Identifies equivalent regions, which have the same zone count and the same round-trip times to
+  /// the other regions. Returns the index of the first region in the class.
   func regionClass(_ region: String) -> Int {
     regionClasses.value(for: region) {
       regions.firstIndex { other in

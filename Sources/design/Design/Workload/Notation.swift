@@ -6,7 +6,7 @@ import YAMLDocument
 /// must name it as a condition.
 typealias Figures = [String: String?]
 
-/// A whole number of at least 1, which is bounded so that absurd loads cannot overflow.
+/// Rounds up to an integer of at least 1, capped so that extreme loads cannot overflow.
 func whole(_ value: Double) -> Int { max(1, Int(min(value * (1 - 1e-9), 1e12).rounded(.up))) }
 
 /// The unit in which a time is a whole number.
@@ -26,7 +26,7 @@ package func timeText(_ seconds: Double) -> String {
     ? "\(countText(Double(count))) \(unit)" : Unit.seconds.text(seconds)
 }
 
-/// An estimated latency, which is rounded up so that a miss never reads like its target.
+/// An estimated latency, rounded up so that a value above its target never prints as the target.
 package func latencyText(_ seconds: Double) -> String { Unit.seconds.text(rounded(seconds, .up)) }
 
 func rateText(_ rate: Double) -> String { Unit.perSecond.text(rate) }

@@ -66,7 +66,7 @@ extension FactBase {
       let rows =
         (write?.rows.value.map { Double($0) * rates.runs } ?? rates.items)
         * averageShare(of: writer)
-      // Rows that have a retention period but no count accumulate, also if they are upserted.
+      // Rows with a retention period but no count accumulate, even if they are upserted.
       let isRetained =
         item.value.keepFor != nil && item.value.items == nil && write?.newState == nil
         && [nil, .upsert].contains(write?.update.value) && !writer.reads.contains(identical: item)
@@ -91,7 +91,7 @@ extension FactBase {
       let bytes = budgets.items[item.name]?.bytes
     else { return nil }
     let inflow = growthRate(of: item) * Double(each)
-    // A stated size that the inserts cannot explain is that of data which exists already.
+    // If the inserts cannot account for the stated size, assume that the data already exists.
     let accumulates =
       spec.blueprints.owner(of: item.name, in: "data") != nil
       || item.lifetime.map { $0 < Duration.endless.inSeconds && 2 * inflow * $0 >= bytes } == true
@@ -126,8 +126,8 @@ extension BudgetSheet {
     return rates[operation.name]?.items ?? 0
   }
 
-  /// Whether an operation makes so few of an item's writes that it should not decide the item's store.
-  /// A write that an invariant or a business record depends on always does.
+  /// Whether an operation makes so few of an item's writes that it should not decide the item's
+  /// store. Writes to business records or items with invariants are never incidental.
   func isIncidental(_ operation: OperationNode, to item: DataNode) -> Bool {
     let rate = rate(of: operation)
     return rate > 0 && rate < 1 && 100 * rate <= items[item.name]?.rowsWritten ?? 0
@@ -193,7 +193,6 @@ extension OperationNode {
 
   var hasSession: Bool { !value.follows.isEmpty || !sessionModels.isEmpty }
 
-  /// Whether a client needs only never to read an older value than before.
   var needsOnlyMonotonicReads: Bool {
     value.follows.isEmpty && Set(sessionModels) == [.monotonicReads]
   }
@@ -261,7 +260,7 @@ extension DataNode {
     [value.deletedAfter?.value, value.keepFor?.value.duration].compactMap(\.self).max()?.inSeconds
   }
 
-  /// The first of the item and its sources that satisfies a condition.
+  /// The item itself if it matches, or else the first matching item that it is derived from.
   func source(in graph: Graph, where isMatch: (DataNode) -> Bool) -> DataNode? {
     isMatch(self)
       ? self

@@ -116,7 +116,8 @@ extension Accesses {
     return [touched(statement)] + credit
   }
 
-  /// The amount of a write. Only an error step is known to give back what the first write took.
+  /// The amount parameter of a write. Error steps reuse the first write's amount, which they
+  /// reverse. Other later steps get their own parameter.
   private func quantity(in step: OperationPlan.Step) -> Value {
     let first = operation.plan.steps.first { $0.writes.contains { $0.item === item } }
     guard let name = step.listed?.name.value, step.listed?.when == nil,
@@ -154,14 +155,14 @@ extension Accesses {
     return first.map { $0.position == step.position } ?? true
   }
 
-  /// A row that has expired cannot be used, even if the job that ends it is late.
+  /// Conditions that reject an expired row, even if the expiry job is late.
   private func timeliness(_ states: [String]) -> [Condition] {
     guard case .request = operation.plan.trigger, let lifetime = item.value.expiresAfter?.value,
       !states.isEmpty, states.allSatisfy(item.value.transient.values.contains),
       // After a call, the write must record what has happened, however late it is.
       operation.calls.isEmpty || operation.lacksProtocol
     else { return [] }
-    // The time runs from the insert if rows start in that state, so that no return to it restarts the time.
+    // For the initial state, count from the insert, so that re-entering it does not reset expiry.
     let start: Column = states == rows.table.states.prefix(1).map(\.self) ? .createdAt : .statusAt
     return [Condition(start, .greater, .time(-lifetime.inSeconds))]
   }
@@ -197,7 +198,7 @@ extension Accesses {
   {
     let isPlain = change(write) == .insert
     var statement = Statement(isPlain ? .insert : .insertIfAbsent, rows.name, key: rows.key)
-    // The application makes up the identity of a new row.
+    // The application generates the ID of a new row.
     statement.key = rows.key.map { binding in
       Column.standard[binding.name] == nil
         ? binding : Binding(binding.name, .computed(rows.parameter(for: binding.name)))
@@ -242,8 +243,8 @@ extension Accesses {
     return values + dueTime(orElse: nil)
   }
 
-  /// The carried parameters that a step records as it hands the row to a job, because it takes
-  /// something that the job may have to give back.
+  /// The parameters that a step saves in the row when it hands the row to a job. The job needs them
+  /// to compensate for the step's other writes.
   func recorded(by step: OperationPlan.Step) -> [String] {
     let awaited = rows.pollers.flatMap { $0.value.polls?.value.state.values ?? [] }
     guard step.listed?.when == nil,
@@ -285,7 +286,7 @@ extension Accesses {
     var assignments = [Binding(.status, .text(state)), Binding(.statusAt, .now)]
     let waiting = rows.pollers.filter { $0.value.polls?.value.state.values.contains(state) == true }
     if !states.contains(state), !polledStates.contains(state) {
-      // The row starts over with the job that waits for its new state.
+      // Reset the due time and attempt count for the job that polls the new state.
       if waiting.contains(where: { $0.value.polls?.value.dueWithin != nil }) {
         assignments += dueTime(orElse: .now)
       } else if waiting.contains(where: \.leasesRows) {

@@ -52,7 +52,7 @@ struct Accesses {
 
   private var carriedOutputs: [Binding] { rows.carried.map { Binding($0, .column($0)) } }
 
-  /// Reads the parameters that the row carries, so that a request settles what the row recorded.
+  /// Locks the row and reads the parameters that an earlier step saved in it.
   func recall(_ parameters: [String]) -> Statement {
     Statement(.select, rows.name, key: rows.key, onNoRow: .stop).with {
       $0.outputs = carriedOutputs.filter { parameters.contains($0.name) }
@@ -129,11 +129,11 @@ struct Accesses {
     return .run(query)
   }
 
-  /// Has a read by key return what the operation's writes of the row depend on.
+  /// Extends a read by key to return the values that the operation's writes of the row need.
   private func prepareWrites(_ query: inout Statement) {
     if let write = ownWrites.first(where: { rows.comparesVersion($0, by: operation) }) {
       query.outputs.append(Binding(rows.parameter("version"), .column(Column.version.name)))
-      // Otherwise a write that misses because of its state would be retried forever.
+      // Otherwise a write to a row in the wrong state would be retried forever.
       query.conditions = Condition.status(known(write.states))
     }
     if ownWrites.contains(where: setsAmount) {

@@ -8,7 +8,7 @@ struct Outbox {
   private static let pending = "pending"
   private static let dead = "dead"
   static let eventID = "event_id"
-  /// The attempts after which an event is set aside, if the spec gives no number.
+  /// The attempts after which an event is dead-lettered, if the spec gives no number.
   static let usualAttempts = 10
 
   private var key: [Binding] { [Binding(.id, .computed(Self.eventID))] }
@@ -42,7 +42,8 @@ struct Outbox {
     }
   }
 
-  /// Claims the consumer's next event. An event waits for earlier ones that agree with it in `ordering`.
+  /// Claims the consumer's next event. An event waits for all earlier events under total ordering,
+  /// and for those with the same key under per-key ordering.
   func claim(for consumer: String, lease: Lease, ordering: DeliveryOrdering?) -> [Procedure.Action]
   {
     var query = Statement.next(

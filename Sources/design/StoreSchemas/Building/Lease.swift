@@ -2,13 +2,14 @@ import Design
 import SystemGraph
 import SystemModel
 
-/// A claim on a row for a time. The attempt number fences a worker whose time ran out.
+/// A time-limited claim on a row. The attempt number fences a worker whose lease has expired.
 struct Lease {
   let seconds: Double
   /// The attempts and the seconds after which a row is exhausted.
   var attempts: Int?
   var span: Double?
-  /// Whether the span starts with the row's state, because another operation made the first attempt.
+  /// Whether `span` counts from the row's last state change, because another operation made the
+  /// first attempt.
   var spanStartsWithState = false
 
   /// The time in which a dependency fails over, in seconds.
@@ -36,7 +37,7 @@ struct Lease {
     }
   }
 
-  /// Ends the attempts where the operation's retries end.
+  /// Copies the attempt and time limits from the operation's retry policy.
   mutating func limit(by operation: OperationNode) {
     let retries = operation.value.retries?.value
     if case .atMost(let count)? = retries?.attempts?.value { attempts = count }

@@ -90,7 +90,7 @@ extension ProcedureBuilder {
     procedure.steps.insert(
       .init(name: procedure.unusedName("poll"), actions: lease.claim(polled.poll, key: rows.key)),
       at: 0)
-    // A job that visits old rows waits for its lease instead, unless it retries.
+    // A sweep without `retries` or a stated lease needs no backoff: it waits for lease expiry.
     guard operation.value.retries != nil || operation.value.polls?.value.lease != nil else {
       return
     }
@@ -100,7 +100,8 @@ extension ProcedureBuilder {
       Lease.backOff(procedure.unusedName("back-off"), in: rows.name, key: rows.key, states: states))
   }
 
-  /// A request that ends a row's wait uses the parameters that the row carries, as a job would.
+  /// Makes a request that changes a waiting row's state read the parameters saved in that row, as a
+  /// polling job would.
   func addRecalls(to procedure: inout Procedure, _ groups: [Group]) {
     var seen = [operation.polledItem].compactMap(\.self)
     for (index, group) in groups.enumerated() {
@@ -130,8 +131,8 @@ extension ProcedureBuilder {
 
   // MARK: Idempotency
 
-  /// Records the key in the transaction of the effect. Without a claim that stops a repeat, each
-  /// transaction gets its own record, so that a repeat finishes what an interrupted run left.
+  /// Records the idempotency key in the same transaction as the effect. Unless a claim stops
+  /// duplicates, each transaction gets its own record, so that a retry finishes an interrupted run.
   func addKeys(to procedure: inout Procedure, _ groups: [Group], isSaga: Bool) {
     let writing = procedure.steps.indices.filter { procedure.steps[$0].writes }
     guard let first = writing.first, polled == nil else { return }

@@ -70,7 +70,7 @@ struct ProcedureBuilder {
     return ([procedure] + (resumption.map { [$0.job] } ?? []), resumption?.table)
   }
 
-  /// The statements of an operation whose steps are open. Each stands alone, and none is tied to a call.
+  /// The statements of an operation without declared steps, with no order and no transactions.
   private var unordered: Procedure {
     var procedure = Procedure(name: operation.name, trigger: trigger, notes: notes)
     procedure.notes.append(

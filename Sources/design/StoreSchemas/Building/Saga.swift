@@ -157,7 +157,7 @@ struct Saga {
     let listed = groups[index].steps.compactMap(\.listed)
     let next = index + 1 < groups.count ? procedure.steps[index + 1].name : nil
     let calls = step.actions.compactMap(\.call)
-    // A call without a key must not be repeated, so the row says that its outcome is open.
+    // A call without an idempotency key must not be retried, so mark its outcome as unknown.
     let escalates = listed.contains { $0.onTimeout?.value == .escalate }
     let isUnsafe =
       isDurable && escalates

@@ -45,7 +45,8 @@ struct StoreModel {
       }
     }
     conflicts = names.conflicts
-    // A row carries what its pollers need. A poller that inserts such a row may then need more itself.
+    // Add columns for the parameters that pollers need. Repeat until nothing changes, because a
+    // poller that inserts rows must then supply the new columns too.
     while carryInputs(of: operations) {}
     let built = operations.map { ProcedureBuilder(operation: $0, model: self).build() }
     procedures = built.flatMap(\.procedures).filter(\.isRelevant)

@@ -14,7 +14,7 @@ struct Procedure {
 
     var kind = Kind.call
     let service: String
-    /// The parameters that name the work, and whether the callee gets them as an idempotency key.
+    /// The parameters that identify the work, and whether they are sent as an idempotency key.
     var subject: [String] = []
     var isKeyed = false
   }
@@ -85,7 +85,7 @@ struct Procedure {
 
   var statements: [Statement] { steps.flatMap(\.statements) }
 
-  /// Whether the procedure has something to say about the store.
+  /// Whether the procedure accesses the store, or notes a missing statement.
   var isRelevant: Bool {
     steps.flatMap(\.actions).contains {
       if case .missing = $0 { true } else { $0.isInStore }

@@ -41,7 +41,7 @@ struct Condition: Hashable, Sendable {
 
   let column: String
   let test: Test
-  /// The values of which one must pass the test.
+  /// The condition holds if any of these values passes the test.
   let values: [Value]
 
   init(_ column: String, _ test: Test = .equal, _ values: [Value]) {
@@ -101,7 +101,7 @@ struct Statement {
   var lock: Lock?
   /// The columns that a full-text search matches.
   var searched: [String] = []
-  /// If not empty, a row matches only if it is the first of those that agree in these columns.
+  /// If not empty, only the first row of each group with equal values in these columns matches.
   var firstOf: [String] = []
 
   init(_ kind: Kind, _ table: String, key: [Binding] = [], onNoRow: NoRowAction? = nil) {

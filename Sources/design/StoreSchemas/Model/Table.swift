@@ -25,7 +25,7 @@ struct Table {
 
   subscript(column: String) -> Column? { columns.first { $0.name == column } }
 
-  /// Adds a column, unless one has its name.
+  /// Adds a column, unless the table already has a column with that name.
   mutating func add(_ column: Column) {
     if self[column.name] == nil { columns.append(column) }
   }

@@ -7,7 +7,7 @@ import TextFormatting
 struct BlueprintScript {
   let designs: [BlueprintDesign]
   let model: StoreModel
-  /// For any other store, the tables are inside a comment too.
+  /// Whether the store runs PostgreSQL. If not, the table definitions are commented out too.
   let isPostgreSQL: Bool
 
   private static let legend = """
@@ -37,7 +37,7 @@ struct BlueprintScript {
     return (notes + blocks).map { "\n\($0)\n" }.joined()
   }
 
-  /// The tables of a use come after those of its source.
+  /// The designs in dependency order: each follows the blueprint use that triggers it.
   private var ordered: [BlueprintDesign] {
     func depth(_ instance: BlueprintInstance) -> Int {
       instance.trigger.source.map { depth($0) + 1 } ?? 0

@@ -88,8 +88,8 @@ enum SQLDialect: String {
       : "SET TRANSACTION ISOLATION LEVEL \(isolation);\nBEGIN;"
   }
 
-  /// The statements that carry out one of the model's. An upsert with a condition or a constraint
-  /// creates its row first, because a single statement would test the proposed row instead.
+  /// The SQL statements that implement a dialect-neutral statement. An upsert with a condition or a
+  /// constraint creates its row first, because a single statement would test the proposed row.
   func expanded(_ statement: Statement, in table: Table?) -> [Statement] {
     guard statement.kind == .upsert,
       !statement.conditions.isEmpty || table?.bounds.isEmpty == false
