@@ -18,12 +18,12 @@ extension Graph {
 }
 
 extension StoreNode {
-  /// Whether all of its settings come from a product name such as `rds-mysql`.
+  /// Whether all of the store's settings are implied by a product name such as `rds-mysql`.
   package var hasOnlyImpliedSettings: Bool {
     value.settings?.value.entries.allSatisfy { $0.nameSpan == $0.span } == true
   }
 
-  /// Whether the spec says at most which product the store uses.
+  /// Whether the spec leaves the store's deployment and configuration open, apart from its product.
   package var isBare: Bool {
     value.replicas.isEmpty && value.guarantees == nil
       && (value.settings == nil || hasOnlyImpliedSettings)

@@ -17,7 +17,7 @@ package final class Graph: @unchecked Sendable {
     package var nodeBandwidth = 3e9
     /// The outage that a timer should outlast even if no failover takes as long, in seconds.
     package var outage = 60.0
-    /// The usual times that a condition is compared with, in seconds.
+    /// Typical durations in seconds, for judging whether an unenforced condition is likely to hold.
     package var queryTime = 0.02
     package var messageTime = 0.1
     package var archiveInterval = 60.0
@@ -399,7 +399,7 @@ package final class OperationNode: Node, @unchecked Sendable {
     return bound >= .seconds(60)
   }
 
-  /// Whether its deadline is under a minute, and so too short to catch up after an outage.
+  /// Whether the deadline is under a minute, which is too short to catch up after an outage.
   package var hasShortDeadline: Bool {
     plan.requirements.deadline?.value ?? .endless < .seconds(60)
   }

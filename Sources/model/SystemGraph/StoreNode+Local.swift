@@ -26,7 +26,7 @@ extension StoreNode {
     isLocal ? hasSeparateCopies(among: owners(in: graph)) : false
   }
 
-  /// Whether the spec shows that a write can miss the copy of an item that a later read uses.
+  /// Whether a write and a later read of an item can reach different local copies of the store.
   var splitsItems: Bool {
     isLocal && hasSeparateCopies(among: unique((readers + writers).compactMap(\.service))) == true
   }

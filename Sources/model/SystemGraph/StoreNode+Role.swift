@@ -78,8 +78,8 @@ extension StoreNode {
 }
 
 extension OperationNode {
-  /// Whether the job is one of the publishers, and polls a state that lasts from the write of each other
-  /// publisher until that of the consumer.
+  /// Whether this job is one of the publishers, and polls rows in a state that the other publishers
+  /// set and the consumer clears.
   fileprivate func sweeps(from publishers: [OperationNode], to consumer: OperationNode) -> Bool {
     guard case .poll(let item, nil) = plan.trigger, let states = value.polls?.value.state.values,
       item.stores.contains(where: \.isSourceOfTruth),

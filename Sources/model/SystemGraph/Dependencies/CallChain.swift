@@ -10,7 +10,7 @@ package struct CallChain {
 
   package init() {}
 
-  /// Not shown, if the calls of an operation lead to more operations than a traversal visits.
+  /// A `notShown` conclusion if the operation's calls reach more than `limit` operations.
   package static func truncation(from operation: OperationNode) -> Conclusion? {
     func walk(_ caller: OperationNode, _ chain: inout CallChain) {
       for service in caller.calls { _ = chain.follow(caller, to: service, walk) }

@@ -81,7 +81,7 @@ extension OperationNode {
     unique(optionalComponents + ignoredComponents + (canWait ? calls as [ComponentNode] : []))
   }
 
-  /// The store of its lock, if it cannot run without that store.
+  /// The store that holds the operation's lock, if the operation cannot run without it.
   package var neededLockStore: StoreNode? {
     guard plan.needsLock, let store = plan.lock.value?.store else { return nil }
     return optionalComponents.contains(identical: store) ? nil : store
@@ -143,7 +143,7 @@ extension OperationPlan.Call {
 }
 
 extension ComponentNode {
-  /// Its `depends_on`, followed transitively.
+  /// The transitive closure of the component's `depends_on`.
   package var transitiveDependencies: [ComponentNode] { reach(from: self, \.dependsOn) }
 }
 

@@ -1,7 +1,7 @@
-/// Marks the calls whose repeat reaches an operation that is declared not idempotent.
+/// Marks the calls whose retries reach an operation that is declared not idempotent.
 ///
-/// A retry repeats everything downstream, through calls and events, up to the first operation that is
-/// safe to repeat.
+/// A retry repeats everything downstream, through calls and events, up to the first operation that
+/// is safe to repeat.
 struct RepeatFlow {
   /// For each operation that is unsafe to retry, the non-idempotent operation that it reaches.
   private var victims: [ObjectIdentifier: OperationNode] = [:]

@@ -28,8 +28,8 @@ struct RequirementFlow {
     }
   }
 
-  /// The effects of a publisher include those of its messages, which must keep at least their per-key
-  /// order. A stronger order says nothing about a consumer's other messages.
+  /// Consumers inherit per-key ordering from an ordered publisher. They inherit nothing stronger,
+  /// because the publisher's order does not cover their other messages.
   private static func passOrderingDownstream(in graph: Graph) {
     var queue = graph.operations.filter {
       !$0.publishes.isEmpty && ![nil, .unordered].contains($0.plan.requirements.ordering?.value)
@@ -132,11 +132,11 @@ struct RequirementFlow {
       (callee.plan.requirements[keyPath: field], inherited[keyPath: field]) = (new, new)
       isChanged = true
     }
-    /// A bound also permits something, so it needs the consent of every caller.
+    /// A nonzero bound permits loss or staleness, so pass it on only if every caller has a bound.
     func isBoundByAll<Value>(_ field: KeyPath<Requirements, Stated<Value>?>) -> Bool {
       service.callers.allSatisfy { demands(of: $0)[keyPath: field] != nil }
     }
-    // A callee that has no requirement is not told that it may do less.
+    // Do not pass on permissive values, which would weaken a callee that states no requirement.
     if wanted.byzantine?.value == true { pass(\.byzantine) { $0 && !$1 } }
     if let bound = wanted.dataLoss?.value.duration, bound == .zero || isBoundByAll(\.dataLoss),
       callee.writes.allSatisfy({ $0.value.dataLoss == nil })

@@ -21,13 +21,13 @@ extension FailureDetection {
 }
 
 extension ComponentNode {
-  /// The time of the fastest `failure_detection` entry that starts its failover.
+  /// The detection time of the fastest `failure_detection` entry that triggers a failover.
   package var detectorTimeout: Duration? {
     watchedBy.filter { $0.value.onSuspect?.value == .failover }.compactMap(\.value.detectionTime)
       .min()
   }
 
-  /// The silence after which a failover starts, if the spec declares it in either of its two places.
+  /// The timeout that triggers a failover, from `failover.timeout` or else `failure_detection`.
   package var failoverTimeout: Duration? {
     let failover = (self as? StoreNode)?.value.failover ?? (self as? ServiceNode)?.value.failover
     return failover?.value.timeout?.value ?? detectorTimeout

@@ -77,7 +77,7 @@ package struct StoreShape: Hashable, Sendable {
   /// Whether failover relies on observers that have no location in the spec. They are assumed to be
   /// co-located with the replicas.
   package var hasUnplacedObservers: Bool
-  /// Where the detectors that start its failover run; empty if the spec does not say.
+  /// The locations of the detectors that trigger a failover; empty if unspecified.
   package var detectors: [Place]
   /// Whether more than half of `detectors` must agree.
   package var needsDetectorQuorum: Bool

@@ -28,7 +28,7 @@ package struct StoreTolerance: Sendable {
     let isUp = nodes.map { !isLost($0.place) }
     guard isUp.contains(false) else { return true }
     let store = StoreUnderFailure(instances) { isUp[$0] }
-    // With local quorums, each surviving region needs its own.
+    // With local quorums, each surviving region must form its own quorum.
     let regions = localRegions.filter { $0.holders.nodes.contains { isUp[$0] } }
     guard regions.isEmpty else {
       return regions.map { store.write(instances.whole, $0.name, nil) }.max { $0.state < $1.state }?
@@ -49,7 +49,7 @@ package struct StoreTolerance: Sendable {
   package var toleratedFailures: Int? {
     let smallest = localRegions.min { $0.holders.capacity < $1.holders.capacity }?.name
     let region = smallest ?? instances.shape.leader?.place.region
-    // The worst order takes the replicas of one item: the leader first, and witnesses last.
+    // In the worst case, the replicas of one item fail: the leader first, and witnesses last.
     func rank(_ node: StoreShape.Node) -> Int {
       node.leads ? 0 : !node.holdsData ? 3 : node.place.region == region ? 1 : 2
     }

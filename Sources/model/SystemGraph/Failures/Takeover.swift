@@ -6,13 +6,13 @@ extension ServiceNode {
   /// The instances that run at the lowest load; `nil` if the spec does not say.
   package var minimumInstances: Int? { value.instanceRange?.min }
 
-  /// The time that the replacement of its only instance needs to start.
+  /// The startup time of a replacement, if the service can be down to a single instance.
   package var coldStart: Wait? {
     minimumInstances ?? .max > 1
       ? nil : Wait(run.capacity?.value.coldStart, "capacity.cold_start", of: self)
   }
 
-  /// The waits until another instance is active; empty if any instance can serve at once.
+  /// The waits until a standby takes over; empty without an automatic failover and its timeout.
   package var takeover: [Wait] {
     guard value.failover?.value.mode?.value == .automatic, let timeout = failoverTimeout else {
       return []
@@ -65,7 +65,7 @@ extension Graph {
     operations.filter { $0.value.coordinatedBy?.value == .twoPhaseCommit }
   }
 
-  /// The longest stated network partition between two of some regions.
+  /// The longest declared network partition between any two of `regions`.
   package func outage(among regions: [String]) -> (between: [String], seconds: Double)? {
     guard regions.count > 1 else { return nil }
     return (description.topology?.value.links.values ?? []).compactMap { link in
@@ -79,12 +79,12 @@ extension Graph {
 }
 
 extension OperationNode {
-  /// The regions of its service and of the leaders that it writes to.
+  /// The regions of the operation's service and of the leaders that it writes to.
   package var committingRegions: [String] {
     unique(origins.map(\.region) + writtenStores.compactMap(\.nodes.leader?.region))
   }
 
-  /// The other operations that wait for the rows that it locks.
+  /// The other operations that wait for this operation's row locks.
   package var blockedWriters: [OperationNode] {
     unique(plan.writes.filter { $0.update.value != .append }.flatMap(\.item.writers)).filter {
       $0 !== self

@@ -283,13 +283,14 @@ extension OperationNode {
       isConditional: plan.writeGuard == .compareAndSet)
   }
 
-  /// `reads_from` covers all of an operation's reads, but not every store has that kind of copy.
+  /// The read target in one store. `reads_from` covers all of an operation's reads, but not every
+  /// store has that kind of replica.
   private func readTarget(in store: StoreNode) -> ReadTarget? {
     switch value.readsFrom?.value {
     case .cache where !store.isCache && plan.reads.contains { $0.cache.value != nil }:
       plan.reads.contains { $0.cache.value != nil && $0.stores.contains(identical: store) }
         ? .cache : nil
-    // The nearest copy of a store that each region has is that region's store.
+    // For a per-region store, `nearest` selects the local deployment rather than a follower.
     case .nearest
     where store.value.per != nil && store.scheme.hasLeader && store.nodes.nodes.allSatisfy(\.votes):
       nil

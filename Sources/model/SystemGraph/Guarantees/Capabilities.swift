@@ -3,7 +3,8 @@ import Knowledge
 import SystemModel
 
 extension StoreNode {
-  /// Whether a provider that the catalog knows runs it, and so decides its tools and timers.
+  /// Whether the store is a managed service in the catalog, whose provider sets its tools and
+  /// timers.
   package var isService: Bool {
     product?.managed == .only
       || product?.setting(named: "service") != nil
@@ -21,7 +22,7 @@ extension StoreNode {
     return found
   }
 
-  /// `nil` if it is unknown, which is neither yes nor no.
+  /// Whether the store has a capability; `nil` if that is unknown.
   package func offers(_ name: Capability) -> Bool? { capability(name)?.isOffered }
 
   /// Whether the product has no way to implement the guard.
@@ -60,12 +61,12 @@ extension StoreNode {
 }
 
 extension OperationNode {
-  /// The stores and brokers to which its `settings` can belong.
+  /// The stores and brokers that the operation's `settings` can apply to.
   package var configuredStores: [StoreNode] {
     unique(stores + publishes.compactMap(\.store) + consumes.compactMap(\.store))
   }
 
-  /// A declared guard that none of the stores to which it could refer offers.
+  /// A declared guard that none of the stores it could apply to supports.
   package var unsupportedGuard: (kind: GuardKind, stores: [StoreNode])? {
     var declared: [(guardKind: Stated<GuardKind>, store: StoreNode)] = []
     for step in plan.steps {

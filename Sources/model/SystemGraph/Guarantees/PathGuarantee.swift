@@ -155,8 +155,8 @@ package enum PathGuarantee {
     return common
   }
 
-  /// Whether the operation and every writer of its items hold one fenced lock in the store. To take
-  /// the lock is a write, so sequential reads after it see all earlier writes.
+  /// Whether the operation and every writer of its items hold the same fenced lock in the store.
+  /// Acquiring the lock is a write, so sequential reads after it see all earlier writes.
   private static func holdsWritersLock(in store: StoreNode, _ operation: OperationNode) -> Bool {
     guard let lock = operation.plan.lock.stated?.value, lock.store === store,
       lock.value.fencing?.value == .token,
@@ -209,7 +209,7 @@ package enum PathGuarantee {
       // Routing reads away from the leader implies several replicas, even if they are not listed.
       guard store.nodes.nodes.count != 1, reads.implies(.regular) else { return reads }
       if operation.flag(.freshCopies, of: store) == true {
-        // The only follower agrees with itself.
+        // With a single follower, all reads go to the same replica and so stay in order.
         let isOneReplica =
           store.nodes.nodes.count == 2 && operation.value.readsFrom?.value == .follower
         return isOneReplica || store.offers(.orderedReplicaReads) != false
@@ -289,7 +289,8 @@ package enum PathGuarantee {
     let isInvalidated = store.value.cache?.value.invalidation?.value == .beforeAck
     return operation.reads.contains { item in
       guard item.stores.contains(where: { $0 === store }) else { return false }
-      // A cache with another role as well is the home of the items that no other store has.
+      // A store that is a cache only as a secondary role owns the items with no other source of
+      // truth.
       if store.role != .cache, !store.isProjection,
         !item.stores.contains(where: { $0 !== store && $0.isSourceOfTruth })
       {
@@ -324,7 +325,8 @@ package enum PathGuarantee {
     {
       models.append(.linearizable)
     }
-    // Last-writer-wins converges too, but an inferred need for convergence is a need to keep every change.
+    // Last-writer-wins converges but drops changes. It meets a stated convergence requirement, but
+    // not an inferred one, which requires keeping every change.
     let isStated = operation.plan.requirements.consistency?.value == .strongEventual
     if written.allSatisfy({
       [.merge, .application].contains($0.value.conflict?.value)

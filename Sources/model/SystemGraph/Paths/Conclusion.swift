@@ -4,9 +4,9 @@ import TextFormatting
 package struct Conclusion: Sendable {
   /// The cases are ordered from best to worst.
   package enum Status: Comparable, Sendable, CaseIterable {
-    /// A named mechanism provides it.
+    /// A named mechanism guarantees the requirement.
     case met
-    /// It depends on a duration or rate that nothing enforces, and whose default fits ten times over.
+    /// The requirement depends on an unenforced duration or rate whose default has a 10× margin.
     case metIf
     case notShown
     case notMet
@@ -17,24 +17,24 @@ package struct Conclusion: Sendable {
     case boundedSearch = "bounded-search"
   }
 
-  /// What ranks a conclusion in a design, or relates it to findings.
+  /// A qualifier that is used to rank designs and to link a conclusion to findings.
   package enum Caveat: Sendable {
     case unenforcedLag, needsOperator
-    /// It is missed with the default of a value that the spec omits.
+    /// The requirement is not met if a value that the spec omits takes its default.
     case assumedShortfall
-    /// A limit on its path is exceeded.
+    /// A capacity limit on the operation's path is exceeded.
     case overloaded
-    /// The miss is within the error of an estimate.
+    /// The shortfall is within the error of an estimate.
     case rough
     /// A store can lose a write, which the findings about `data_loss` explain.
     case lostWrite
-    /// It holds except for the writes that `data_loss` allows a failover to lose.
+    /// The requirement holds except for the writes that `data_loss` allows a failover to lose.
     case acceptedLoss
     /// A failover does not fence the old leader, which a finding about the store explains.
     case unfenced
     /// A setting is unsafe or unknown, which a finding about that setting explains.
     case setting
-    /// The data only suggests the requirement, so only findings judge it.
+    /// The requirement is only inferred from the data, so only findings can count against it.
     case unchecked
   }
 
@@ -50,9 +50,9 @@ package struct Conclusion: Sendable {
   package var reason: String
   /// What would meet the requirement, as a sentence.
   package var fix: String?
-  /// The names of the operations, items and components at which it falls short.
+  /// The names of the operations, items and components that cause the shortfall.
   package var causes: [String] = []
-  /// The attained value as a multiple of the limit. Of two equal statuses, the larger is worse.
+  /// The attained value as a multiple of the limit. For equal statuses, a larger ratio is worse.
   package var ratio = 0.0
   /// The attained value in the words of a spec; empty if there is no such figure.
   package var attained = ""
@@ -86,12 +86,12 @@ package struct Conclusion: Sendable {
     return conclusion
   }
 
-  /// The spec omits a key that would decide it.
+  /// The conclusion when the spec omits a key that the result depends on.
   package static func omitted(_ key: String, of node: Node) -> Conclusion {
     notExamined(.omittedKey(key), "the spec omits \(code("\(node.record.path).\(key)"))", at: node)
   }
 
-  /// A search has stopped at its limit.
+  /// The conclusion when a search stops at its limit.
   package static func cutShort(_ limit: Int, _ things: String, of node: Node) -> Conclusion {
     notExamined(
       .searchLimit, "\(node.label) has more than the \(limit) \(things) that are followed", at: node
@@ -139,9 +139,9 @@ package struct Conclusion: Sendable {
   }
 }
 
-/// A path is as good as its worst part. Of equal parts, the first one gives the reason.
+/// Returns the worst conclusion among the parts of a path, or the first in a tie.
 ///
-/// A part is `nil` if it does not apply. So is the result, if all other parts are satisfied premises.
+/// Ignores `nil` parts, which do not apply, and satisfied premises. Returns `nil` if none remain.
 package func worst(_ parts: [Conclusion?]...) -> Conclusion? {
   parts.joined().compactMap(\.self).filter { !$0.isOnlyPremise }.max { $0.isBetter(than: $1) }
 }

@@ -1,8 +1,8 @@
 import SystemModel
 
-/// Folds the delays from each write to each copy of it into `DataNode.age`.
+/// Computes `DataNode.age` from the delays between each write and its derived copies.
 ///
-/// A copy is as old as its slowest change, and a change takes the fastest path that cannot lose it.
+/// A change takes its fastest lossless path, and the slowest change determines a copy's age.
 package struct CopyAges {
   private let graph: Graph
   private var visited: Set<ObjectIdentifier> = []
@@ -12,12 +12,12 @@ package struct CopyAges {
 
   /// A path on which changes reach a copy.
   private struct Feed {
-    /// The writer of the source whose changes it carries, or `nil` if it carries all.
+    /// The source's writer whose changes this feed carries, or `nil` for all writers.
     let origin: OperationNode?
     let age: DataAge
   }
 
-  /// The stores must have their guarantees.
+  /// - Precondition: The guarantees of the stores are resolved.
   package static func resolve(_ graph: Graph) {
     var ages = CopyAges(graph: graph)
     for item in graph.data { ages.resolve(item) }
@@ -42,7 +42,7 @@ package struct CopyAges {
       ?? DataAge(lags: [.init(subject: index.label, regions: index.allRegions)])
   }
 
-  /// An original lags if its writes are acknowledged early, or wait in a buffer.
+  /// An item that is not derived lags if its writes are acknowledged early or buffered.
   private func ageOfOriginal(_ item: DataNode) -> DataAge {
     .oldest(
       item.writers.filter {
@@ -82,7 +82,7 @@ package struct CopyAges {
     } else if let expiry = Wait(copy.value.expiresAfter, "expires_after", of: copy),
       writers.contains(where: { $0.isRequest && $0.reads.contains(identical: copy) })
     {
-      // A reader fills it in, so it is a cache in whatever store it is kept.
+      // A copy that expires and that readers fill acts as a cache, whichever store holds it.
       all.append(Feed(origin: nil, age: upstream + DataAge(waits: [expiry])))
     }
     guard !all.isEmpty else {
@@ -172,7 +172,7 @@ package struct CopyAges {
 }
 
 extension OperationNode {
-  /// Whether it is a job that only prunes the item, or marks the rows that it polls.
+  /// Whether the operation is a job that only prunes the item or copies it to derived stores.
   fileprivate func isOnlyBookkeeping(of item: DataNode?) -> Bool {
     value.every != nil
       && plan.writes.allSatisfy { $0.item !== item || $0.update.value == .delete || $0.isCopy }
@@ -180,8 +180,8 @@ extension OperationNode {
 }
 
 extension DataNode {
-  /// The requests that change this copy themselves, although background work overwrites it from its
-  /// source. The two are one quantity with two owners.
+  /// The requests that write this derived item directly, although background work overwrites it
+  /// from its source. The same value then has two competing owners.
   package func rivalOwners(in graph: Graph) -> [OperationNode] {
     guard age.isDeferred, !isOnlyCached, value.escrow?.value != true,
       ![.merge, .application].contains(value.conflict?.value),

@@ -12,7 +12,7 @@ package struct DataAge: Sendable {
     package let regions: [String]
     /// The name of the operation that carries the change.
     package var worker: String?
-    /// The name of the store that replicates it.
+    /// The name of the store that replicates the change.
     package var store: String?
   }
 
@@ -20,7 +20,7 @@ package struct DataAge: Sendable {
   package private(set) var lags: [Lag]
   /// Why the age has no known bound.
   package private(set) var obstacle: Conclusion?
-  /// Whether work after the writer's response brings the change.
+  /// Whether the change is applied asynchronously, after the writer has responded.
   package private(set) var isDeferred: Bool
 
   /// The most waits and lags that are kept, which bounds the cost of a long chain of copies.
@@ -111,8 +111,8 @@ extension OperationNode {
       .max { $0.1.seconds < $1.1.seconds }
   }
 
-  /// An operation has one bound for all of its reads. A job that refreshes one of several copies can
-  /// state that copy's own.
+  /// The reads that the operation's staleness bound applies to. If it reads several lagging copies,
+  /// a copy can be exempt because its refresh job states its own bound.
   private var boundedReads: [OperationPlan.ItemAccess] {
     let all = plan.reads
     let shared = all.filter { read in
@@ -162,7 +162,7 @@ extension OperationNode {
       + DataAge(waits: waits, lags: isLatest ? [] : [.init(replicasOf: store)])
   }
 
-  /// Not met, if the operation can use an independent instance of a store that never gets a write.
+  /// A `notMet` conclusion if the operation can use a store instance that the writes never reach.
   package func separation(of item: DataNode, in store: StoreNode) -> Conclusion? {
     let fix = "Keep \(item.label) in one replicated store."
     if store.isLocal, item.isUnshared {

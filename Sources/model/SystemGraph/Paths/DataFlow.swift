@@ -28,11 +28,11 @@ package struct DataFlow: Sendable {
   /// The edges that a walk has crossed, nearest first.
   package struct Paths: Sendable {
     package var edges: [FlowEdge] = []
-    /// The operations that it has reached, without its start.
+    /// The operations that the walk reached, excluding its start.
     package var operations: [OperationNode] = []
     fileprivate var isTruncated = false
 
-    /// Not shown, if the walk has ended at its limit.
+    /// A `notShown` conclusion if the walk stopped at `edgeLimit`.
     package var truncation: Conclusion? {
       isTruncated
         ? .notExamined(
@@ -118,7 +118,7 @@ package struct DataFlow: Sendable {
     var queue: ArraySlice<FlowPoint> = [start]
     while let point = queue.popFirst(), paths.edges.count < Self.edgeLimit {
       let edges = next(point)
-      // A point lists only that many of its edges, whether or not the walk would cross them.
+      // A point's edge list is capped before filtering, so a full list may be incomplete.
       if edges.count >= Self.edgeLimit { paths.isTruncated = true }
       for edge in edges where isCrossed(edge) {
         paths.edges.append(edge)
@@ -131,8 +131,8 @@ package struct DataFlow: Sendable {
     return paths
   }
 
-  /// Every path without a cycle that ends at an operation, with its last edge first. The empty path
-  /// and the ends of longer paths are included. The result is `nil` if there are too many.
+  /// Every acyclic path that ends at an operation, with its last edge first. Includes the empty
+  /// path and the suffixes of longer paths. Returns `nil` if there are too many.
   package func routes(to operation: OperationNode, over isCrossed: (FlowEdge) -> Bool)
     -> [[FlowEdge]]?
   {
@@ -163,7 +163,7 @@ extension OperationNode {
     }
   }
 
-  /// The deliveries and the poll that give it work.
+  /// The event deliveries and the poll that trigger the operation.
   package var inputs: [FlowEdge] {
     guard value.polls != nil else { return deliveries }
     return deliveries + readEdges.filter { if case .poll = $0 { true } else { false } }.prefix(1)

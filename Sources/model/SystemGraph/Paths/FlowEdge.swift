@@ -36,7 +36,7 @@ package indirect enum FlowEdge: Sendable {
     }
   }
 
-  /// Whether it hands work from one operation to another, as opposed to storing or reading data.
+  /// Whether the edge passes work between operations, as opposed to storing or reading data.
   package var passesWork: Bool {
     switch self {
     case .call, .publish, .deliver: true
@@ -44,7 +44,7 @@ package indirect enum FlowEdge: Sendable {
     }
   }
 
-  /// Its location: the stores that hold the data on this hop.
+  /// The stores that hold the data on this hop.
   package var stores: [StoreNode] {
     switch self {
     case .commit(_, let access), .read(_, let access), .poll(_, let access): access.stores
@@ -55,7 +55,7 @@ package indirect enum FlowEdge: Sendable {
     }
   }
 
-  /// How often one run crosses it.
+  /// The number of times that one run crosses the edge.
   package var multiplicity: Int {
     switch self {
     case .call(_, let call, let handler): max(call.count(of: handler), call.fanOut.value ?? 1)
@@ -66,7 +66,7 @@ package indirect enum FlowEdge: Sendable {
     }
   }
 
-  /// The key by which it orders changes, if the spec names one.
+  /// The key that orders changes on this hop, if the spec names one.
   package var orderingKey: String? {
     switch self {
     case .publish(_, let sent): sent.entry.value.key?.value
@@ -75,7 +75,7 @@ package indirect enum FlowEdge: Sendable {
     }
   }
 
-  /// The time that it adds to the age of a change.
+  /// The time that this hop adds to the age of a change.
   package var delay: DataAge {
     switch self {
     case .commit(let operation, _):
@@ -105,7 +105,7 @@ package indirect enum FlowEdge: Sendable {
     }
   }
 
-  /// The times after which it can bring the same work again.
+  /// The delays after which this hop can deliver the same work again.
   package var duplicates: [Wait] {
     switch self {
     case .deliver(let operation, let taken):
@@ -150,13 +150,13 @@ extension OperationPlan.Call {
 }
 
 extension OperationNode {
-  /// Whether a redelivery, a poll or a durable log starts its unfinished work again after a crash.
+  /// Whether a redelivery, poll, repair job or durable log resumes unfinished work after a crash.
   package var isResumed: Bool {
     value.progress?.value == .durable || !plan.repairers.timely.isEmpty || !consumes.isEmpty
       || value.polls != nil
   }
 
-  /// Not met, if it can report success without having done its work.
+  /// A `notMet` conclusion if the operation can report success without having done its work.
   package var abandonment: Conclusion? {
     guard plan.repairers.timely.isEmpty, !value.tolerates.values.contains(.loss) else { return nil }
     if value.onError?.value == .ignore {

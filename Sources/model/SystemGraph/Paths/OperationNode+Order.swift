@@ -1,7 +1,7 @@
 import SystemModel
 
 extension OperationNode {
-  /// The mechanism by which the operation does not depend on the order of arrival.
+  /// A `met` conclusion if the operation tolerates out-of-order arrival, naming the mechanism.
   package func restoredOrder(_ level: RequiredOrdering) -> Conclusion? {
     if value.commutative?.value == true { return .met("the runs of \(label) commute") }
     let writes = plan.writes

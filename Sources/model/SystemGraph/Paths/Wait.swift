@@ -44,7 +44,7 @@ extension OperationNode {
   package var batchWait: Wait? { Wait(value.batch?.value.wait, "batch.wait", of: self) }
   package var interval: Wait? { Wait(value.every, "every", of: self) }
 
-  /// The wait for a batch, unless a client is still waiting for the response.
+  /// The batch wait that follows the response; `nil` if the client waits for the batch.
   package var deferral: Wait? {
     isRequest && value.ack?.value != .beforeProcessing ? nil : batchWait
   }
@@ -54,7 +54,7 @@ extension OperationNode {
     [interval, batchWait].compactMap(\.self) + runTime
   }
 
-  /// Its own duration, or else the declared times of its steps or callees.
+  /// The operation's duration, or else the declared times of its steps or callees.
   private var runTime: [Wait] {
     func duration(of operation: OperationNode) -> Wait? {
       let time = operation.value.duration.flatMap { stated in
@@ -75,7 +75,7 @@ extension OperationNode {
       : callees
   }
 
-  /// A time that a store's product limits.
+  /// The wait that a time limit of the store's product imposes.
   package func wait(for limit: LimitName, of store: StoreNode) -> Wait? {
     let seconds = store.limit(limit, for: self)?.worst
     return Wait(
@@ -83,7 +83,7 @@ extension OperationNode {
       "settings", of: store)
   }
 
-  /// The time from its first attempt to its last, if the spec gives it.
+  /// The time from the operation's first attempt to its last, if the spec gives it.
   package var retrySpan: Wait? {
     guard let retries = value.retries else { return nil }
     let endless =

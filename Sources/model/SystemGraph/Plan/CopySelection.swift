@@ -6,7 +6,7 @@ struct CopySelection: Sendable {
   /// For each item, the operations that copy it from its source of truth to its derived stores.
   private var feeders: [String: Set<String>] = [:]
 
-  /// The derived stores that such an operation fills. No other writer of a source updates them.
+  /// The derived stores that `feeders` fill. No other writer of a source updates them.
   private var fedStores: Set<String> = []
 
   init(_ graph: Graph) {
@@ -73,7 +73,7 @@ struct CopySelection: Sendable {
     guard !operation.bypassesCaches else { return }
     var caches: [String: StoreNode] = [:]
     for item in operation.reads where item.isOnlyCached {
-      // Under `reads_from: cache`, an item without `derived_from` stands for the other reads.
+      // Under `reads_from: cache`, an item without `derived_from` caches the other reads.
       var sources = item.value.derivedFrom.values
       if sources.isEmpty, operation.value.readsFrom?.value == .cache {
         sources = operation.reads.filter { !$0.isOnlyCached }.map(\.name)

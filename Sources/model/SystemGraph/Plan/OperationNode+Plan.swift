@@ -33,7 +33,7 @@ extension OperationNode {
     plan.lock.stated?.value.value.purpose?.value == .mutualExclusion ? neededLockStore : nil
   }
 
-  /// Whether acquiring its lock takes a commit. A database keeps its own locks in the leader's memory.
+  /// Whether acquiring the lock needs a commit. Native database locks live in the leader's memory.
   package var commitsLock: Bool { plan.lock.value?.value.scope == nil }
 
   /// The events that the operation publishes along with its writes, in an unknown way. The

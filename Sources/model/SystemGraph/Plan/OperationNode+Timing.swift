@@ -39,7 +39,7 @@ extension OperationNode {
   package var retryOwner: RetryOwner? {
     guard let retries = value.retries?.value else { return nil }
     if let owner = retries.owner { return owner.value }
-    // `timeout` is the caller's, and so are the retries that follow it.
+    // `timeout` is enforced by the caller, so the caller also makes the retries.
     let hasCaller = isRequest && (value.timeout != nil || !value.calledBy.isEmpty)
     let handlesAttempts = plan.errorSteps.contains { $0.listed?.when?.value == .exhausted }
     if hasCaller || countsAttemptsInRow || handlesAttempts && !consumes.isEmpty { return .caller }

@@ -37,7 +37,7 @@ extension OperationPlan.ItemAccess {
     ["asc", "desc"].first { field.lowercased().hasSuffix(" \($0)") }
   }
 
-  /// The names of fields, which people also type as one text with commas.
+  /// The field names in `entries`, splitting any entry that is a comma-separated list.
   private static func names(in entries: [String]) -> [String] {
     entries.flatMap { entry in
       guard entry.contains(",") else { return [entry] }
@@ -48,7 +48,7 @@ extension OperationPlan.ItemAccess {
     }
   }
 
-  /// The guard of a write. A state test in the write counts as one if there is no other.
+  /// The write's guard. Without a declared guard, a state condition on the write acts as one.
   package var effectiveGuard: Resolved<GuardKind> {
     guard let conditionSpan, [nil, .unguarded].contains(guardKind.value) else { return guardKind }
     return .declared(

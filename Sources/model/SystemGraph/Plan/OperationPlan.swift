@@ -26,10 +26,9 @@ package struct OperationPlan: Sendable {
     package var queryFields: [String] = []
     /// Whether a list starts with the lowest value, and not with the highest.
     package var isAscending = false
-    /// The rows that one run reads or writes. If it is unknown, there is one for each item of the
-    /// batch.
+    /// The rows that one run reads or writes. If unknown, assume one row per item of the batch.
     package var rows = Resolved<Int>.unknown
-    /// The states in which the access applies. If the list is empty, it tests none.
+    /// The states that the row must be in; empty if the access has no state condition.
     package var states: [String] = []
     package var otherwise = MismatchHandling.stop
     /// The remaining properties describe a write. Every kind of insert is an `append`.
@@ -41,7 +40,7 @@ package struct OperationPlan: Sendable {
     package var isDetailed = false
     var conditionSpan: SourceSpan?
 
-    /// The sources of truth among `stores`, or all of them if none is one.
+    /// The stores without caches and projections, or all stores if none is a source of truth.
     package var authoritativeStores: [StoreNode] {
       stores.contains(where: \.isSourceOfTruth)
         ? stores.filter { $0.role != .cache && !$0.isProjection } : stores
@@ -69,8 +68,8 @@ package struct OperationPlan: Sendable {
     package var cache: StoreNode?
     /// The fraction of requests that skip the call. It overrides the hit ratio of `cache`.
     package var hitRatio: Stated<Percentage>?
-    /// The operation that applies a repeated call again. It is assumed if the call may have another
-    /// handler, or passes through an operation that may deduplicate it.
+    /// The downstream operation that a retried call would apply twice. It is `assumed` if the call
+    /// may have another handler, or passes through an operation that may deduplicate it.
     package var nonIdempotentOperation = Resolved<OperationNode>.unknown
 
     package var mayHaveSideEffect: Bool { hasSideEffect.value != false }
@@ -126,7 +125,7 @@ package struct OperationPlan: Sendable {
 
     package var event: String { entry.name }
 
-    /// The order in which messages arrive. Events without a key have none across partitions,
+    /// The order in which messages arrive. Events without a key are unordered across partitions,
     /// whatever the consumer declares.
     package var ordering: Resolved<DeliveryOrdering> {
       let partitions = store?.partitions?.count.value
@@ -147,7 +146,7 @@ package struct OperationPlan: Sendable {
   package internal(set) var trigger = Trigger.request
   /// The operation's own requirements, completed with those of the system.
   package internal(set) var requirements = Requirements()
-  /// The steps in order. Reads that no step lists come first, and such calls and writes come last.
+  /// The steps in order. Unlisted reads come first, and unlisted calls and writes come last.
   package internal(set) var steps: [Step] = []
   /// The steps that run only after an error. Those that follow the compensations come last.
   package internal(set) var errorSteps: [Step] = []
@@ -168,9 +167,9 @@ package struct OperationPlan: Sendable {
   package internal(set) var lock = Resolved<CoordinationNode>.unknown
   /// Whether the operation cannot run while the store of `lock` is unavailable.
   package internal(set) var needsLock = false
-  /// The called services that must meet its requirements, but whose handler the spec leaves open.
+  /// The called services that must meet this operation's requirements but have no known handler.
   package internal(set) var ambiguousCallees: [ServiceNode] = []
-  /// The operations that list it under `repairs`. A late one cannot run within its `deadline`.
+  /// The jobs that list this operation under `repairs`, split by whether they meet the deadline.
   package internal(set) var repairers: (timely: [OperationNode], late: [OperationNode]) = ([], [])
   package internal(set) var publishes: [Publication] = []
   package internal(set) var consumes: [Consumption] = []

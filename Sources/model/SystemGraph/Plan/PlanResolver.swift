@@ -365,8 +365,8 @@ package struct PlanResolver: Sendable {
     for job in graph.operations where !job.value.repairs.isEmpty {
       let waits = [job.period, job.value.polls?.value.olderThan].compactMap { $0?.value.inSeconds }
       for repaired in job.value.repairs.values.compactMap(graph.operation) {
-        // The deadline of a consumer starts with the event that the repair replaces. An event in
-        // an outbox commits with its write, so it does not exist before the repair.
+        // A consumer's deadline counts from the lost event, so it also limits the repair. Outbox
+        // events are exempt: they commit with their write, and so do not exist before the repair.
         let events = repaired.publishes.filter { $0.entry.value.via?.value != .outbox }.map(\.event)
         let waiting = unique(repaired.publishes.compactMap(\.store).flatMap(\.messaging)).filter {
           $0.consumes.contains { events.contains($0.event) }

@@ -64,8 +64,8 @@ extension DataNode {
     }
   }
 
-  /// The stores whose replicas or backups take the item, a derived copy or an event about it out of the
-  /// regions that write it. With home regions, each row must stay in its own.
+  /// The stores whose replicas or backups take the item, a derived copy or an event about it out of
+  /// the regions that write it. If rows have home regions, each must stay in its home region.
   package func storesAbroad(in graph: Graph) -> [StoreNode] {
     let homes = homeRegions
     guard !homes.isEmpty else { return [] }
@@ -88,7 +88,7 @@ extension DataNode {
 }
 
 extension FlowEdge {
-  /// Whether it is the read or the write of a job that exports an item, for example to an archive.
+  /// Whether the edge is a read or write of a job that exports an item, such as to an archive.
   fileprivate var isExport: Bool {
     switch self {
     case .read(let job, _), .poll(let job, _):
@@ -101,7 +101,7 @@ extension FlowEdge {
 
 extension OperationNode {
   /// Whether the written item can get its content only from the one item that this operation reads.
-  /// A count is no copy, and `resident: false` declares that the item holds no resident data.
+  /// Counters are not exports, and `resident: false` declares that the item holds no resident data.
   fileprivate func exports(_ write: OperationPlan.ItemAccess) -> Bool {
     let target = write.item
     guard reads.count == 1, reads[0] !== target, calls.isEmpty, consumes.isEmpty else {

@@ -46,7 +46,8 @@ extension Distances {
       locations: locations, defaults: defaults)
   }
 
-  /// The regions whose location follows only from their name. A region with a link has its distances.
+  /// The locations inferred from region names, for regions without a provider, a location or a
+  /// stated round-trip time.
   package static func namedLocations(_ description: SystemDescription, known: KnownRegions)
     -> [String: (provider: String?, location: KnownRegions.Location)]
   {
