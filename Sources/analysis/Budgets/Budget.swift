@@ -126,7 +126,7 @@ package struct Budget: Sendable {
   }
 
   /// A question that asks for the unspecified input and gives the value at which the limit is
-  /// reached, or `nil` if the result is not in doubt.
+  /// reached, or `nil` unless `isAsked` is set and an input was guessed.
   package var question: String? {
     let guesses = basis.guesses
     guard isAsked, let first = guesses.first else { return nil }
@@ -149,7 +149,7 @@ package struct Budget: Sendable {
   /// other guessed input.
   private func threshold(of guess: Estimate.Guess) -> Double? {
     let (best, worst) = (utilization, worstUtilization)
-    // A deadline adds fixed waits to the longest of several drain times, so it has no such formula.
+    // A deadline adds fixed waits to a maximum of drain times, so it cannot be interpolated.
     guard kind != .deadline, worst.isFinite, guess.worst.isFinite, best < 1 else { return nil }
     // Utilization is inversely proportional to a capacity, and linear in any other input.
     if guess.best > guess.worst, guess.unit != .fraction {

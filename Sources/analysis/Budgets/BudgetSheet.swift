@@ -17,7 +17,8 @@ package struct BudgetSheet: Sendable {
   package private(set) var rates: [String: OperationRate] = [:]
   /// The load on each data item, by name.
   package private(set) var items: [String: ItemLoad] = [:]
-  /// The seconds in which each consumer works off the backlog of a burst or of a peak of known length.
+  /// The seconds that each consumer needs to drain the backlog of a burst or a peak of known
+  /// length.
   package private(set) var drainTimes: [String: Double] = [:]
   /// For each item whose declared `size` is far too small, the calculation that contradicts it.
   package private(set) var understatedSizes: [String: String] = [:]

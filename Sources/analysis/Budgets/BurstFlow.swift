@@ -10,7 +10,7 @@ struct BurstFlow {
     var rate = Estimate.unlimited
     /// The operation that enqueues the messages, or `nil` if the consumer declares the burst.
     var publisher: OperationNode?
-    /// Whether it has passed through a queue.
+    /// Whether the burst has passed through a queue.
     var isQueued = false
 
     fileprivate func times(_ factor: Estimate) -> Burst {
@@ -22,7 +22,7 @@ struct BurstFlow {
     }
   }
 
-  /// The bursts of each event. A smaller burst is listed only if it is faster.
+  /// The bursts of each event, omitting any burst that another covers in both size and rate.
   private(set) var published: [String: [Burst]] = [:]
   /// The bursts of each operation, at the rate at which it runs them.
   private(set) var processed: [String: [Burst]] = [:]

@@ -67,7 +67,7 @@ final class LoadFlow {
           // A queue counts each retry as a dispatch.
           let dispatches = model.dispatchLimit(of: operation, isShared: true)?.value ?? .unlimited
           let most = model.drainRate(of: operation).capped(at: dispatches / attempts)
-          // Workers whose number the spec omits protect nothing.
+          // If the worker count is unspecified, assume the highest plausible drain rate.
           rates[index] = rates[index].capped(at: most.with(low: most.high, high: most.high))
         }
       } else {
@@ -176,7 +176,8 @@ extension OperationNode {
   /// Whether the operation's rate is that of its schedule, and so counts runs instead of items.
   var countsRuns: Bool { value.rate == nil && period != nil }
 
-  /// If an operation makes calls, its `fan_out` counts those.
+  /// The messages published per item; `nil` if the operation makes calls, which `fan_out` then
+  /// counts.
   var messageFanOut: Estimate? { calls.isEmpty ? Estimate(value.fanOut, "fan_out") : nil }
 }
 

@@ -4,7 +4,7 @@ import SystemModel
 
 /// The limits on how fast a consumer takes messages from its queue.
 extension LoadModel {
-  /// The most messages per second that a consumer starts while it has a backlog.
+  /// The maximum messages per second that a consumer starts while it has a backlog.
   func drainRate(of consumer: OperationNode) -> Estimate {
     guard consumer.isDrivenByMessages else { return .unlimited }
     let dispatches = dispatchLimit(of: consumer)?.value ?? .unlimited
@@ -21,9 +21,8 @@ extension LoadModel {
     return Estimate(batch.size, "batch").map { mean / $0 }
   }
 
-  /// The messages per second that the queues of a consumer deliver; `nil` if one has no such limit.
-  ///
-  /// - Parameter isShared: Whether to divide each limit among its consumers, in proportion to their load.
+  /// The maximum messages per second that a consumer's queues deliver; `nil` if any is unlimited.
+  /// - Parameter isShared: Whether to divide each limit among its consumers in proportion to load.
   func dispatchLimit(of consumer: OperationNode, isShared: Bool = false) -> Limit? {
     guard consumer.isDrivenByMessages, consumer.consumes.allSatisfy({ $0.store != nil }) else {
       return nil
@@ -72,11 +71,11 @@ extension LoadModel {
     )
   }
 
-  /// The messages that can be in progress without breaking their order: one for each partition or key.
+  /// The concurrency that message ordering allows: one message per partition or key.
   struct Lanes {
     var count: Estimate
     var text: String
-    /// An imperative phrase that a larger number completes.
+    /// The fix as an imperative phrase, to which the required count is appended.
     var change = "order messages by key, and raise the number of keys in progress to"
     var arePartitions = false
   }

@@ -96,7 +96,7 @@ final class LoadModel {
 
   // MARK: Rates
 
-  /// The peak rates if every consumer kept up. A queue only delays this work, so volumes follow from them.
+  /// The peak rates if every consumer kept up. Volumes use these, because queues only delay work.
   private(set) lazy var offered = LoadFlow(self, .peak, peak: nil, isLimited: false)
   private(set) lazy var bursts = BurstFlow(self)
 
@@ -413,8 +413,8 @@ final class LoadModel {
     Double(store.deployments(in: graph.description)) * Double(store.run.cells?.value ?? 1)
   }
 
-  /// Returns the largest tenant's share of an operation's work, from its data or else from that of the
-  /// operations that give it work.
+  /// Returns the largest tenant's share of an operation's work, from the operation's data or else
+  /// from the data of its upstream publishers and callers.
   func tenantShare(of operation: OperationNode) -> Estimate? {
     func own(_ operation: OperationNode) -> [Estimate] {
       (operation.reads + operation.writes + operation.consumes.flatMap { $0.store?.data ?? [] })

@@ -20,7 +20,7 @@ struct RequestPlan {
     /// Whether this access marks the start of the period in which no other write to the row can
     /// commit.
     let locksRow: Bool
-    /// Whether a read keeps writers out of the row, but not other readers.
+    /// Whether a read takes a shared lock, which blocks writers but not other readers.
     var sharesRow = false
     let rows: Resolved<Int>
     /// The fraction of requests that miss the cache and make this access, if a cache applies.

@@ -67,7 +67,7 @@ func counted(_ count: Double, _ noun: String) -> String {
   "\(Unit.number(count)) \(noun)\(count == 1 ? "" : "s")"
 }
 
-/// Joins alternatives, as in `a`, `a or b` and `a, b, or c`.
+/// Joins alternatives, as in `a`, `a, or b` and `a, b, or c`.
 func alternatives(_ options: [String]) -> String {
   English.list(options, lastSeparator: ", or ")
 }

@@ -12,7 +12,7 @@ extension Worksheet {
     let rate: Estimate
     let size: Estimate
     let isWrite: Bool
-    /// Whether a queue can hold it back during a peak.
+    /// Whether a queue can defer the transfer during a peak.
     var canWait = false
 
     var isFromAnyReplica: Bool { !isWrite && operation.access(to: store).read.isSentToReplica }
@@ -119,13 +119,13 @@ extension Worksheet {
     }
   }
 
-  /// The least share of a transfer that one node must take. It is zero if the nodes are unknown.
+  /// The minimum share of a transfer on the busiest node. It can be zero if the nodes are unknown.
   private func shareOfBusiestNode(_ transfer: Transfer) -> Estimate {
     let store = transfer.store
     let isDistributed =
       !store.hasOneWriter || store.isCache || store.provided.has(.partLeaders)
       || store.provided.has(.splitsItself)
-    // The listed places of a distributed service are not its machines.
+    // The locations listed for a distributed managed service do not give its node count.
     let isListed = store.isPlaced && !(isDistributed && store.product?.managed == .only)
     let nodes = isListed ? Double(max(1, store.nodes.holders.count)) : .infinity
     let shards = store.role == .broker ? 1 : Double(store.value.shards?.value ?? 1)
@@ -155,7 +155,7 @@ extension Worksheet {
         guard let limit = Estimate(link.bandwidth, "bandwidth"), let own = loads[ends] else {
           continue
         }
-        // Each of several alike sites has its own link.
+        // If a region represents several identical sites, each site has its own link.
         let sites = ends.map {
           graph.description.topology?.value.regions[$0]?.value.count?.value ?? 1
         }
@@ -187,7 +187,7 @@ extension Worksheet {
     let copies = unique(store.nodes.holders.map(\.place.region))
     let origins = transfer.operation.regions
     guard let home = store.nodes.leader?.region ?? copies.first else { return [] }
-    // What can wait for the end of a peak needs only the average bandwidth.
+    // Transfers that can be deferred until after the peak need only the average bandwidth.
     let deferred =
       dailyShare(of: transfer.operation).map { Estimate($0) }
       ?? (model.scale?.peakDuration == nil ? .one : averageShare)
@@ -211,7 +211,7 @@ extension Worksheet {
 }
 
 extension OperationNode {
-  /// The regions in which it runs: those of its service, or else of its clients.
+  /// The regions in which the operation runs: those of its service, or else of its clients.
   fileprivate var regions: [String] {
     let own = unique(service?.places.map(\.region) ?? [])
     return own.isEmpty ? clientRegions : own
@@ -219,6 +219,6 @@ extension OperationNode {
 }
 
 extension StoreNode {
-  /// The replication scheme knows of no leader if the spec lists no replicas.
+  /// Also checks the catalog, because `scheme` has no leader if the spec lists no replicas.
   fileprivate var hasOneWriter: Bool { offers(.leader) == true || scheme.hasLeader }
 }

@@ -19,7 +19,8 @@ extension Worksheet {
     var total: Double { instances.low * processes.low * pool.low }
   }
 
-  /// The changes that close enough connections, and the new size if the first one shrinks a single pool.
+  /// Alternative fixes that reduce connections, and the new pool size if the first shrinks one
+  /// pool.
   private typealias Reduction = (changes: [String], pool: Double?)
 
   func addConnections(of store: StoreNode) {

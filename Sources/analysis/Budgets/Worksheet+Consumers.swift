@@ -104,7 +104,8 @@ extension Worksheet {
     }
   }
 
-  /// A dispatch limit usually protects a dependency, so the advice to raise it has that condition.
+  /// The advice to raise a dispatch limit. It is conditional, because the limit usually protects a
+  /// dependency.
   func dispatching(_ rate: Double, to operation: OperationNode) -> String {
     "dispatch \(Unit.perSecond.text(rate)) to \(code(operation.name)) if its dependencies can take that load"
   }
@@ -186,7 +187,7 @@ extension Worksheet {
   private func extending(_ limit: LoadModel.Limit, of store: StoreNode, to seconds: Double)
     -> String
   {
-    // Twice the need leaves room for slower runs.
+    // Recommend twice the required time, to leave room for slower runs.
     "raise \(limit.setting.map(code) ?? "the deadline") on \(code(store.name)) to "
       + Unit.seconds.text(2 * seconds)
   }

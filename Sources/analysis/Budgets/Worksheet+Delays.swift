@@ -1,14 +1,14 @@
 import SystemGraph
 import SystemModel
 
-/// What holds up background work besides its own queue: earlier hops, failures and retries.
+/// Delays to background work other than its own queue: upstream hops, failures and retries.
 extension Worksheet {
   /// One term of a deadline's sum.
   struct Delay {
     let time: Estimate
-    /// A noun phrase.
+    /// The cause of the delay, as a noun phrase.
     let cause: String
-    /// An imperative phrase.
+    /// How to reduce the delay, as an imperative phrase.
     let change: String
     /// The spec key that `change` is about.
     var key: String?
@@ -49,7 +49,7 @@ extension Worksheet {
     }.max { $0.seconds < $1.seconds } ?? []
   }
 
-  /// The item that expires first among those that a consumer's publishers hand over to it.
+  /// The shortest-lived item that a consumer uses and its publishers write.
   func expiring(for operation: OperationNode) -> (item: DataNode, time: Estimate)? {
     guard !operation.consumes.isEmpty else { return nil }
     let used = operation.plan.reads + operation.plan.writes.filter { !$0.states.isEmpty }
@@ -88,7 +88,7 @@ extension Worksheet {
     var hops = operation.dependencies.filter { !$0.isOptional }.map { (own, regions($0.node)) }
     for link in operation.consumes {
       for publisher in model.publishers[link.event] ?? [] {
-        // A request that cannot reach the broker fails, and so leaves no work to wait.
+        // A request that cannot reach the broker fails, so it queues no work.
         let isKept = publisher.publishes.contains {
           $0.event == link.event && [.outbox, .cdc].contains($0.via.value)
         }
@@ -126,6 +126,6 @@ extension Worksheet {
 }
 
 extension OperationNode {
-  /// Whether its work waits in a queue or table. Other jobs are due when their schedule fires.
+  /// Whether the operation's work waits in a queue or table. Other jobs are due on their schedule.
   package var isQueued: Bool { value.polls != nil || !consumes.isEmpty }
 }

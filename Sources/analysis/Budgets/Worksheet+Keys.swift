@@ -11,7 +11,7 @@ struct HotKey {
   let operations: [OperationNode]
 
   func spreading(_ utilization: Double) -> String {
-    // Each part then runs at half of its limit.
+    // Use enough keys that each runs at half of the limit.
     "spread the hottest \(code(item.name)) key over at least \(counted(roundedUp(2 * utilization), "key"))"
       + (item.value.invariants.values.contains(.nonNegative)
         ? " (trying each before a refusal)" : "")
@@ -33,7 +33,7 @@ extension Worksheet {
   func addHotKey(of item: DataNode) {
     guard let share = item.hottestShare, let store = item.home else { return }
     let operations = unique(item.writers + item.readers + model.readersOfCopies(of: item))
-    // An even share of many keys is worth a budget only if it comes near the limit.
+    // If the load is spread evenly over many keys, report the budget only near its limit.
     let isEven = item.value.hottestKey == nil && share.low < 1
     let flow = model.flow(.peak)
     if isEven, operations.reduce(0, { $0 + flow.rate(of: $1).low }) * share.low < 0.1 { return }

@@ -6,7 +6,7 @@ import SystemModel
 extension Worksheet {
   /// The plausible time, in seconds, for which a commit holds a row lock.
   static let commitTime = (best: 0.0005, worst: 0.005)
-  /// The plausible time, in seconds, for which taking a shared lock keeps others from the row.
+  /// The plausible time, in seconds, for which acquiring a shared lock blocks the row.
   private static let sharedTime = (best: 0.00001, worst: 0.0001)
 
   /// Returns the budgets for a locked row. Only one transaction at a time holds an exclusive lock, so
@@ -55,7 +55,7 @@ extension Worksheet {
     ]
   }
 
-  /// The mean time for which one run keeps others from the row.
+  /// The mean time for which one run blocks other access to the row.
   private func lockTime(of operation: OperationNode, _ access: RequestPlan.Access, _ key: HotKey)
     -> Estimate?
   {
@@ -100,7 +100,7 @@ extension Worksheet {
   /// The expected round trip to the nearest other voter, in seconds, if a commit waits for one.
   private func zoneTrip(of store: StoreNode) -> Double? {
     guard let leader = store.nodes.leader else { return nil }
-    // Such a service commits in several zones, whatever places the spec lists.
+    // A multi-zone service commits across zones, whichever locations the spec lists.
     if store.provided.has(.spansZones) {
       let zones = ["a", "b"].map { Place("\(leader.region)/\($0)") }
       return graph.distances.expected(zones[0], zones[1]).milliseconds / 1000
@@ -128,7 +128,7 @@ extension Worksheet {
     }
     add(.timerCap, store) { _ in
       timers.compactMap { time, key in
-        // A timer may be set to its cap, so only an excess is of interest.
+        // A timer at its cap is valid, so report only timers above it.
         guard let time, time.low > cap.value.high else { return nil }
         return Budget(
           kind: .timerCap, subject: store, demand: time, limit: cap.value, unit: .seconds,

@@ -87,7 +87,7 @@ extension Worksheet {
       if scenario == .coldCache {
         time += model.coldCacheDelay(of: operation) / model.batchPerDuration(of: operation)
       }
-      // The demand on a consumer's workers includes the messages that wait for one of them.
+      // The demand on a consumer's workers includes the messages still in the queue.
       let arrivals =
         model.flow(scenario).arrivals(at: operation) * model.attempts(of: operation, scenario)
       let dispatches = model.dispatchLimit(of: operation, isShared: true)?.value ?? .unlimited
@@ -105,8 +105,8 @@ extension Worksheet {
     return sum.result(.count)
   }
 
-  /// Returns each operation's rate during the burst that causes the most load. That is zero for all but one,
-  /// because the spec does not say that bursts coincide.
+  /// Returns each operation's rate during the burst that causes the most load. Only one operation
+  /// has a nonzero rate, because the spec does not say that bursts coincide.
   private func fastestBurst(
     among operations: [OperationNode], over window: Double, weight: (OperationNode) -> Double
   ) -> (OperationNode) -> Estimate {
@@ -142,7 +142,7 @@ extension Worksheet {
     _ scenario: Budget.Scenario
   ) -> Budget {
     var sum = Sum()
-    // A cap on the calls to each destination already holds a burst back.
+    // A per-destination concurrency limit already throttles bursts.
     let isCapped = ![nil, .unbounded].contains(service.value.destinations?.value.concurrency?.value)
     let burst = fastestBurst(among: isCapped ? [] : callers, over: quota.value.window) {
       model.calls(from: $0, to: service, scenario).low

@@ -69,7 +69,7 @@ extension Worksheet {
 
   func addRunTime(of operation: OperationNode) {
     var limits: [(value: Estimate, bound: Budget.Bound, name: String, change: String)] = []
-    // A poll for due rows takes other rows in each run, so its runs may overlap.
+    // Each run of a poll for due rows claims different rows, so runs may overlap.
     if let every = Estimate(operation.period, "every"),
       operation.value.polls?.value.dueWithin == nil
     {

@@ -48,7 +48,7 @@ extension Worksheet {
 
     func budget(_ bottleneck: Bottleneck?, after delay: Delay?) -> Budget {
       var (demand, terms) = sum(of: waits)
-      // A backlog without an end replaces the sum.
+      // The text that replaces the sum if the backlog grows without bound.
       var endless: String?
       var keys = [delay?.key, longest(of: waits)].compactMap(\.self)
       var hasBacklog = false
@@ -99,13 +99,13 @@ extension Worksheet {
     add(.deadline, operation, degraded: [.failure, .retries]) { scenario in
       let delay = delay(of: operation, in: scenario)
       guard scenario == .peak || delay != nil else { return [] }
-      // Retries that are meant to go on for far longer show that the deadline is for the first attempt.
+      // If retries are declared to last far beyond the deadline, it covers only the first attempt.
       if scenario == .retries, bound != .expiry, operation.value.retries?.value.maxElapsed != nil,
         delay?.time.low ?? 0 > 10 * limit.low
       {
         return []
       }
-      // Show the sum of the limit that is known to be tightest, with the range of all of them.
+      // Show the calculation for the tightest known limit, but widen its range to cover all limits.
       let all = bottlenecks.map { budget($0, after: delay) }
       var slowest = all.max { $0.demand.low < $1.demand.low } ?? budget(nil, after: delay)
       // Lifting the tightest limit is not enough if another one misses the deadline too.
@@ -135,7 +135,7 @@ extension Worksheet {
     -> Estimate
   {
     let (most, size) = (bottleneck.throughput, bottleneck.allowance)
-    // Work is as late if an earlier queue has held it back, so the whole offered load counts.
+    // Use the full offered load, because work that waits in an upstream queue is just as late.
     let rate = model.offered.rate(of: operation)
     let arrivals = operation.countsRuns || rate.isZero ? .zero : rate
     let excess = arrivals.citing(most).with(
@@ -150,7 +150,7 @@ extension Worksheet {
     return waiting + excess * peak.map { min($0, longest ?? .infinity) }
   }
 
-  /// The most items that fall due at once.
+  /// The maximum number of items that become due at once.
   private func burst(of operation: OperationNode, fasterThan throughput: Double = 0) -> Estimate? {
     let batch = model.itemsPerRun(of: operation)
     return model.bursts.largest(for: operation, from: operation.consumes, fasterThan: throughput)?
@@ -166,7 +166,7 @@ extension Worksheet {
     }.max { $0.low < $1.low }
   }
 
-  /// The calls of one item, including those that its callees make for it.
+  /// The calls made to process one item, including those of the operation's callees.
   private func calls(of operation: OperationNode) -> [(RequestPlan.Call, Estimate)] {
     var chain = CallChain()
     return calls(of: operation, &chain)
@@ -343,7 +343,7 @@ extension Worksheet {
   private func fitting(_ waits: [Wait], into limit: Estimate, _ key: String) -> String {
     let longest = waits.map(\.time.value.inSeconds).max() ?? 0
     let spare = limit.low - (waits.seconds - longest)
-    // A job that is meant to run rarely can be too heavy to run that often.
+    // An infrequent job may be too expensive to run as often as the limit would require.
     if let wait = waits.max(by: { $0.time.value < $1.time.value }), wait.key == "every",
       longest > 100 * limit.low
     {

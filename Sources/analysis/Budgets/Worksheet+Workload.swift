@@ -20,8 +20,8 @@ package struct ItemLoad: Sendable {
 }
 
 extension Worksheet {
-  /// The average rate as a share of the peak, from the daily volume of an operation or else of those
-  /// that give it work.
+  /// The average rate as a share of the peak, from the daily volume of the operation or else of its
+  /// upstream operations.
   func dailyShare(of operation: OperationNode) -> Double? {
     guard hasDailyVolumes else { return nil }
     func sources(_ operation: OperationNode) -> [OperationNode] {
