@@ -25,6 +25,7 @@ public struct Analyzer: Sendable {
   public init(knowledge: KnowledgeBase) { self.knowledge = knowledge }
 
   /// Creates an analyzer for edited versions of a spec. It searches only the models that change.
+  ///
   /// - Parameter findings: The findings that the edits are meant to fix, if any.
   init(following analysis: Analysis, fixing findings: [Finding]? = nil) {
     targets = findings?.violatedChecks

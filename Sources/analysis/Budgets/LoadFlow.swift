@@ -176,8 +176,8 @@ extension OperationNode {
   /// Whether the operation's rate is that of its schedule, and so counts runs instead of items.
   var countsRuns: Bool { value.rate == nil && period != nil }
 
-  /// The messages published per item; `nil` if the operation makes calls, which `fan_out` then
-  /// counts.
+  /// The messages published for each item processed. The value is `nil` if the operation makes
+  /// calls, because `fan_out` then means the number of parallel calls.
   var messageFanOut: Estimate? { calls.isEmpty ? Estimate(value.fanOut, "fan_out") : nil }
 }
 

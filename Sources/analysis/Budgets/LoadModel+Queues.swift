@@ -22,6 +22,7 @@ extension LoadModel {
   }
 
   /// The maximum messages per second that a consumer's queues deliver; `nil` if any is unlimited.
+  ///
   /// - Parameter isShared: Whether to divide each limit among its consumers in proportion to load.
   func dispatchLimit(of consumer: OperationNode, isShared: Bool = false) -> Limit? {
     guard consumer.isDrivenByMessages, consumer.consumes.allSatisfy({ $0.store != nil }) else {

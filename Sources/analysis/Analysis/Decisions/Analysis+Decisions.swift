@@ -39,6 +39,7 @@ extension Decision {
 
 extension Analysis {
   /// Returns the analysis with each conflict resolved as a given design resolves it.
+  ///
   /// - Parameter missed: Returns the keys of an operation's requirements that the design does not
   ///   meet.
   package func settlingClashes(missed: (_ operation: String) -> [String]) -> Analysis {

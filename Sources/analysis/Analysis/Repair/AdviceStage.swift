@@ -52,7 +52,8 @@ struct AdviceStage {
       $0.layout != nil && ($0.layout?.added != [] || finding.remedy?.changes.isEmpty == true)
     }
     let finding = isReplaced ? finding.with(nil) : finding
-    // Keep a fix from a requirement check or a store's layout, which already addresses the cause.
+    // If a requirement check or a layout change already supplies the fix, do not search for a
+    // cause.
     guard finding.rule.reports.isEmpty || !finding.instead.isLiteral,
       finding.subject.kind != .store || advice.isEmpty
     else { return finding.with(advice) }

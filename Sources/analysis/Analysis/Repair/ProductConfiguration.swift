@@ -231,7 +231,7 @@ final class ProductConfiguration {
     return outcome
   }
 
-  /// - Parameter settings: The settings that the profile reads.
+  /// The facts that a profile sets, or `nil` if its condition does not hold for the settings.
   private func facts(
     of profile: ProductProfile, under settings: [Setting]
   ) -> [(fact: ProvidedFact, text: String)]? {

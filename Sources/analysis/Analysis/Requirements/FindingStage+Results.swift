@@ -8,6 +8,7 @@ import TextFormatting
 extension FindingStage {
   /// Adds a finding for each stated requirement that is not met. The severity is at least high, or
   /// medium if the result depends on an estimate.
+  ///
   /// - Parameter isProposal: Whether the spec is a proposal. A proposal already lists its
   ///   shortfalls, so a finding is added only if an external service is the cause.
   func reporting(

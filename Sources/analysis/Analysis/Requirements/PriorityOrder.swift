@@ -22,6 +22,7 @@ package struct PriorityOrder: Sendable {
   package func rank(of goal: Priority) -> Int { goals.firstIndex(of: goal) ?? goals.count }
 
   /// Chooses among the options that resolve a conflict.
+  ///
   /// - Parameter kept: For each option, the conflicting goals that it preserves.
   /// - Returns: The first option that preserves the most important goal, and that goal. The result
   ///   is `nil` if the spec has no priorities, or if they do not distinguish the options.

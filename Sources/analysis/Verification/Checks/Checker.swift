@@ -63,9 +63,11 @@ struct Checker: Sendable {
     }.flatMap(\.self)
   }
 
+  /// Searches each group of operations in a check for a violation.
+  ///
   /// - Parameters:
-  ///   - limit: The most states of one search.
-  ///   - allowance: The most states of all the searches that exceed the first limit.
+  ///   - limit: The maximum number of states in one search.
+  ///   - allowance: The total state budget of the large searches.
   func run(_ check: PlannedCheck, limit: Int, allowance: Int = .max) -> Check {
     var states = 0
     var bound = SearchBound()

@@ -200,6 +200,7 @@ extension Approach {
 
 extension Approach.Decision {
   /// The sort key. Protocols that the application runs come before those that a store runs.
+  ///
   /// - Parameter isMerged: Whether a store accepts writes at several replicas, which makes conflict
   ///   handling a consequence of replication.
   fileprivate func rank(isMerged: Bool) -> Int {

@@ -53,7 +53,7 @@ package struct ScoredDesign: Sendable {
   {
     let weighed = Set(shortfalls.map { [$0.subject, $0.requirement] })
     let results = analysis.facts.graph.operations.flatMap { operation in
-      // Omit an unstated requirement whose gap the score does not count.
+      // Omit an inferred requirement that is unmet but has no effect on the ranking of designs.
       analysis.requirements[operation].byKind.filter { kind, result in
         result.isStated || !result.hasGap || weighed.contains([operation.name, kind.rawValue])
       }.map { kind, result in

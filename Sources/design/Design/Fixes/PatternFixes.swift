@@ -25,6 +25,7 @@ extension FixChecker {
   /// Checks the edit that the user would make for each finding without a patch: the recommended
   /// option of a conflict, or the example of a decision. The result shows which other findings the
   /// same decision resolves.
+  ///
   /// - Parameter fixes: The checked fixes of the findings.
   package func checkDecisions(besides fixes: [String: CheckedFix]) -> [String: CheckedFix] {
     guard canCheck(minimumAnalyses: 0) else { return [:] }

@@ -20,6 +20,7 @@ package struct Alternative: Sendable {
 
   /// The best of the designs closest to the winner, for each kind of difference. Designs that meet
   /// a requirement which the winner misses come first, then the simpler designs.
+  ///
   /// - Parameter others: The other candidates, each with its score after model checking, if any.
   static func all(
     _ others: [(Candidate, Score?)], losingTo winner: Candidate, checked: Score, _ brief: Brief

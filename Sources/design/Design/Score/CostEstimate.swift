@@ -97,6 +97,7 @@ package struct CostEstimate: Sendable {
   }
 
   /// An amount as a range, such as `$1,000 to $2,000`.
+  ///
   /// - Parameter lead: A prefix for the range. It is omitted for `under $10`.
   package static func rangeText(_ dollars: Double, after lead: String = "") -> String {
     let (low, high) = range(dollars)

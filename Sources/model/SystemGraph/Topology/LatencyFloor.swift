@@ -24,6 +24,7 @@ package struct LatencyFloor {
   /// handler. Accesses outside any step are assumed to run concurrently with each other and with the
   /// steps. Processing, queueing and disk time are excluded, so no implementation with the same
   /// placement can meet a lower target.
+  ///
   /// - Returns: `nil` if a distance along the path is unknown.
   package func floor(of operation: OperationNode) -> Duration? {
     let clients = operation.clientRegions.map { Place(region: $0) }

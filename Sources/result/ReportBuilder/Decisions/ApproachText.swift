@@ -103,7 +103,7 @@ struct ApproachText: Sendable {
       additions: additions(to: store.name))
   }
 
-  /// The mechanisms that the application builds on a store.
+  /// The protocols that the application must implement on top of a store, such as an outbox.
   private func additions(to name: String) -> [String] {
     guard let store = analysis.facts.graph.store(name) else { return [] }
     let users = Set(

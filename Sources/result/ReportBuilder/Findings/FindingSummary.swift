@@ -26,7 +26,7 @@ package struct FindingSummary: Sendable {
       [group] + FindingGroup.groups(related) + FindingGroup.groups(consequences)
     }
 
-    /// The findings that need a change of their own.
+    /// The findings that this step must fix directly. Their consequences disappear with them.
     var blamed: [Finding] { group.findings + FindingGroup.groups(related).flatMap(\.findings) }
 
     var step: RepairPlan.Step { RepairPlan.Step(blamed, consequences: consequences) }

@@ -193,7 +193,8 @@ package struct BuildSteps {
   /// purpose.
   private func blueprints(replacing outline: Choice) -> String? {
     let all = (try? target.source.description.catalog?.all()) ?? []
-    // A blueprint needs a database that one party runs.
+    // Blueprints assume an ordinary database, so none fits a ledger that several organizations
+    // share.
     guard let operation = graph.operation(outline.subject),
       !graph.stores.contains(where: \.isLedger), let tree = SpecTree(target.source.facts.file)
     else { return nil }

@@ -23,7 +23,7 @@ extension StoreInputs {
     return isHidden && (nodes.count == 1 || writeQuorum == 1 && replication == "sync")
   }
 
-  /// Whether the first node stands for replicas in several zones.
+  /// Whether the store's first listed replica is a managed deployment that spans several zones.
   package var spansZones: Bool { nodes.first.map(node.spans) ?? false }
 
   /// Whether writes continue after the loss of the only standby, or of its primary.

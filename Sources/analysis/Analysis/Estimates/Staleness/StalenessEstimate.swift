@@ -211,7 +211,8 @@ struct StalenessModelBuilder {
   /// The locations that requests come from.
   private var origins: [Place] { here(route.origins) }
 
-  /// Returns the locations in `places` that are local to the instance being estimated.
+  /// For a store that is deployed once per site, returns the places at the site being estimated.
+  /// For any other store, returns all of `places`.
   private func here(_ places: [Place]) -> [Place] {
     guard let site else { return places }
     let near = places.filter { $0.region == site }

@@ -35,6 +35,7 @@ struct LayoutAdvisor {
   }
 
   /// The advice for each store that causes the finding, or a choice if no layout is sufficient.
+  ///
   /// - Returns: In `deferred`, the stores whose choices are left to their own findings because a
   ///   service must also change.
   mutating func advice(for finding: Finding) -> (
@@ -214,7 +215,9 @@ struct LayoutAdvisor {
     return step
   }
 
-  /// - Parameter best: A layout that meets the needs with more regions than the topology has.
+  /// The options for a store whose requirements no layout meets on the current topology.
+  ///
+  /// - Parameter best: A layout that would meet them if regions were added.
   private func choice(
     for needs: [LayoutNeed], best: LayoutSearch.Candidate?, by search: LayoutSearch
   ) -> Answer? {

@@ -7,6 +7,7 @@ import TextFormatting
 extension RequirementCheck {
   /// Concludes whether unbounded lags fit within `slack` seconds. The result is conditional at
   /// best.
+  ///
   /// - Parameter outlasting: Whether to count the lag during link outages and process pauses.
   func condition(on lags: [DataAge.Lag], within slack: Double, outlasting: Bool, remedy: String)
     -> Conclusion

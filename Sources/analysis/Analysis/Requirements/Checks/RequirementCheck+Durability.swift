@@ -40,6 +40,7 @@ extension RequirementCheck {
   }
 
   /// Checks the RPO in each store that an acknowledged request reaches.
+  ///
   /// - Parameter item: The item to check. If `nil`, checks all items without an RPO of their own.
   func dataLoss(of node: OperationNode, within bound: Double, item: DataNode? = nil) -> Conclusion?
   {

@@ -170,7 +170,8 @@ extension RequirementCheck {
       "each row of \(homed.labels) is written from its home region; from another, add up to \(durationText(farthest))"
   }
 
-  /// Parallel calls take turns if the callee has fewer workers.
+  /// Checks that parallel calls finish within `limit` seconds if they outnumber the callee's
+  /// workers.
   private func workerWait(for call: OperationPlan.Call, within limit: Double) -> Conclusion {
     let service = call.service.value
     guard let calls = call.fanOut.value, let each = service.concurrency?.value,

@@ -268,6 +268,7 @@ extension RequirementCheck {
   }
 
   /// The waits in a component's cold start, including its slowest chain of startup dependencies.
+  ///
   /// - Returns: `nil` if the start involves more than `startLimit` components.
   private func start(of part: ComponentNode) -> [Wait]? {
     guard reach(from: part, limit: Self.startLimit + 1, \.recoversWith).count <= Self.startLimit

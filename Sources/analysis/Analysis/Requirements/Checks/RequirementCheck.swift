@@ -162,8 +162,8 @@ final class RequirementCheck: Sendable {
     return worst([conclusion, ambiguous.map { .omitted("invokes", of: $0) }])
   }
 
-  /// Changes "not met" to "not shown" if the cause is in a callee that overrides the requirement,
-  /// because the user has chosen that shortfall.
+  /// Changes `.notMet` to `.notShown` (unproven) if the cause is a callee that states its own value
+  /// for the requirement. The user has exempted that callee deliberately.
   func exemptingCallees(_ conclusion: Conclusion, _ kind: RequirementKind, of node: OperationNode)
     -> Conclusion
   {
