@@ -44,7 +44,7 @@ package struct ReportedOptions: Sendable {
     let table = MarkdownText.table(
       ["criterion"] + titles.map(MarkdownText.cell),
       shown.map { ([$0.title] + $0.cells).map(MarkdownText.cell) })
-    let notes = (omitted > 0 ? ["The table omits \(omitted) further differences."] : []) + caveats
+    let notes = (omitted > 0 ? ["The table omits \(omitted) further rows."] : []) + caveats
     return (table ?? "") + (notes.isEmpty ? "" : "\n\n" + notes.joined(separator: " "))
   }
 }

@@ -39,12 +39,14 @@ package struct OptionComparison {
       source.isolation,
       source.failures, source.freshness, source.latencies, source.loads, [source.operatingWork],
     ]
-    // Keep the row of a requirement that no design meets, or the table would suggest that it is
-    // met.
-    let results = requirements.filter {
-      $0.differs || $0.values[0].isDecisive && $0.values[0].harm?.isEmpty == false
+    // A requirement that no design meets keeps its row, or it would seem to be met. It follows the
+    // differences, so that it does not displace them from a shortened table.
+    let unmet = requirements.filter {
+      !$0.differs && $0.values[0].isDecisive && $0.values[0].harm?.isEmpty == false
     }
-    criteria = results + all.joined().filter { $0.differs || $0.separates } + [source.price]
+    let differences =
+      requirements.filter(\.differs) + all.joined().filter { $0.differs || $0.separates }
+    criteria = differences + unmet + [source.price]
   }
 
   /// The design that is better than each of the others, with the weakest of its reasons.
