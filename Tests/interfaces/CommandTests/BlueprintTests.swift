@@ -70,7 +70,8 @@ import Testing
     #expect(report.contains("**It does not meet** `deadline` for `receipts`"))
     #expect(!report.contains("No changes are needed"))
     let review = try Tool.run("review", "-", "--evidence", "none", input: target).output
-    #expect(review.contains("**It does not meet** `deadline`") && !review.contains("**Approve"))
+    #expect(review.contains("**It does not meet** `deadline`") && !review.contains("may not meet"))
+    #expect(review.contains("**Approve only if a named owner accepts what is at risk.**"))
   }
 
   @Test func `a comparison shows the needs that a blueprint misses`() throws {

@@ -46,10 +46,10 @@ package struct Verdict: Sendable {
   /// The calls whose handler must meet the caller's requirements, but is not identified.
   package let ambiguousCalls: [(caller: String, service: String)]
 
-  /// - Parameter notMet: The claims that the blueprint designs do not meet.
+  /// - Parameter notMet: The claims that the blueprint designs do not meet. The caller reports them.
   /// - Parameter notShown: The claims that the blueprint designs leave undecided.
   package init(_ analysis: Analysis, notMet: [Claim] = [], notShown: [Claim] = []) {
-    (failing, undecided) = (notMet, notShown)
+    undecided = notShown
     // Deployment files show no operations.
     isUnfinished = analysis.options.scanFilter == nil && analysis.description.isUnfinished
     let checks = analysis.verification.checks
@@ -74,15 +74,16 @@ package struct Verdict: Sendable {
     let isDecided =
       undecidedChecks == 0 && unknownGuarantees.isEmpty && undecided.isEmpty
       && ambiguousCalls.isEmpty
+    let fails = !failing.isEmpty || !notMet.isEmpty
     if isUnfinished {
       status = .incomplete
     } else if serious.contains(where: { !$0.isPresumed }) {
       status = .notReady
     } else if !isDecided || open.contains(where: \.rule.isAnalysisGap) {
       status = .incomplete
-    } else if !serious.isEmpty || !unverified.isEmpty && failing.isEmpty {
+    } else if !serious.isEmpty || !unverified.isEmpty && !fails {
       status = .toVerify
-    } else if !failing.isEmpty {
+    } else if fails {
       status = .atRisk
     } else if !analysis.findings.isEmpty || !analysis.suppressed.isEmpty || !accepted.isEmpty
       || checks.contains(where: { $0.result == .violated })
