@@ -215,7 +215,14 @@ package struct PageWriter {
     markup.open("tbody")
     // The first column is the row header, unless it contains a severity or a number.
     let subject = header.first.map { $0.isEmpty || $0.plain == "severity" } == true ? 1 : 0
-    for row in rows { writeRow(row, header.map(\.plain), subject: subject) }
+    // A continuation row repeats the row header, which screen readers and the card layout need.
+    var rowHeader: [Inline] = []
+    for var row in rows {
+      if row.indices.contains(subject) {
+        if row[subject].isEmpty { row[subject] = rowHeader } else { rowHeader = row[subject] }
+      }
+      writeRow(row, header.map(\.plain), subject: subject)
+    }
     markup.close("tbody")
     markup.close("table")
     markup.close("div", isLast: true)
