@@ -56,7 +56,7 @@ extension TargetSections {
         })
     }
     object["relaxed"] = .array(
-      misses.map {
+      shortfalls.map {
         [
           "subject": .string($0.subject), "requirement": .string($0.requirement),
           "from": .string($0.stated), "to": .string($0.attained), "because": text($0.reason),
@@ -94,7 +94,7 @@ extension Score {
       "sound": .bool(isSound && outlines.outlinedOperations.isEmpty),
       "flaws": .array(flaws.map { .string(MarkdownText.plain($0.text)) }),
       "misses": .array(
-        misses.filter(\.isNotMet).map {
+        shortfalls.filter(\.isNotMet).map {
           ["subject": .string($0.subject), "requirement": .string($0.requirement)]
         }), "parts": .double(Double(cost.parts)), "usd_per_month": amount(cost.total),
       "prices_from": cost.date.map { .string($0) } ?? .null,
