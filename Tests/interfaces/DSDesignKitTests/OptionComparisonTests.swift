@@ -36,6 +36,16 @@ import Testing
       Array(results.dropFirst()), at: texts.indices.map { "\($0).yaml" }, evidence: .none)
   }
 
+  @Test func `moving read-only data to an identical store does not make it more durable`() throws {
+    let texts = [false, true].map {
+      Design(isSplit: $0, extra: "topology: {regions: {eu: {zones: [a, b]}}}").text
+        .replacing("postgresql", with: "postgresql, replicas: [eu/a]")
+    }
+    let titles = try compare(texts[0], texts[1]).rows.map(\.title)
+    #expect(titles.contains("Services that fail together"))
+    #expect(!titles.contains { $0.hasPrefix("Data loss") })
+  }
+
   @Test(arguments: [nil, "availability", "simplicity", "maintainability, availability"])
   func `a design wins only by dominance or by a priority that can be measured`(priorities: String?)
     throws

@@ -229,7 +229,14 @@ extension Criteria {
   }
 
   private func losses(_ all: [Outcomes]) -> [Criterion.Value] {
-    let harms = zip(graphs, all).map(lostData)
+    // An outcome covers only the stores that its operation writes, so it says nothing of other items.
+    let writers = Set(all[0].map(\.operation))
+    let unexamined = Set(
+      graphs.flatMap(\.data).filter { writers.isDisjoint(with: $0.writers.map(\.name)) }
+        .map { MarkdownText.code($0.name) })
+    let harms = zip(graphs, all).map { graph, outcomes in
+      lostData(in: graph, outcomes)?.filter { !unexamined.contains($0.key) }
+    }
     let compared = differing(harms.compactMap(\.self))
     return zip(graphs, harms).map { graph, harm in
       guard let harm else { return .init(cell: "unknown") }
