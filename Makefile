@@ -42,13 +42,13 @@ build: dependencies
 	@$(BUILD_RELEASE) --product dsdesign >&2
 
 test: unit-tools
-	@scripts/test.sh unit
+	@scripts/test/test.sh unit
 
 test-integration: integration-tools
-	@scripts/test.sh integration
+	@scripts/test/test.sh integration
 
 unit-tools integration-tools: dependencies
-	@scripts/install-test-tools.sh $(@:-tools=)
+	@scripts/test/install-test-tools.sh $(@:-tools=)
 
 # Builds one module and its tests, file by file: make test-module MODULE=Design FILTER=DesignCaseTests.
 test-module: dependencies
@@ -62,33 +62,33 @@ test-all: test test-integration test-optimized test-optimized-designer test-sear
 
 # These two run the tests at full size, and share an optimized build.
 test-optimized: unit-tools integration-tools
-	scripts/test.sh full
+	scripts/test/test.sh full
 
 test-optimized-designer: dependencies
-	scripts/test.sh designer
+	scripts/test/test.sh designer
 
 # Searches the schedules of each blueprint's examples, or of some: make test-search BLUEPRINTS='booking saga'.
 # For this target and the next two, POSTGRES=DIR selects the directory of PostgreSQL's programs.
 WITH_POSTGRES = $(if $(POSTGRES),--postgres "$(POSTGRES)")
 test-search: build
-	scripts/check_blueprints.py $(RELEASE) search $(WITH_POSTGRES) $(BLUEPRINTS)
+	scripts/check/check_blueprints.py $(RELEASE) search $(WITH_POSTGRES) $(BLUEPRINTS)
 
 # Removes each safeguard from those examples.
 test-mutations: build
-	scripts/check_blueprints.py $(RELEASE) mutate $(WITH_POSTGRES) $(BLUEPRINTS)
+	scripts/check/check_blueprints.py $(RELEASE) mutate $(WITH_POSTGRES) $(BLUEPRINTS)
 
 # Checks the plans of the blueprints' statements against a million old rows.
 test-plans: build
-	scripts/check_plans.py $(RELEASE) $(WITH_POSTGRES)
+	scripts/check/check_plans.py $(RELEASE) $(WITH_POSTGRES)
 
 # Checks the library products, the packages and the integrations. Needs PyPI.
 test-packages: dist
-	scripts/check-package.sh
-	scripts/check-dist.sh .build/dist
-	"$$(scripts/venv.sh 'mcp>=2.4,<3')/python" scripts/check-mcp.py .build/dsdesign-static
-	"$$(scripts/venv.sh pyyaml pre-commit check-jsonschema)/python" scripts/check-ci.py \
+	scripts/release/check-package.sh
+	scripts/release/check-dist.sh .build/dist
+	"$$(scripts/test/venv.sh 'mcp>=2.4,<3')/python" scripts/check/check-mcp.py .build/dsdesign-static
+	"$$(scripts/test/venv.sh pyyaml pre-commit check-jsonschema)/python" scripts/check/check-ci.py \
 	  .build/dsdesign-static .build/dist/*.whl
-	scripts/check-dist.sh --source
+	scripts/release/check-dist.sh --source
 
 api: $(API_CHECKS)
 
@@ -97,12 +97,12 @@ CHECK_API := $(SWIFT) package --scratch-path .build/api diagnose-api-breaking-ch
 
 # This allowlist has only signatures whose types were renamed; deprecated aliases keep those compiling.
 api-a42f787c: dependencies
-	$(CHECK_API) a42f787c --products DSDesignAnalysis --breakage-allowlist-path scripts/api-renames.txt
+	$(CHECK_API) a42f787c --products DSDesignAnalysis --breakage-allowlist-path scripts/release/api-renames.txt
 
 # This one has only `package` declarations, which the checker reports although clients cannot use them.
 api-%: dependencies
 	$(CHECK_API) $* --products DSDesignKit --products DSDesignAnalysis \
-	  --breakage-allowlist-path scripts/api-package-changes.txt
+	  --breakage-allowlist-path scripts/release/api-package-changes.txt
 
 # Installs libyaml and its headers if they are missing.
 dependencies:
@@ -113,8 +113,8 @@ dependencies:
 
 lint:
 	$(SWIFT) format lint --strict --recursive --parallel $(SWIFT_FILES)
-	scripts/lint.sh
-	scripts/check-renderers.sh
+	scripts/test/lint.sh
+	scripts/check/check-renderers.sh
 
 format:
 	$(SWIFT) format --in-place --recursive --parallel $(SWIFT_FILES)
@@ -128,18 +128,18 @@ DSDESIGN ?= $(RELEASE)
 CASES ?= Tests/Fixtures/systems
 incidents: $(if $(filter $(RELEASE),$(DSDESIGN)),build)
 	@[ -d "$(CASES)" ] || { echo "incidents: '$(CASES)' is not a directory (set CASES=DIR)" >&2; exit 2; }
-	@scripts/incidents.py "$(DSDESIGN)" "$(CASES)"
+	@scripts/bench/incidents.py "$(DSDESIGN)" "$(CASES)"
 
 bench: build
-	@scripts/bench-memory.py $(RELEASE)
+	@scripts/bench/bench-memory.py $(RELEASE)
 	@$(MAKE) --no-print-directory bench-search
-	@scripts/bench_scan.py $(RELEASE) "$$(scripts/venv.sh checkov)/checkov"
-	@"$$(scripts/venv.sh pytm pyyaml)/python" scripts/bench.py $(RELEASE)
+	@scripts/bench/bench_scan.py $(RELEASE) "$$(scripts/test/venv.sh checkov)/checkov"
+	@"$$(scripts/test/venv.sh pytm pyyaml)/python" scripts/bench/bench.py $(RELEASE)
 
 # Compares the model checker's engine with SPIN.
 bench-search: dependencies
 	@$(BUILD_RELEASE) --product search-benchmark >&2
-	@scripts/bench_search.py $(dir $(RELEASE))search-benchmark
+	@scripts/bench/bench_search.py $(dir $(RELEASE))search-benchmark
 
 # Compares dsdesign's claims with the behavior of real servers (docs/lab.md). Uses Debian's Python libraries.
 LAB ?= --write
@@ -177,34 +177,34 @@ fuzzer: dependencies
 
 # Checks that doubling the input at most triples the analysis time, for each shape of spec.
 growth: build
-	@scripts/growth.py $(RELEASE)
+	@scripts/bench/growth.py $(RELEASE)
 
 # Runs the tests under a sanitizer: make sanitize SANITIZER=thread TEST_OPTIONS='--filter ParallelTests'.
 SANITIZER ?= address
 sanitize: dependencies
-	scripts/sanitize.sh $(SANITIZER) $(TEST_OPTIONS)
+	scripts/test/sanitize.sh $(SANITIZER) $(TEST_OPTIONS)
 
 # Compares the simulator's event loop with a C++ equivalent.
 speed:
 	$(BUILD_RELEASE) --product seeds
-	@scripts/event-loop.sh .build/release/seeds
+	@scripts/bench/event-loop.sh .build/release/seeds
 
 # Regenerates the generated sections of the man pages.
 man: debug
-	scripts/man.sh $(DEBUG)
+	scripts/generate/man.sh $(DEBUG)
 
 # Regenerates the manual's picture of the HTML report.
 screenshot: debug
-	bash -c 'source scripts/test-tools.sh && scripts/screenshot.py $(DEBUG)'
+	bash -c 'source scripts/test/test-tools.sh && scripts/generate/screenshot.py $(DEBUG)'
 
 install: build
-	scripts/install.sh $(RELEASE) "$(DESTDIR)$(PREFIX)"
+	scripts/release/install.sh $(RELEASE) "$(DESTDIR)$(PREFIX)"
 
 uninstall:
-	scripts/install.sh --remove "$(DESTDIR)$(PREFIX)"
+	scripts/release/install.sh --remove "$(DESTDIR)$(PREFIX)"
 
 # Builds a tar archive, a wheel and a Debian package in .build/dist.
 dist: build
 	rm -rf .build/dist
-	scripts/link-static.sh .build/release .build/dsdesign-static
-	scripts/dist.py .build/dsdesign-static .build/dist
+	scripts/release/link-static.sh .build/release .build/dsdesign-static
+	scripts/release/dist.py .build/dsdesign-static .build/dist

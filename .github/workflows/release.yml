@@ -29,7 +29,7 @@ jobs:
         run: brew install libyaml pkgconf
       - uses: actions/checkout@v4
       - run: make dist
-      - run: scripts/check-dist.sh .build/dist
+      - run: scripts/release/check-dist.sh .build/dist
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.runner }}

@@ -1,4 +1,4 @@
-# Written by scripts/handbook-costs.py; do not edit.
+# Written by scripts/generate/handbook-costs.py; do not edit.
 raft:
   note: "Simulated. Near means three zones 1.5 ms apart; far means three regions 65 to 120 ms apart. Median is write latency from the first zone; pause is downtime after a leader crash. First row: `dsdesign simulate playground.yaml --operation near-3 --protocol raft --fault leader-crash --seeds 1..3`"
   columns: ["protocol", "operation", "messages", "round trips", "median", "pause"]

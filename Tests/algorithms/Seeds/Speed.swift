@@ -44,7 +44,7 @@ enum Speed {
     return Double(span.seconds) + Double(span.attoseconds) / 1e18
   }
 
-  /// The same loop as in `scripts/event_queue.cpp`: remove the earliest event and add a new one.
+  /// The loop of `scripts/bench/event_queue.cpp`: remove the earliest event and add a new one.
   private static func queue(_ pending: Int, _ events: Int) -> Double {
     var queue = EventQueue()
     var state: UInt64 = 88_172_645_463_325_252

@@ -22,10 +22,10 @@ let usage = """
     --only     run only the trials and planted bugs whose name contains NAME
     --seed N   run only this seed
     --trace    with --seed and --only NAME, such as 'raft general' or multi-paxos: print the trace
-    --speed    measure the simulator's speed instead (see scripts/event-loop.sh)
+    --speed    measure the simulator's speed instead (see scripts/bench/event-loop.sh)
     --memory   measure memory use after 1, 10 and 100 million events
     --digests  print a trace digest per algorithm, identical in every build and process
-               (see scripts/check-digests.sh)
+               (see scripts/check/check-digests.sh)
     --histories FILE…  measure the linearizability checker on recorded register histories
 
   Exits with status 1 if a seed fails or a planted bug is not detected.

@@ -36,7 +36,7 @@ func `a disabled rule is detected within a few seeds`(rule: RaftRule) {
   #expect(digest == ReferenceTrace.digest, "computed \(digest)")
 }
 
-/// Covers a single process. `scripts/check-digests.sh` compares builds and processes.
+/// Covers a single process. `scripts/check/check-digests.sh` compares builds and processes.
 @Test(arguments: ReferenceRun.all.map(\.name))
 func `each algorithm's trace is identical for the same seed and differs between seeds`(
   name: String

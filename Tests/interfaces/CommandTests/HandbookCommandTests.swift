@@ -48,10 +48,12 @@ import Testing
   func `the costs in the handbook match the simulations`() throws {
     let script = Process()
     script.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-    script.arguments = ["python3", "scripts/handbook-costs.py", "--check", Tool.executable.path]
+    script.arguments = [
+      "python3", "scripts/generate/handbook-costs.py", "--check", Tool.executable.path,
+    ]
     script.currentDirectoryURL = Tool.root
     try script.run()
     script.waitUntilExit()
-    #expect(script.terminationStatus == 0, "run scripts/handbook-costs.py to update them")
+    #expect(script.terminationStatus == 0, "run scripts/generate/handbook-costs.py to update them")
   }
 }

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// Tests the server's protocol and guards. `scripts/check-mcp.py` runs complete tasks with the
-/// official client.
+/// Tests the server's protocol and guards. `scripts/check/check-mcp.py` runs complete tasks with
+/// the official client.
 @Suite struct MCPTests {
   typealias Object = [String: Any]
 

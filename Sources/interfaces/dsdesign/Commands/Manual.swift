@@ -6,7 +6,7 @@ import Knowledge
 import SystemIO
 import DSDesignKit
 
-/// Prints the generated sections of the man pages, which `scripts/man.sh` inserts.
+/// Prints the generated sections of the man pages, which `scripts/generate/man.sh` inserts.
 struct Manual: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "manual",

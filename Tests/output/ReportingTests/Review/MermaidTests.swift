@@ -4,7 +4,7 @@ import Testing
 @testable import ReportBuilder
 @testable import DesignReview
 
-/// Diagrams stay valid for any names in a spec. `scripts/check-mermaid.sh` renders them.
+/// Diagrams stay valid for any names in a spec. `scripts/check/check-mermaid.sh` renders them.
 @Suite struct MermaidTests {
   @Test(arguments: [
     ("orders-db", "orders-db"), ("us-east/a", "us-east/a"), ("checkout ×3", "checkout ×3"),

@@ -1,0 +1,86 @@
+#!/usr/bin/env python3
+"""Times the runs that people wait for, each beside something else on the same machine.
+
+    scripts/bench/bench.py DSDESIGN
+
+Medians of seven runs. Exits with 1 where a bound is missed. Needs pytm and PyYAML, which
+`make bench` installs.
+"""
+
+import os
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+
+STARTER = "templates/systems/order-platform.yaml"
+LOAD = "import sys, yaml; yaml.load(open(sys.argv[1]), Loader=yaml.CSafeLoader)"
+# A threat model as large as the starter: four services, four stores, five requests that each reach a store.
+MODEL = """
+from pytm import TM, Actor, Dataflow, Datastore, Server
+model, user = TM("shop", description="shop"), Actor("user")
+services = [Server(f"service {n}") for n in range(4)]
+stores = [Datastore(f"store {n}") for n in range(4)]
+for n in range(5):
+    Dataflow(user, services[n % 4], f"request {n}")
+    Dataflow(services[n % 4], stores[n % 4], f"access {n}")
+model.check()
+model.resolve()
+print(len(model.findings))
+"""
+
+
+def measure(*command, codes=(0,)):
+    """Seconds, and the peak of memory in MiB."""
+    times, peak = [], 0
+    for _ in range(8):
+        start = time.perf_counter()
+        process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        _, status, usage = os.wait4(process.pid, 0)
+        times.append(time.perf_counter() - start)
+        peak = max(peak, usage.ru_maxrss / 1024)
+        if os.waitstatus_to_exitcode(status) not in codes:
+            sys.exit(f"{command[0]} failed with {status}")
+    return statistics.median(times[1:]), peak
+
+
+def python(*arguments):
+    return measure(sys.executable, "-c", *arguments)[0]
+
+
+def holds(name, run, other, seconds, bound, mebibytes=None):
+    ratio = run[0] / seconds
+    beside = f"{ratio:.2f} of {other} (at most {bound})"
+    limit = f" (under {mebibytes})" if mebibytes else ""
+    print(f"{name:24} {run[0] * 1000:6.0f} ms, {run[1]:4.0f} MiB{limit}, {beside}")
+    return ratio <= bound and (not mebibytes or run[1] < mebibytes)
+
+
+analyze = (sys.argv[1], "analyze")
+quick = (*analyze, "--format", "concise", "--evidence", "none")
+pytm = python(MODEL)
+with tempfile.NamedTemporaryFile(suffix=".yaml") as large, tempfile.NamedTemporaryFile(suffix=".yaml") as medium:
+    subprocess.run([sys.executable, "scripts/bench/large_system.py", "10000"], stdout=large, check=True)
+    subprocess.run([sys.executable, "scripts/bench/large_system.py", "300"], stdout=medium, check=True)
+    results = [
+        holds("starter, concise", measure(*quick, STARTER), "pytm", pytm, 0.4),
+        holds("starter, default report", measure(*analyze, STARTER), "pytm", pytm, 3),
+        holds("design", measure(sys.argv[1], "design", "templates/systems/requirements.yaml"), "pytm", pytm, 4),
+        holds(
+            "10,000 operations",
+            measure(*analyze, large.name, "--evidence", "none", "--format", "json"),
+            "PyYAML's C loader",
+            python(LOAD, large.name),
+            1.4,
+            400,
+        ),
+        holds(
+            "fix, 300 operations",
+            measure(sys.argv[1], "fix", "--all", "--diff", medium.name, codes=(0, 1)),
+            "one analysis",
+            measure(*analyze, medium.name, "--evidence", "none")[0],
+            10,
+        ),
+    ]
+sys.exit(not all(results))
