@@ -31,8 +31,8 @@ public struct Analysis: Sendable {
     var lazySteps = Once { [PlannedStep]() }
   }
 
-  /// Every section of a report holds an analysis, so it is a single reference. `Indirect` would copy
-  /// all results on each access in an unoptimized build.
+  /// Holds the results behind one reference, because every section of a report stores an analysis.
+  /// `Indirect` would copy all results on each access in an unoptimized build.
   final class Storage: Sendable {
     let results: Results
     let evaluations = EvaluationCache()
@@ -104,7 +104,7 @@ public final class OperationAnalysis: Sendable {
   public let availabilityTarget: Double?
   /// The staleness bound, or `nil` if none is specified or any staleness is acceptable.
   public let stalenessMilliseconds: Double?
-  /// The results that need neither the model checker nor any finding.
+  /// The requirement results that are decided before the model checker and the rules run.
   let results: [RequirementResult]
 
   init(

@@ -18,7 +18,7 @@ public struct AnalysisOptions: Sendable {
   /// A function that drops or rewrites each finding of a scan before `rules` is applied.
   package var scanFilter: (@Sendable (Finding) -> Finding?)?
   package var depth = Depth.full
-  /// If `nil`, the result of a `budget` requirement is "not shown".
+  /// Checks the design's price against the spec's `budget`. If `nil`, that result is `.notShown`.
   package var budgetCheck: BudgetCheck?
 
   /// How much of an analysis a caller needs. Each case adds to the one before it.

@@ -16,15 +16,16 @@ public struct Analyzer: Sendable {
   private var earlier: VerificationReport?
   /// Whether the spec is a design for a system that has no architecture yet.
   private var isProposal = false
-  /// The operations whose `from` an earlier version of the spec only assumed.
+  /// The operations whose client locations (`from`) were assumed in the unedited spec.
   private var assumedClients: Set<String> = []
   private var targets: Set<Check.ID>?
   var simulations: QuorumSimulation.Cache?
 
-  /// - Parameter knowledge: The knowledge base, which must have loaded without errors.
+  /// Creates an analyzer from a knowledge base, which must have loaded without errors.
   public init(knowledge: KnowledgeBase) { self.knowledge = knowledge }
 
-  /// Creates an analyzer for edited versions of a spec. It searches only the models that change.
+  /// Creates an analyzer for edited versions of a spec. It reruns only the model checks that an
+  /// edit affects.
   ///
   /// - Parameter findings: The findings that the edits are meant to fix, if any.
   init(following analysis: Analysis, fixing findings: [Finding]? = nil) {

@@ -17,7 +17,7 @@ extension FactBase {
     let viable = decision.verdicts.filter {
       $0.excluded.isEmpty && !topic.options[$0.option].isFlaw
     }
-    // Some topics count an omitted key as an option, such as a missing backup.
+    // Check viability too, because an omitted key can select a flawed option, such as no backup.
     if decision.isKept, viable.contains(where: { $0.option == decision.current }) { return [] }
     return viable.sorted { $0.score > $1.score }.map { (topic.options[$0.option], $0.score) }
   }
@@ -38,10 +38,10 @@ extension Decision {
 }
 
 extension Analysis {
-  /// Returns the analysis with each conflict resolved as a given design resolves it.
+  /// Returns a copy in which each conflict is resolved by relaxing the requirements that the target
+  /// design does not meet.
   ///
-  /// - Parameter missed: Returns the keys of an operation's requirements that the design does not
-  ///   meet.
+  /// - Parameter missed: Returns the keys of those requirements for an operation.
   package func settlingClashes(missed: (_ operation: String) -> [String]) -> Analysis {
     var result = storage.results
     result.clashes = clashes.map { clash in

@@ -10,7 +10,7 @@ import Knowledge
 struct DecisionStage {
   let facts: FactBase
   let topics: [DecisionTopic]
-  /// A hypothetical value for one fact.
+  /// A hypothetical value for one fact, used to test whether an answer would change a decision.
   var supposition: Supposition?
   var questions = OpenQuestions()
 
@@ -135,8 +135,8 @@ struct DecisionStage {
 
   private static let migrationMargin = Consideration.Strength.strong.rawValue
 
-  /// - Parameter margin: The number of points by which another option must exceed the chosen
-  ///   option's score in order to replace it.
+  /// Rates how firm a choice is by comparing its worst score with the other options' best scores.
+  /// Another option must lead by `margin` points to replace the choice.
   private static func confidence(
     _ choice: Int, _ verdicts: [OptionVerdict], margin: Int
   ) -> Decision.Confidence {

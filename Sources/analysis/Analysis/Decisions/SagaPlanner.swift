@@ -6,7 +6,7 @@ struct SagaPlanner {
   let facts: FactBase
   let knowledge: KnowledgeBase
 
-  /// Returns `nil` if fewer than two steps change state.
+  /// Returns the operation's saga, or `nil` if fewer than two steps change state.
   func plan(_ subject: Subject) -> SagaPlan? {
     var taken: Set<String> = []
     var steps = subject.record.records("steps").enumerated().map { StatedStep($1, $0, &taken) }
@@ -16,7 +16,7 @@ struct SagaPlanner {
     let ordered = SagaOrder(steps, events: events)
     return SagaPlan(
       steps: ordered.planned, pivot: ordered.pivot, gaps: ordered.gaps,
-      // Without compensations, no other operation can observe state that is later rolled back.
+      // Countermeasures are needed only if a compensation can roll back state that others saw.
       countermeasures: ordered.planned.contains { !$0.undos.isEmpty }
         ? countermeasures(subject) : [])
   }
@@ -54,7 +54,8 @@ private struct StatedStep {
   /// Whether the step's writes are harmless if the operation is aborted.
   let mayStay: Bool
 
-  /// - Parameter taken: The data that earlier steps write. This step's writes are added to it.
+  /// Reads a step from its facts, and adds its writes to `taken`, the data that earlier steps
+  /// write.
   init(_ record: Record, _ specIndex: Int, _ taken: inout Set<String>) {
     self.specIndex = specIndex
     name = record.string("name") ?? ""
@@ -69,9 +70,9 @@ private struct StatedStep {
       guard case .string(let name)? = data["name"] else { return false }
       return taken.insert(name).inserted && Self.isContended(data)
     }
-    // Derived data can be rebuilt, so writing it never determines whether the saga succeeds. A
-    // contended resource may be sold out, and a step that takes hours is a manual decision that can
-    // be declined.
+    // By default, a write of derived data is retriable, because that data can be rebuilt. A
+    // contended resource (which can sell out) and a step that takes hours (a manual decision) can
+    // be rejected for good, so they are not retriable.
     isManual =
       if case .duration(let time)? = record["duration"] { time >= .seconds(3600) } else { false }
     isRetriable =
@@ -168,7 +169,8 @@ private struct SagaOrder {
     return .noRecord(pivot: order[pivot].name, store: store, events: events)
   }
 
-  /// - Parameter forward: The index from which every step is retried until it succeeds.
+  /// Gives each step its role and compensations. Steps from index `forward` on are retried until
+  /// they succeed.
   private static func planned(
     _ order: [StatedStep], _ pivot: Int?, forward: Int
   ) -> [SagaPlan.Step] {

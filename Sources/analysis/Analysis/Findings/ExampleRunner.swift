@@ -10,14 +10,15 @@ import Verification
 /// - A `caught` example must trigger its rule and no other rule in the same file.
 /// - An `allowed` example must not trigger its rule.
 /// - A `presumed` example must trigger its rule as a finding to verify.
-/// - Each `edit` of the advice, and each `record` with values, must close the finding of those two kinds.
+/// - Applying the advice to a `caught` or `presumed` example must resolve the finding. This covers
+///   each `edit`, and each `record` that has values.
 /// - A decision or checklist example must produce the option or answer that it names.
 public struct ExampleRunner {
   private let knowledge: KnowledgeBase
-  /// If `nil`, the examples of rules about `budget` are skipped.
+  /// Checks a design's price. If `nil`, the examples of rules about `budget` are skipped.
   package var budgetCheck: BudgetCheck?
 
-  /// - Parameter knowledge: The knowledge base, which must have loaded without errors.
+  /// Creates a runner for a knowledge base, which must have loaded without errors.
   public init(knowledge: KnowledgeBase) { self.knowledge = knowledge }
 
   public struct Outcome: Sendable {
@@ -70,7 +71,8 @@ public struct ExampleRunner {
     }
   }
 
-  /// One spec often has several counterexamples, so they count only for the rule under test.
+  /// The IDs of the rules in the file that an example triggers. A model checker rule counts only if
+  /// it is the rule under test, because one spec often has several counterexamples.
   private func raised(by analysis: Analysis, testing rule: FindingRule, _ neighbours: Set<String>)
     -> Set<String>
   {

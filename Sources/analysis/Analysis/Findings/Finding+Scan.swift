@@ -33,7 +33,7 @@ extension Finding {
 }
 
 extension Analysis {
-  /// The analysis of a scan with a selection of its findings, in the given order.
+  /// Returns a copy of a scan's analysis that has only the given findings, in the given order.
   package func reporting(_ findings: [Finding]) -> Analysis {
     var results = storage.results
     results.findings = findings

@@ -1,13 +1,13 @@
 import Knowledge
 
-/// What a sentence needs in order to refer to a finding, even one of another analysis.
+/// The names by which report text refers to a finding, which may belong to another analysis.
 package struct FindingLabel: Sendable, Equatable {
   /// The name that `dsdesign fix` accepts.
   package let name: String
   package let severity: Severity
   /// The standard name of the problem, such as "Lost update".
   package let problem: String
-  /// The value is `nil` for the whole system.
+  /// The subject's name, or `nil` if the finding is about the whole system.
   package let subject: String?
 }
 

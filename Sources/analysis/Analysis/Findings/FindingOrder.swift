@@ -69,8 +69,8 @@ final class FindingOrder {
     return Self.liftingBrokenRequirements(entries.map { findings[$0.index] })
   }
 
-  /// Moves the findings that break a stated requirement ahead of all that are less certain. Only a
-  /// stated counterexample is as certain.
+  /// Moves serious findings that break a stated requirement to the front. Serious findings with a
+  /// counterexample are equally certain, so they are not overtaken.
   private static func liftingBrokenRequirements(_ findings: [Finding]) -> [Finding] {
     func isCertain(_ finding: Finding) -> Bool {
       finding.rule.severity >= .high && !finding.isAccepted && !finding.isPresumed

@@ -51,9 +51,10 @@ struct FindingPipeline {
     return questions
   }
 
-  /// Drops the matches that a model check refutes, or could refute if the checks were skipped.
+  /// Drops the rule matches that the model checker refutes. If this analysis skips model checking,
+  /// drops every match that a check could have refuted.
   mutating func removeRefuted(by verification: VerificationReport) {
-    // `dsdesign test` checks the protocol of a blueprint.
+    // Drop protocol findings inside a blueprint, because `dsdesign test` checks its protocol.
     let applicable = matches.filter { _, finding in
       !isInBlueprint(finding) || knowledge.category(of: finding.rule)?.isAboutProtocol != true
     }
@@ -81,7 +82,8 @@ struct FindingPipeline {
       return stage.reporting(checked, in: rated, knowledge, isProposal: isProposal)
     }
     merged = merging(includingUnlikely: false)
-    // Without a serious finding, an unlikely violation decides the verdict, and so needs a step.
+    // If no finding is serious, an unlikely counterexample decides the verdict. Report it, so that
+    // the plan has a step for it.
     if !verification.unlikelyViolations.isEmpty,
       !filter.applied(to: merged).reported.contains(where: \.finding.isSeriousProblem)
     {

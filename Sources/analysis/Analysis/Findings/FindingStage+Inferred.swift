@@ -32,7 +32,7 @@ extension FindingStage {
       let index = selection.ruleIndices[selection.ruleIndices.startIndex + position]
       let rule = rules[index]
       guard case .holds = outcome, rule.severity >= .medium, !rule.when.evaluate(bindings).isTrue,
-        // An inferred requirement cannot conflict with a stated one, or be too strong.
+        // Skip rules about conflicting or excessive requirements, which apply only if stated.
         let category = category(rule), category.harm != .noFailure,
         let presumption = presumptions.map(\.presumption).first(where: {
           rule.when.evaluate(bindings, supposing: $0.supposition).isTrue
@@ -44,8 +44,8 @@ extension FindingStage {
     return found
   }
 
-  /// Inferred consistency models and session guarantees are absent, because they hold only for some
-  /// of an operation's data. They have rules of their own.
+  /// The operation's inferred requirements that its spec omits. Consistency models and session
+  /// guarantees are excluded: they apply to only some of its data, and have rules of their own.
   private static func unstatedRequirements(of operation: OperationAnalysis)
     -> [(fact: (field: FieldReference, value: Value), presumption: Presumption)]
   {

@@ -4,7 +4,7 @@ import Knowledge
 import Verification
 
 extension FindingStage {
-  /// Removes the findings that a passing check rules out.
+  /// Removes the findings that a passing model check refutes.
   func withoutRefuted(_ found: FindingFilter.Found, by verification: VerificationReport)
     -> FindingFilter.Found
   {
@@ -15,7 +15,7 @@ extension FindingStage {
     }
   }
 
-  /// The checks that together decide the same question as a finding.
+  /// The model checks that refute a finding if all of them pass.
   func refutingChecks(of finding: Finding) -> [FindingKey] {
     let (rule, subject) = (finding.rule, finding.subject)
     guard rule.refutedIf?.evaluate(facts.bindings(subject)).isTrue != false else { return [] }
@@ -91,7 +91,7 @@ extension Question {
     ]
   }
 
-  /// Asks whether the transitions that skip a state are intended.
+  /// Asks whether a row is meant to skip one of its `states`, where the model checker found it can.
   static func ofTransitions(_ verification: VerificationReport, facts: FactBase) -> [Question] {
     verification.questions.compactMap { item, text, rule in
       guard let subject = facts.checkedSubject(.data, named: item) else { return nil }

@@ -8,7 +8,7 @@ struct FindingStage {
   let rules: [FindingRule]
   let acceptedRisks: AcceptedRisks
   let presumptions: [Presumption]
-  /// The fields for which each presumption supplies a value, in order.
+  /// The spec fields whose value can be presumed if omitted, each with its presumption's index.
   private let presumable: [(field: OpenQuestions.Key, presumption: Int)]
   /// The safeguards that the spec declares present or absent for the whole system.
   let practices: [String: Bool]
@@ -84,7 +84,8 @@ struct FindingStage {
     return found
   }
 
-  /// - Parameter presumption: The unspecified safeguard whose absence triggers the rule, if any.
+  /// Creates the finding for a rule that matches a subject. `presumption` is the unspecified
+  /// safeguard whose absence triggers the rule, if any.
   func finding(_ rule: FindingRule, _ subject: Subject, _ presumption: Presumption? = nil)
     -> Finding
   {
@@ -109,7 +110,8 @@ struct FindingStage {
       isPressing: rule.pressing?.evaluate(facts.bindings(subject)).isTrue ?? false)
   }
 
-  /// A default replication factor says nothing about a store whose replicas the spec omits.
+  /// Returns a presumption if the finding relies on a default replication factor and the spec lists
+  /// no replicas, because the real store may well be replicated.
   private func unlistedReplicas(of subject: Subject, behind derivation: Derivation) -> Presumption?
   {
     let path = subject.record.path + ".data_copies"

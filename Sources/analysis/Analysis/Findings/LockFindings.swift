@@ -50,7 +50,8 @@ struct LockFindings {
       && finding.violation?.faults != 0
   }
 
-  /// Keeps each lock's most important two-holder finding, whose text then names the other causes.
+  /// Merges the findings that two clients can hold the same lock. The most important one remains,
+  /// and its text lists the other causes.
   func merged(_ findings: [Finding]) -> [Finding] {
     func isMerged(_ finding: Finding) -> Bool {
       finding.subject.kind == .coordination && finding.rule.category == Self.twoHolders

@@ -37,7 +37,8 @@ struct RedundantFindingFilter: Sendable {
     }
   }
 
-  /// - Parameter covering: The categories in which one of the other findings replaces a finding.
+  /// Removes the findings that one of `others` makes redundant. `covering` returns the categories
+  /// whose findings can replace a given finding.
   private func removed(
     from found: FindingFilter.Found, given others: FindingFilter.Found,
     covering: @Sendable (Finding) -> [String]
@@ -60,7 +61,7 @@ struct RedundantFindingFilter: Sendable {
       guard subject.kind == .operation, let operation = graph.operation(subject.name) else {
         return true
       }
-      // A finding about one component does not explain an outage that another one causes.
+      // An outage finding is redundant only if each component that causes the outage is covered.
       let stopping =
         outages.contains(finding.rule.category)
         ? subject.record.list("stopping_components").map(ValueText.plain) : []

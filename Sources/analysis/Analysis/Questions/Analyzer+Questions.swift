@@ -48,8 +48,8 @@ extension Analyzer {
   ) -> [Assumption] {
     var stage = AssumptionStage()
     var traced: [String: Int] = [:]
-    /// Counts one use of the rule and returns whether the rule has exceeded its tracing limit. In a
-    /// large system, one rule uses the same default many times.
+    /// Counts one use of the rule, and returns whether enough uses have been searched for defaults.
+    /// In a large system, one rule uses the same default many times.
     func isEnough(_ rule: String) -> Bool {
       traced[rule, default: 0] += 1
       return traced[rule]! > 200

@@ -23,8 +23,8 @@ extension ChecklistStage {
       var facts: [FactReference] = []
       var names: [String] = []
 
-      /// - Parameter subject: The subject for which the condition that read the fact was evaluated.
-      ///   The fact may belong to another subject.
+      /// Records an unknown fact that was read while evaluating `subject`. The fact may belong to
+      /// another subject.
       mutating func add(_ fact: FactReference, at path: String, readFor subject: Subject) {
         let isOwn = path.hasPrefix(subject.record.path + ".")
         let parts = path.split(separator: ".", maxSplits: 2)

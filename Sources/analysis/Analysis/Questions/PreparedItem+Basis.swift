@@ -2,17 +2,18 @@ import Expressions
 import Knowledge
 
 extension PreparedItem {
-  /// The current values of the facts that an answer recorded, and the new facts that can outdate it.
+  /// Returns the current facts to compare with a saved answer's, to see whether it is outdated.
   ///
-  /// Another version of the item may read other fields of the same subjects. That does not change
-  /// the system, so it must not make the answer stale.
+  /// Newly read fields of an already recorded subject are omitted. They come from another version
+  /// of the checklist item, and not from a change to the system.
   package func basis(comparableTo recorded: [FactValue]) -> [FactValue] {
     let (before, now) = (Set(recorded.map(\.path)), Set(basis.map(\.path)))
     guard before != now else { return basis }
     let subjects = Dictionary(
       SubjectKind.allCases.flatMap { facts.all($0) }.map { ($0.record.path, $0.record) }
     ) { first, _ in first }
-    /// Returns `nil` for findings and nested records, whose presence is a fact in itself.
+    /// Looks up a subject's field. Returns `nil` for findings and nested records, whose mere
+    /// appearance or disappearance counts as a change.
     func field(at path: String) -> (subject: String, value: Value)? {
       guard let dot = path.lastIndex(of: "."), let subject = subjects[String(path[..<dot])],
         let index = subject.type.index(of: String(path[dot...].dropFirst()))

@@ -62,7 +62,8 @@ struct QuestionStage {
       answers: effects.answers, asksForValue: text?.1.asksForValue == true)
   }
 
-  /// Process memory has no backups, tenants or request queue to ask about, but it can be a cache.
+  /// Whether the fact is a server feature, such as backups or tenants, of an in-process store. Only
+  /// the `cache` keys of such a store are worth asking about.
   private func isServerKeyOfProcessMemory(_ fact: FactReference) -> Bool {
     let keys = facts.path(of: fact).split(separator: ".")
     return keys.count > 2 && keys[0] == "stores" && keys[2] != "cache"
@@ -95,8 +96,8 @@ struct QuestionStage {
     return unknowns.map { specPath(of: $0, question) }
   }
 
-  /// A computed fact has its answer in another field, such as `failover.mode` for
-  /// `automatic_failover`.
+  /// The spec path at which the user answers a question. A computed fact is set through another
+  /// field, such as `failover.mode` for `automatic_failover`.
   private func specPath(of fact: FactReference, _ question: QuestionText?) -> String {
     question?.stated.map { fact.record.path + $0.drop { $0 != "." } } ?? facts.path(of: fact)
   }
@@ -197,7 +198,7 @@ private struct AnswerEffects {
     var isEmpty: Bool { reveals.isEmpty && leavesOpen.isEmpty && changes.isEmpty }
   }
 
-  /// - Parameter cases: The cases in `open` that the question covers.
+  /// Tries each possible answer on `cases`, the cases in `open` that the question covers.
   init(
     _ open: OpenQuestions.UnknownField, _ cases: [OpenQuestions.Case], _ stage: QuestionStage,
     _ taken: BaselineDecisions

@@ -17,15 +17,15 @@ public struct BoundText: Sendable {
   /// Text from the model checker that replaces the template. Names in it are delimited by
   /// `ValueText.nameMarks`.
   private let literal: String?
-  /// The component that the template sees in addition to the subject.
+  /// The store or service that the template can refer to in addition to the subject.
   var component: Expressions.Record?
-  /// The texts that follow this one.
+  /// Further texts that are appended when this one is rendered.
   var sequel: [BoundText] = []
 
   private var bindings: [Value] {
     facts.bindings(subject) + (component.map { [.record($0)] } ?? [])
   }
-  /// Whether the text was written for one trace or calculation.
+  /// Whether the text was generated from a trace or calculation instead of a template.
   package var isLiteral: Bool { literal != nil }
 
   init(

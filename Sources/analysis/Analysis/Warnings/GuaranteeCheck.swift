@@ -7,7 +7,7 @@ import TextFormatting
 
 /// Warns about `guarantees` that contradict what a store's stated `settings` provide.
 package enum GuaranteeCheck {
-  /// - Parameter spec: A spec without errors.
+  /// Returns a warning for each contradiction in `spec`, which must have no errors.
   package static func diagnostics(
     _ spec: SystemDescription, in file: SourceFile, knowledge: KnowledgeBase
   ) -> [Diagnostic] {
@@ -37,7 +37,7 @@ package enum GuaranteeCheck {
     if let models = ProvidedFact.models(actual), let model = ConsistencyModel(stated) {
       return !models.contains(model)
     }
-    // A count can equal a word such as `majority`.
+    // A number never contradicts a word such as `majority`, because both can mean the same count.
     return stated != actual && (Int(stated) == nil) == (Int(actual) == nil)
   }
 
@@ -54,7 +54,7 @@ package enum GuaranteeCheck {
 }
 
 extension Guarantees {
-  /// The facts that the guarantees state, in the words of a product's profile.
+  /// The declared guarantees, converted to the fact values that product profiles use.
   var facts: [(fact: ProvidedFact, stated: (value: String, span: SourceSpan))] {
     var facts: [(ProvidedFact, (value: String, span: SourceSpan))] = []
     func add<Value>(_ fact: ProvidedFact, _ stated: Stated<Value>?, _ text: (Value) -> String) {

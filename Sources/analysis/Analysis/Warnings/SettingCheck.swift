@@ -56,7 +56,7 @@ public struct SettingCheck {
         touched.flatMap { description.data["\($0)"]?.value.allStores ?? [] }.map { "\($0.value)" }
         + events.compactMap { $0?.value.text }
       let known = stores.compactMap { products[$0] ?? nil }
-      // The setting may belong to a store whose product is not in the catalog.
+      // Skip the check if any product is not in the catalog, because the setting may belong to it.
       guard known.count == stores.count else { continue }
       problems += Self.problems(entry.value.settings?.value, known)
     }
@@ -210,7 +210,8 @@ public struct SettingCheck {
           harmlessValues: unique(
             products.flatMap { [entry.name, entry.shortName].flatMap($0.harmlessValues) }))
       }
-      // The analysis reads one value of each setting, such as that of the first member of a list.
+      // The analysis reads one value per setting, such as the first list member's. Report any
+      // differing value as ignored.
       if setting.noEffect == nil, setting.type != .copies,
         setting.type != .text || !setting.values.isEmpty || !setting.defaultValue(in: nil).isEmpty,
         let read = setting.names.lazy.compactMap({ settings[$0] }).first,

@@ -39,7 +39,7 @@ struct FindingFilter {
     return (result, selectsViolations ? selected.count : result.count)
   }
 
-  /// - Returns: The findings to report, the suppressed findings, and a warning for each ignore
+  /// Splits the findings into reported and suppressed ones, and returns a warning for each ignore
   /// comment that suppresses nothing.
   func applied(to found: Found) -> (reported: Found, suppressed: [Finding], warnings: [Diagnostic])
   {
