@@ -35,7 +35,7 @@ package struct RequirementChoice: Sendable {
   package let because: BoundText
   /// The paths of the keys that conflict.
   package let keys: [String]
-  /// The array is never empty.
+  /// The options that resolve the conflict. The array is never empty.
   package var options: [Option]
   /// The rules and categories whose findings about the same subject follow from the conflict.
   var explains: [String] = []
@@ -66,7 +66,7 @@ extension Finding {
     {
       return isListed && component == own
     }
-    // A race or a lost write is a defect under any requirement.
+    // Relaxing a requirement never excuses a race or a lost write, unless `explains` lists it.
     guard let category = knowledge.category(of: other.rule), category.flaw == nil,
       category.harm != .lostWrites
     else { return isListed }
@@ -77,7 +77,7 @@ extension Finding {
 }
 
 extension Analysis {
-  /// The open finding whose conflict explains this one.
+  /// The unaccepted finding that reports the requirement conflict from which `finding` follows.
   package func conflict(explaining finding: Finding) -> Finding? {
     let roots =
       storage.results.lazyConflictRoots.value[finding.choice?.store ?? finding.subject.path] ?? []
@@ -87,7 +87,8 @@ extension Analysis {
     } ?? conflict(ofStoresBehind: finding)
   }
 
-  /// An unmet requirement belongs to a conflict only if every store at fault has a conflict.
+  /// The store conflict that explains an unmet requirement; `nil` unless every store at fault has a
+  /// conflict.
   private func conflict(ofStoresBehind finding: Finding) -> Finding? {
     let roots = storage.results.lazyConflictRoots.value
     guard !roots.isEmpty, finding.choice == nil,
@@ -113,7 +114,8 @@ extension Analysis {
     }
   }
 
-  /// The findings that state a choice, grouped by choice. The most important one comes first.
+  /// The findings that ask the user to resolve a conflict, grouped by conflict, most important
+  /// first.
   package var choices: [[Finding]] {
     findings.filter { $0.choice != nil && !$0.isAccepted && conflict(explaining: $0) == nil }
       .groups { finding in
@@ -128,7 +130,8 @@ extension Analysis {
 }
 
 extension [Finding] {
-  /// The findings with a conflict, by the paths of their subjects and of the data that those write.
+  /// The findings that report a conflict, keyed by the path of each subject, store, service and
+  /// data item that the conflict can affect.
   var conflictRoots: [String: [Finding]] {
     var roots: [String: [Finding]] = [:]
     // A store's finding comes before the findings about its operations.

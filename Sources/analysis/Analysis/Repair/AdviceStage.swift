@@ -9,9 +9,9 @@ struct AdviceStage {
   private let knowledge: KnowledgeBase
   private let priorities: PriorityOrder
   private var layouts: LayoutAdvisor
-  /// The computed conflicts that no finding has stated yet, by operation.
+  /// The conflicts from the feasibility analysis that no finding reports yet, by operation.
   private var clashes: [String: FeasibilityConflict]
-  /// The behavior in a network partition that an earlier conflict of each subject has chosen.
+  /// For each subject, the partition behavior (CP or AP) that an earlier recommendation chose.
   private var stances: [String: CAPChoice] = [:]
 
   init(
@@ -24,7 +24,7 @@ struct AdviceStage {
     self.clashes = Dictionary(clashes.map { ("operations.\($0.subject)", $0) }) { $1 }
   }
 
-  /// - Parameter findings: The findings, most important first.
+  /// Attaches advice to each finding. The findings must be sorted with the most important first.
   mutating func advised(_ findings: [Finding]) -> [Finding] {
     let causes = findings.isEmpty ? [] : knowledge.causes
     let advised = findings.map { advise($0, causes: causes) }
@@ -47,7 +47,7 @@ struct AdviceStage {
     let layout = layouts.advice(for: finding)
     var advice = layout.advice
     if let choice = layout.choice { return settled(choice, for: finding.with(nil)) }
-    // A layout makes another product unnecessary, and includes the settings for its new nodes.
+    // A layout change replaces the remedy: it needs no other product, and has its own settings.
     let isReplaced = advice.contains {
       $0.layout != nil && ($0.layout?.added != [] || finding.remedy?.changes.isEmpty == true)
     }
@@ -74,7 +74,7 @@ struct AdviceStage {
     guard let conflict = finding.rule.conflict else { return finding.with(advice) }
     let site = Site(subject: finding.subject, component: nil, facts: facts)
     guard var choice = site.choice(conflict, of: finding) else { return finding }
-    // The computed conflict knows how far a target must be relaxed.
+    // Use the text of the feasibility analysis, which gives the attainable availability.
     for relaxation in clashes[finding.subject.path]?.relaxations ?? []
     where relaxation.gives == ["availability"] {
       for index in choice.options.indices where choice.options[index].gives == [.availability] {
@@ -186,7 +186,7 @@ private struct Site {
       after: option.after, component: name)
   }
 
-  /// Returns `nil` if no option applies.
+  /// Builds the choice among a conflict's options that apply here, or returns `nil` if none does.
   func choice(_ conflict: ConflictText, of finding: Finding) -> RequirementChoice? {
     let options = conflict.options.filter { meets($0.when) }.map {
       RequirementChoice.Option(

@@ -6,8 +6,8 @@ import Verification
 /// Analyzes edited versions of the spec. Patches, candidates and designs are all analyzed here, so
 /// that they have the options of the original and reuse its searches and simulations.
 extension Analysis {
-  /// - Parameter depth: The depth needed, which is capped at the depth of this analysis.
-  /// - Parameter findings: The findings that the edits are meant to fix, if any.
+  /// Analyzes an edited spec to `depth`, but no deeper than this analysis. `findings` are those
+  /// that the edits are meant to fix, if any.
   package func evaluating(
     _ spec: SystemDescription, in file: SourceFile, depth: AnalysisOptions.Depth = .full,
     fixing findings: [Finding]? = nil
@@ -22,12 +22,12 @@ extension Analysis {
     }
   }
 
-  /// Returns `nil` if the file is not a valid spec.
+  /// Analyzes an edited file, or returns `nil` if it is not a valid spec.
   package func evaluating(_ file: SourceFile) -> Analysis? {
     description.readEdit(file).map { evaluating($0, in: file) }
   }
 
-  /// Returns `nil` if there is no editor, or its spec is not valid.
+  /// Analyzes an editor's spec. Returns `nil` if there is no editor, or its spec is not valid.
   package func evaluating(
     _ editor: SpecEditor?, depth: AnalysisOptions.Depth = .full, fixing findings: [Finding]? = nil
   ) -> Analysis? {

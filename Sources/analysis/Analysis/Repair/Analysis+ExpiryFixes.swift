@@ -4,10 +4,11 @@ import SystemModel
 import TextFormatting
 
 extension Analysis {
-  /// The share of a staleness bound that the waits may use. The rest is left for the time to fill a cache.
+  /// The share of a staleness bound that TTLs and other delays may use. The rest is left for the
+  /// time to fill a cache.
   private static let usableShare = 0.8
 
-  /// Shortens the TTLs in front of a read that is too stale, which keeps the caches in use.
+  /// Fixes a stale read by shortening the TTLs of its caches instead of bypassing them.
   func expiryFixes(for finding: Finding) -> [SpecFix] {
     guard finding.subject.kind == .operation, finding.rule.category == "stale-read",
       let operation = graph.operation(finding.subject.name),

@@ -6,7 +6,7 @@ extension Analysis {
   /// The messages per second up to which a table can serve as a queue.
   private static let queueTableLimit = 1000.0
 
-  /// Replaces a queue that no setting makes durable with a table in a database that the system has.
+  /// Replaces a queue with a table in an existing database, if no setting makes the queue durable.
   func queueTableFixes(for finding: Finding) -> [SpecFix] {
     guard finding.subject.kind == .store, let queue = graph.store(finding.subject.name),
       knowledge.category(of: finding.rule)?.harm == .lostWrites, finding.rule.severity >= .high,

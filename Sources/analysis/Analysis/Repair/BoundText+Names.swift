@@ -3,7 +3,7 @@ import Knowledge
 import SystemGraph
 
 extension BoundText {
-  /// The names that expressions insert into a piece of advice, apart from its alternatives.
+  /// The spec names that the advice mentions in its main instruction, ignoring its alternatives.
   package var mentionedNames: Set<String> {
     let (start, end) = ValueText.nameMarks
     func marked(_ value: Value) -> String {

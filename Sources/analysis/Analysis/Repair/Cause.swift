@@ -8,8 +8,8 @@ package struct Cause: Sendable {
   package let root: Finding
   /// The findings that disappear with the root's fix, most important first.
   package private(set) var consequences: [Finding] = []
-  /// The findings that name the same cause in their rules, or that report a lesser harm of the same
-  /// kind on the same subject. They may need a fix of their own.
+  /// The findings whose rules declare the same cause as the root's, and less serious findings with
+  /// its category and subject. They may need a fix of their own.
   package private(set) var related: [Finding] = []
 
   /// The highest severity among the root and its consequences. Presumed consequences count only if
@@ -70,7 +70,7 @@ private struct Index {
   private let byViolation: [Int?: [Int]]
   private let bySubject: [String: [Int]]
   private let byLayout: [[SpecEdit]?: [Int]]
-  /// The findings whose rules name a cause, by the parts that their subject works on.
+  /// The findings whose rules declare a cause, keyed by each path in their `partsWorkedOn`.
   private var byPart: [String: [Int]] = [:]
 
   init(_ findings: [Finding]) {
@@ -106,11 +106,11 @@ private struct Index {
     let (root, checked) = (findings[position], fixes[position])
     let closed = (checked?.resolved ?? []).flatMap { byFingerprint[$0] ?? [] }.filter { other in
       guard let fix = checked?.fix else { return false }
-      // A fix with several steps can include the whole fix of another cause.
+      // Require the same cause, because a multi-step fix can also contain another cause's fix.
       if fix.isFromModelChecker, let violation = findings[other].violation {
         return violation.cause == root.violation?.cause
       }
-      // The other fix would still refer to a component that this one removes.
+      // A fix that deletes a component supersedes the other fix, which would still refer to it.
       if fix.edits.contains(where: { $0.value == nil && $0.keys.count == 2 }) { return true }
       return fixes[other].map { Set($0.fix.edits).isStrictSubset(of: fix.edits) } != true
     }
@@ -119,7 +119,7 @@ private struct Index {
       ? violations(with: root).filter {
         findings[$0].rule.isSearched && findings[$0].violation?.isConsequence == true
       } : []
-    // Unless a checked fix shows what disappears, the advice for a queue covers all its users.
+    // Without a checked fix, assume that the advice for a store also fixes its users' findings.
     let lost = checked == nil ? users(of: root) + sharingLayout(with: root) : []
     return Set(
       (closed + searched + lost).filter { $0 != position && root.canExplain(findings[$0]) })

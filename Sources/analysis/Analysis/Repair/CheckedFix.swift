@@ -3,7 +3,7 @@ import SystemGraph
 /// A fix and the result of analyzing the spec with it.
 package struct CheckedFix: Sendable {
   package enum Failure: Sendable, Equatable {
-    /// The work limit was reached first.
+    /// The work budget ran out before the fix was checked.
     case notChecked
     case notEditable
     case remains

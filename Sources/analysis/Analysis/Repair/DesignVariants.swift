@@ -58,7 +58,8 @@ final class DesignVariants {
     (facts, stage, needs) = (other.facts, other.stage, other.needs)
   }
 
-  /// - Parameter operations: The operations whose guarantees are recomputed.
+  /// Builds a variant with other settings or another product, and recomputes the guarantees of
+  /// `operations`.
   func variant(
     of store: StoreNode, changing settings: [String: String], product: Product? = nil,
     for operations: [OperationNode] = []
@@ -66,7 +67,7 @@ final class DesignVariants {
     variant(with: changed(store, settings, product), for: operations)
   }
 
-  /// - Parameter operations: The operations whose guarantees are recomputed.
+  /// Builds a variant with the settings of `choice`, and recomputes the guarantees of `operations`.
   func variant(of store: StoreNode, choosing choice: SettingChoice, for operations: [OperationNode])
     -> DesignVariant
   {

@@ -5,15 +5,16 @@ import YAMLDocument
 
 /// Reads the `path: value; path: value` templates of the knowledge base.
 enum EditTemplate {
-  /// Encloses the index of a string from the spec, which must not be parsed as a path or as YAML.
+  /// Delimits a placeholder for a string from the spec, so that the string is not parsed as a path
+  /// or as YAML.
   private static let mark: Character = "\u{E002}"
 
-  /// Returns `nil` if a value is unknown or an edit is malformed.
+  /// Parses a template into edits. Returns `nil` if a value is unknown or an edit is malformed.
   static func edits(_ text: BoundText) -> [SpecEdit]? {
     lines(text).flatMap { $0.allSatisfy(\.hasValue) ? $0.map(\.edit) : nil }
   }
 
-  /// A list in a path stands for one line for each of its items.
+  /// Parses a template into lines. A path that contains a list expands to one line per element.
   static func lines(_ text: BoundText) -> [Resolution.Line]? {
     let subject = text.subject
     var strings: [String] = []

@@ -3,8 +3,8 @@ import SystemGraph
 import SystemModel
 import YAMLDocument
 
-/// The replicas that a store needs before a stricter acknowledgment is safe. The `remedy` label of the
-/// rule's caution says which.
+/// Adds the replicas that a store needs before commits can safely wait for more acknowledgments.
+/// The rule's `caution` text asks for them with the label `add-standby` or `add-zone`.
 extension Finding {
   private var cautionLabel: String? {
     rule.caution.flatMap { message.facts.bind($0, subject).remedy }
@@ -13,10 +13,10 @@ extension Finding {
   package var needsStandbyFirst: Bool { cautionLabel == "add-standby" }
   private var needsZoneFirst: Bool { cautionLabel == "add-zone" }
 
-  /// Whether its rule's caution must be carried out before the fix.
+  /// Whether a standby or a zone must be added before the fix is applied.
   package var hasPrecondition: Bool { needsStandbyFirst || needsZoneFirst }
 
-  /// The edits that carry out the precondition.
+  /// The edits that add the required standby or zone.
   var preconditionEdits: [SpecEdit] {
     guard hasPrecondition, let store = subject.graph.store(subject.name),
       !store.value.replicas.isEmpty
@@ -41,7 +41,7 @@ extension Finding {
     subject.graph.description.topology?.value.regions[region]?.value.zoneNames ?? []
   }
 
-  /// A place in the leader's region, in a zone without a replica if there is one.
+  /// The location for a new standby: the leader's region, preferably in a zone without a replica.
   private func standby(of store: StoreNode) -> Place? {
     store.nodes.leader.map { leader in
       zones(of: leader.region).map { Place(region: leader.region, zone: $0) }.first { place in

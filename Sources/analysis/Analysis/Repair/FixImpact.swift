@@ -1,7 +1,7 @@
 import SystemGraph
 import SystemModel
 
-/// What a fix costs one operation, in the figures of the analyzed system.
+/// The cost of a fix to one operation, such as added latency or load.
 package struct FixImpact: Sendable {
   package enum Kind: Sendable {
     /// The p99 in the client region in which it rises most, in seconds. The region is `nil` if there is only one.

@@ -29,7 +29,8 @@ struct GuaranteeStrength {
     regionLossStops = store.record["region_loss_stops"] == .bool(true)
   }
 
-  /// The strength of a store that tolerates zone and region outages.
+  /// Creates the strength from a product's facts, assuming that zone and region outages are
+  /// tolerated.
   init(_ provided: ProvidedFacts, copies: Int) {
     durability = ProvidedFact.durability.map { provided[$0] }
     loss = ProvidedFact.gravity(ofLoss: provided[.losesAcknowledged])
@@ -61,7 +62,8 @@ struct GuaranteeStrength {
     reads.impliedModels.count + writes.impliedModels.count + isolation.impliedModels.count
   }
 
-  /// - Parameter transactions: Whether any operation may need transactions.
+  /// Whether any guarantee is weaker than in `other`. Losing support for transactions counts only
+  /// if `transactions` is true.
   func isWeaker(than other: GuaranteeStrength, transactions: Bool) -> Bool {
     losesMore(than: other) || copies < other.copies
       || transactions && !hasTransactions && other.hasTransactions

@@ -56,10 +56,8 @@ final class ProductConfiguration {
     let facts: [(fact: ProvidedFact, text: String)]?
   }
 
-  /// - Parameters:
-  ///   - settings: The settings specified for the store.
-  ///   - version: The product version, if specified.
-  ///   - levels: The isolation levels that operations request, under the product's names.
+  /// Creates the configuration from a store's specified settings and version. `levels` are the
+  /// isolation levels that operations request, under the product's names.
   init(
     _ product: Product, at record: Expressions.Record, _ globals: [Value],
     settings stated: Settings? = nil, version: String? = nil, levels: [String] = []
@@ -159,7 +157,7 @@ final class ProductConfiguration {
   /// Returns the same outcome as `settle`, without copying the settings.
   func outcome(after changes: [Change]) -> Outcome { weakestVersion(after: changes).outcome }
 
-  /// - Parameter settings: The effective settings, in the order of `product.settings`.
+  /// Returns the outcome of the effective settings, given in the order of `product.settings`.
   func outcome(_ settings: [Setting]) -> Outcome { outcome(at: positions(under: settings)) }
 
   private func weakestVersion(after changes: [Change]) -> (version: Int, outcome: Outcome) {

@@ -22,7 +22,7 @@ final class RegressionRules: Sendable {
   private let baseline: [String: [Int]]
   private let readers = Mutex<[ObjectIdentifier: Once<Readers>]>([:])
 
-  /// - Parameter found: The findings of the rules for the unchanged design.
+  /// Prepares the rules, using `found`, their findings for the unchanged design, as the baseline.
   init(_ rules: [FindingRule], facts: FactBase, found: FindingFilter.Found) {
     self.facts = facts
     let serious = rules.indices.filter { rules[$0].severity >= .medium }

@@ -6,7 +6,7 @@ import SystemModel
 
 /// The edits or user input that close a finding, as declared with its advice.
 package struct Resolution: Sendable {
-  /// One edit, or only its path.
+  /// A spec edit. If `hasValue` is false, only its path is known.
   package typealias Line = (edit: SpecEdit, hasValue: Bool)
 
   /// A decision, fact or test that only the user can supply.
@@ -15,16 +15,16 @@ package struct Resolution: Sendable {
     package let text: BoundText
     /// The spec keys in which the user records the answer. The values are only examples.
     package let record: [Line]
-    /// The handbook page that has a tested spec of the flow.
+    /// The handbook page with a tested example spec of the recommended pattern.
     package var pattern: String?
   }
 
   /// The edits that carry out all of the advice. The array is empty if there are none.
   package let edits: [SpecEdit]
-  /// What closes the finding if no edit does.
+  /// The user input that resolves the finding if no edit does.
   package let needs: [Need]
 
-  /// The edits, or else the examples of what to record.
+  /// The edits or, if there are none, the example values for the user's input.
   package var example: [SpecEdit] {
     edits.isEmpty ? needs.flatMap(\.record).filter(\.hasValue).map(\.edit) : edits
   }

@@ -3,13 +3,13 @@ import Knowledge
 import SystemModel
 import YAMLDocument
 
-/// Applies what the advice of a finding says to the example that triggers it.
+/// Tests a rule's advice by applying its edits to the example spec that triggers the rule.
 struct ResolutionCheck {
   let finding: Finding
   let analysis: Analysis
   let example: YAMLNode
 
-  /// Each problem, as a clause.
+  /// The defects of the advice, each as a clause for an error message.
   var problems: [String] {
     let remedies = (finding.choice?.options.map(\.advice) ?? finding.advice).map(\.text).filter {
       !$0.isLiteral

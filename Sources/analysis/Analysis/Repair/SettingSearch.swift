@@ -191,7 +191,7 @@ struct SettingSearch {
       if !isAboutLoss && strength.stopsSooner(than: present)
         || survivesLoss && !Self.survivesLoss(variant.store)
       {
-        // No product keeps a majority when one of two nodes fails.
+        // With under three voters, no product survives a node failure, so suggest no replacement.
         if outcome.isFalse, target.store.nodes.voters.count < 3 { isWithheld = true }
         if isWithheld || !orUnknown { isRejected[guarantees.id] = true }
         continue
@@ -301,13 +301,13 @@ struct SettingSearch {
   private func isSensible(_ choice: SettingChoice, _ changed: Set<String>, on store: StoreNode)
     -> Bool
   {
-    // If the product could replicate across the nodes, flushing its only copy is no remedy.
+    // Reject a durability fix that keeps a single copy although the store could replicate.
     if isAboutLoss, store.copies == 1, store.nodes.nodes.count != 1,
       !changed.contains("store.copies")
     {
       return false
     }
-    // Quorums give durability and session guarantees for less than conditional writes do.
+    // Reject conditional writes as a fix for durability or session guarantees: quorums cost less.
     let required =
       finding.subject.kind == .operation
       ? facts.graph.operation(finding.subject.name)?.plan.requirements.consistency : nil

@@ -14,7 +14,7 @@ package struct SpecFix: Sendable {
     case product(ProductRecommendation)
     /// The rule's advice, with its declared edits or with computed edits.
     case catalog
-    /// The designer's patterns.
+    /// A pattern that the designer applies, which can add whole operations.
     case pattern
   }
 
@@ -52,7 +52,7 @@ extension Finding {
     return "Set \(settings) on `\(changes.first?.store ?? "")`."
   }
 
-  /// Binds a text that was written for this finding, with names in backticks.
+  /// Wraps a literal text about this finding as a `BoundText`. Backticks in it mark names.
   func text(_ literal: String) -> BoundText {
     BoundText(
       instead.template, of: subject, in: message.facts, literal: ValueText.markingNames(in: literal)
@@ -89,7 +89,7 @@ extension Finding {
   fileprivate var searchedFixes: [SpecFix] {
     let verified =
       violation?.fix.map { [fix(.modelChecker(states: $0.states), $0.edits, $0.summary)] } ?? []
-    // No setting of a lock store can stop a client that still acts on an expired lock.
+    // Propose no settings for a lock, because none stops a client that acts on an expired lock.
     guard let changes = remedy?.changes, !changes.isEmpty, subject.kind != .coordination else {
       return verified
     }
@@ -100,7 +100,7 @@ extension Finding {
       edit.settingAliases = product?.setting(named: change.setting)?.names ?? []
       return edit
     }
-    // A hazard says what else must be done, such as moving existing data.
+    // For a hazardous setting, keep the rule's text, which has further steps such as moving data.
     if rule.when.referencedFields.contains(where: { $0.field == "hazards" }), changes.count == 1 {
       return [
         SpecFix(
@@ -123,7 +123,8 @@ extension Analysis {
     let found =
       searched.filter(\.isFromModelChecker) + readPathFixes(for: finding)
       + searched.filter { !$0.isFromModelChecker } + queueTableFixes(for: finding)
-    // A search stops at a value without a margin, such as two replicas or a TTL that equals the bound.
+    // For replica counts and TTLs, prefer the rule's advice. The search stops at a value without a
+    // safety margin, such as two replicas or a TTL that equals the bound.
     let needsMargin =
       finding.subject.kind == .store && (isExpiry || finding.rule.category == "too-few-replicas")
     let all = expiryFixes(for: finding) + (needsMargin ? advised + found : found + advised)
@@ -215,7 +216,7 @@ extension Analysis {
     }
   }
 
-  /// The edits that a team's `fixes.yaml` lists for the rule, which replace the others.
+  /// The fix that a team's `fixes.yaml` lists for the rule. It overrides the advice's edits.
   private func separateFix(for finding: Finding) -> SpecFix? {
     guard let template = knowledge.edits(for: finding.rule),
       let edits = EditTemplate.edits(facts.bind(template, finding.subject)), !edits.isEmpty
@@ -230,7 +231,8 @@ extension Analysis {
 }
 
 extension SpecEditor {
-  /// Applies edits of fixes. A pattern adds whole operations, which are too long for one line.
+  /// Applies the edits of fixes. If a fix is a pattern, the result is reformatted, because the
+  /// operations that it adds are too long for one line.
   package func applying(_ edits: [SpecEdit], of fixes: [SpecFix]) -> SpecEditor? {
     var edited = applying(edits)
     if fixes.contains(where: \.isPattern) { edited?.finish(comments: []) }

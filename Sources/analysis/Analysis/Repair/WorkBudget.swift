@@ -1,6 +1,7 @@
 /// How many more edited specs a search may analyze. A larger spec gets fewer.
 ///
-/// Each search has an allowance of its own. With a shared counter, a plan would depend on which output asked first.
+/// Each search has its own budget. With a shared one, the plan would depend on the order in which
+/// reports are rendered.
 package struct WorkBudget: Sendable {
   package enum Search: Sendable {
     case fixes, plan
@@ -12,7 +13,7 @@ package struct WorkBudget: Sendable {
   /// The number of states that the model checker may still explore in the remaining analyses.
   package var states: Int
 
-  /// - Parameter minimum: The analyses that are allowed however large the spec is.
+  /// Creates the budget of a search, with at least `minimum` analyses even for a large spec.
   package init(_ search: Search, of analysis: Analysis, atLeast minimum: Int) {
     let (bytes, most, states) =
       switch search {

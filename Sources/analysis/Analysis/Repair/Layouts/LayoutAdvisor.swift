@@ -3,9 +3,10 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// Advises on a store that lacks redundancy: a layout of its product, or a choice if none is enough.
+/// Recommends a layout for a store that lacks redundancy. If no layout of its product meets the
+/// requirements, offers the user a choice, such as relaxing a requirement.
 struct LayoutAdvisor {
-  /// A sentence, with the change that it describes.
+  /// One instruction to the user, with its cost and its layout change.
   private struct Step {
     var text: String
     var cost: String?
@@ -176,8 +177,8 @@ struct LayoutAdvisor {
       return step.change?.edits.isEmpty == true ? nil : .step(step)
     }
     if let step = queuePerRegion(for: needs, by: search) { return .step(step) }
-    // The product's layouts may be incomplete if none has a vendor's name, or if none provides the
-    // region survival that the catalog lists.
+    // Report no conflict if the product's list of layouts may be incomplete: no layout has a
+    // vendor's name, or the product can survive a region outage but has no multi-region layout.
     let named = search.layouts.filter { $0.name != nil }
     let lacksFeature =
       needs.level == .region && store.offers(.regionSurvival) == true
@@ -200,7 +201,7 @@ struct LayoutAdvisor {
       change: change)
   }
 
-  /// A queue needs no replica in another region if a job can publish its messages again.
+  /// Recommends a queue without cross-region replication, if a job can republish lost messages.
   private func queuePerRegion(for needs: [LayoutNeed], by search: LayoutSearch) -> Step? {
     let relaxed = needs.map { $0.without([.dataLoss]) }
     guard needs.level == .region, let sweepers = Sweeper.all(of: search.store),
@@ -243,7 +244,7 @@ struct LayoutAdvisor {
           )
         ] + relaxations)
     }
-    // The timers and quorums of a self-hosted store can be changed without another layout.
+    // Report no conflict if tuning a self-hosted store's timeouts or quorums may be enough.
     guard
       store.isService || needs.level == .region
         || relaxations.first?.gives.contains(.dataLoss) != false
@@ -272,7 +273,8 @@ struct LayoutAdvisor {
       options: [("Move \(store.label) to \(target).", move, .correctness, [])] + relaxations)
   }
 
-  /// The options that relax requirements: first drop the fewest bounds, then lower `survive`.
+  /// The options that relax requirements. The first drops as few of `recovery_time`, `data_loss`
+  /// and `tolerate_faults` as possible, and the second lowers `survive`.
   private func relaxations(of needs: [LayoutNeed], by search: LayoutSearch) -> [Option] {
     func option(_ action: String, _ needs: [LayoutNeed], _ gives: [RequirementKind]) -> Option? {
       guard let candidate = search.candidates(for: needs).first,

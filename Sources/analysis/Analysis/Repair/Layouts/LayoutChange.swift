@@ -3,7 +3,7 @@ import SystemGraph
 import SystemModel
 import YAMLDocument
 
-/// What must change for a store to have a layout.
+/// The edits that move a store to a layout.
 package struct LayoutChange: Sendable {
   package let layout: ProductLayout
   /// All replicas afterward.
@@ -11,17 +11,18 @@ package struct LayoutChange: Sendable {
   /// The replicas to add; `nil` if existing replicas must move.
   let added: [Place]?
   package internal(set) var edits: [SpecEdit]
-  /// Whether the topology has all of the places, so that the edits can be a patch.
+  /// Whether the topology declares every needed zone and region, so that the edits can be a patch.
   let fits: Bool
-  /// The edits that declare the places that the topology lacks. Their names are examples.
+  /// The edits that declare the missing zones and regions, under example names.
   let sites: [SpecEdit]
   let offeredRegions: [String]
-  /// The keys of the store afterward.
+  /// The store's spec entry after the change.
   let keys: YAMLValue
 }
 
 extension LayoutSearch {
-  /// Keeps the nodes and the settings of the store wherever they serve as well as those of the layout.
+  /// Computes the change to a candidate layout. The store keeps its current nodes and settings
+  /// wherever they meet the needs as well as the layout's do.
   func change(to candidate: Candidate, for needs: [LayoutNeed]) -> LayoutChange {
     let (layout, path) = (candidate.layout, ["stores", store.name])
     let existing = store.nodes.nodes.map { node -> YAMLValue in
@@ -48,23 +49,23 @@ extension LayoutSearch {
         }
       }
     }
-    // One of the store's own settings, such as a long timeout, can defeat the layout.
+    // Restore the default of any setting that defeats the layout, such as a long timeout.
     for reset in resets where !groups.contains(where: { $0.edits[0].path == reset.edits[0].path }) {
       let present = probe.outcome(of: keys(with: groups), for: needs)
       guard present.isWorse(than: candidate.outcome) else { break }
       let restored = probe.outcome(of: keys(with: groups + [reset]), for: needs)
       if present.isWorse(than: restored), !restored.isWorse(than: present) { groups.append(reset) }
     }
-    // A change must not trade an outage for lost writes.
+    // Also check RPO 0, so that the change does not trade an outage for lost writes.
     let strict = needs + [LayoutNeed(values: [.dataLoss: "none"])]
     let best = probe.outcome(of: keys(with: groups), for: strict)
-    // A setting can be needed only because of a later one, so there is a second pass.
+    // Drop unneeded optional edits in two passes, as dropping one can make an earlier one unneeded.
     for group in groups + groups where group.isOptional {
       let others = groups.filter { $0.edits != group.edits }
       if !probe.outcome(of: keys(with: others), for: strict).isWorse(than: best) { groups = others }
     }
 
-    // If the store has the layout already, the findings about its settings say what to change.
+    // If the store already has the layout, leave its settings to the findings about them.
     if replicas == existing, groups.allSatisfy({ group in !ofLayout.contains(group.edits) }) {
       groups = []
     }
@@ -122,7 +123,7 @@ extension LayoutSearch {
     let remote = unmatched.filter { !candidate.regions.contains($0.place.region) }
     let spare = max(0, existing.count - remote.count - wanted.count)
     let respread = wanted + (0..<spare).map { wanted[$0 % wanted.count] } + remote
-    // A region keeps its read replicas, whereas a further voter would change the majority.
+    // Surplus read replicas can stay, but a surplus voter would change the majority.
     let keepsAll =
       unmatched.count == remote.count
       || candidate.regions.count > 1 && !candidate.layout.shape.has(.remoteCommit)
@@ -137,7 +138,8 @@ extension LayoutSearch {
       ]
   }
 
-  /// Edits that belong together. The optional ones replace a decision of the user, or serve another purpose.
+  /// Edits that are applied together. An optional group overrides a user's choice or is not about
+  /// redundancy, and is dropped if the layout works without it.
   private typealias Difference = (edits: [SpecEdit], isOptional: Bool)
 
   private func differences(from layout: ProductLayout, with wanted: YAMLValue) -> [Difference] {
@@ -163,12 +165,12 @@ extension LayoutSearch {
       let own = current["failover", entry.key]
       return entry.key == "fencing" ? own == nil || own == "none" : own != entry.value
     }
-    // The spec can switch off a failover that the product has.
+    // Turn the product's automatic failover back on if the spec has turned it off.
     let mode: [YAMLValue.Entry] =
       wanted["failover", "mode"] == nil
         && ![nil, "automatic"].contains(current["failover", "mode"])
       ? [.init("mode", "automatic")] : []
-    // The timeout of a manual failover is the time that an operator takes.
+    // Remove the timeout when a manual failover is automated, because it was the operator's delay.
     let timeout =
       current["failover", "mode"] == "manual" && (failover + mode).contains { $0.key == "mode" }
         && store.value.failover?.value.timeout != nil
@@ -200,7 +202,7 @@ extension LayoutSearch {
     }
   }
 
-  /// The keys that the spec states, and that a layout can contradict.
+  /// The store's current spec entry, limited to the keys that a layout can override.
   private var currentKeys: YAMLValue {
     let (value, failover) = (store.value, store.value.failover?.value)
     func text(_ text: String?) -> YAMLValue? { text.map(YAMLValue.text) }

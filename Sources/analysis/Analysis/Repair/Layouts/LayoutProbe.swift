@@ -9,7 +9,7 @@ import YAMLDocument
 struct LayoutNeed: Hashable, Sendable {
   static let kinds: [RequirementKind] = [.survive, .dataLoss, .recoveryTime, .tolerateFaults]
 
-  /// The values, as a spec would write them.
+  /// The value of each requirement in spec syntax, such as `zone` for `survive`.
   var values: [RequirementKind: String]
   var writes = true
   var readsFrom: String?
@@ -23,7 +23,8 @@ struct LayoutNeed: Hashable, Sendable {
   }
 }
 
-/// Analyzes a spec that has only one store, so that a layout is judged by the code that judges the user's spec.
+/// Tests a layout by analyzing a generated spec with only that store, so that layouts and the
+/// user's spec are judged by the same code.
 struct LayoutProbe: Sendable {
   struct Outcome: Sendable {
     /// One entry for each requirement of each need.
@@ -62,7 +63,7 @@ struct LayoutProbe: Sendable {
     sharding = (store.product?.id, store.value.shards.map { .text("\($0.value)") })
   }
 
-  /// - Parameter store: The keys of the store. Its replicas imply the topology.
+  /// Checks a store's spec entry against `needs`, on a topology derived from its replicas.
   func outcome(of store: YAMLValue, for needs: [LayoutNeed]) -> Outcome {
     let regions = (store["replicas"]?.items ?? []).map(\.place).groups(by: \.region).map { places in
       YAMLValue.Entry(places[0].region, ["zones": .texts(unique(places.compactMap(\.zone)))])
@@ -107,6 +108,6 @@ struct LayoutProbe: Sendable {
 }
 
 extension YAMLValue {
-  /// The place of an entry of `replicas`.
+  /// The zone or region that an entry of `replicas` names.
   var place: Place { Place(text ?? self["place"]?.text ?? "") }
 }

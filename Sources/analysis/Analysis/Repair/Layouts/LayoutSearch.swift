@@ -5,11 +5,11 @@ import YAMLDocument
 
 /// Finds the simplest listed layout with which a store meets its requirements.
 struct LayoutSearch {
-  /// A layout, placed for the store.
+  /// A layout whose replicas have been assigned to specific zones and regions.
   struct Candidate {
     let layout: ProductLayout
     let replicas: [YAMLValue]
-    /// The keys of a new store in that layout.
+    /// The spec entry that a new store with this layout would have.
     let keys: YAMLValue
     let outcome: LayoutProbe.Outcome
     /// The numbers of regions and zones that the layout needs and the topology lacks.
@@ -37,7 +37,8 @@ struct LayoutSearch {
     (self.store, self.product, self.graph, probe) = (
       store, product, graph, LayoutProbe(store, knowledge)
     )
-    // An unnamed provider has its own layouts, whatever engine it runs.
+    // Offer no layouts for a managed database whose provider is unnamed, because its layouts depend
+    // on the provider and not on the engine.
     layouts =
       store.isManaged && !store.isService && product.family == .relational
         && !store.scheme.isConsensus
@@ -72,7 +73,8 @@ struct LayoutSearch {
     return layouts.compactMap { place($0, for: needs) }.sorted { rank($0) < rank($1) }
   }
 
-  /// Returns `nil` if the layout violates a need or lacks a feature that the operations use.
+  /// Assigns a layout's replicas to zones and regions. Returns `nil` if the layout violates a need
+  /// or lacks a feature that the operations use.
   func place(_ layout: ProductLayout, for needs: [LayoutNeed]) -> Candidate? {
     let shape = layout.shape
     let isRegional = needs.contains { $0.level == .region }
@@ -117,7 +119,8 @@ struct LayoutSearch {
     return nil
   }
 
-  /// The closest other product that meets the needs, and a second one, if possible of the store's cloud.
+  /// Up to two other products that meet the needs: the most similar one, and a second one,
+  /// preferably from the store's cloud provider.
   func replacements(for needs: [LayoutNeed]) -> [Candidate] {
     let (catalog, constraints) = (knowledge.archetypes, graph.description.constraints?.value)
     let providers =
@@ -169,7 +172,8 @@ struct LayoutSearch {
     return [closest, native ?? first { $0.id != closest.layout.offering.id }].compactMap(\.self)
   }
 
-  /// The settings that grow with the faults to tolerate, if a product does not keep each item on every node.
+  /// The replication factor (2f + 1) and acknowledgment count (f + 1) that tolerate f > 1 faults,
+  /// if the product has such settings.
   private func replication(of layout: ProductLayout, tolerating faults: Int) -> YAMLValue {
     let entries = [("copies", 2 * faults + 1), ("acknowledgments", faults + 1)].compactMap {
       term, count in
@@ -198,7 +202,7 @@ struct LayoutSearch {
       }
   }
 
-  /// The places in a region, beginning with those that the store uses.
+  /// A region's zones as `region/zone`, beginning with those that the store uses.
   func zones(of region: String, atLeast count: Int = 0) -> [String] {
     let declared = graph.description.topology?.value.regions[region]?.value.zoneNames ?? []
     let names = Self.padded(

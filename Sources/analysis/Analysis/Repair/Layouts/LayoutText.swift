@@ -87,7 +87,7 @@ extension LayoutSearch {
       change.layout.offering.has(.witness) && change.fits && change.places.count > 2
       ? "The last region is the witness." : nil
     let list = English.list(actions, lastSeparator: ", and ")
-    // A layout without a name of its own adds nothing to the instructions.
+    // Mention an unnamed layout only if there are no actions to list.
     let instruction =
       layout.name == nil && !actions.isEmpty
       ? "For \(store.label), \(list)."

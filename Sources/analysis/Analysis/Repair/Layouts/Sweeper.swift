@@ -3,7 +3,7 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// A job that publishes an event again for each row that still waits for its consumer.
+/// A job that republishes the event of each row that its consumer has not yet processed.
 struct Sweeper {
   private let consumer: OperationNode
   private let event: String
