@@ -2,7 +2,8 @@ import Knowledge
 import SystemGraph
 import SystemModel
 
-/// A risk that the spec takes on instead of removing it. An approval must name these.
+/// A risk that the spec accepts, tolerates or ignores. A report that approves the design must list
+/// it.
 package struct CarriedRisk: Sendable {
   /// The name under which `accepted_risks` accepts a tolerated duplicate or loss of money.
   package static let moneyID = "money-error-tolerated"
@@ -22,8 +23,9 @@ package struct CarriedRisk: Sendable {
 }
 
 extension Analysis {
-  /// The accepted findings and results, the ignored findings that matter, the tolerated errors in money, and the
-  /// exceptions that `data_loss` makes to a safety result.
+  /// All risks that the spec carries: accepted findings and results, ignored serious findings,
+  /// tolerated duplicates or losses of money, and guarantees that exclude the writes that
+  /// `data_loss` allows a failover to lose.
   package var carriedRisks: [CarriedRisk] {
     let ignored = suppressed.filter { finding in
       finding.rule.severity >= .high || finding.broken != nil

@@ -64,7 +64,8 @@ extension FindingStage {
     result.checked.causes.contains { facts.graph.service($0)?.isExternal == true }
   }
 
-  /// The rule for an unfenced failover has the fix for that cause, whichever check has found it.
+  /// If an unfenced failover is why a result fails, returns the store and the rule for that
+  /// problem, because that rule has the fix.
   private func unfencedStore(behind result: RequirementResult, _ knowledge: KnowledgeBase) -> (
     rule: Int, store: Subject
   )? {
@@ -84,7 +85,7 @@ extension FindingStage {
       BoundText(template, of: subject, in: facts, literal: text.map(ValueText.markingNames))
     }
     let name = subject.kind == .system ? "The system" : code(subject.name)
-    // A rule whose own condition holds points at the key to change.
+    // If the rule itself matches, use its location, which points at the key to change.
     let isTriggered = rule.when.evaluate(facts.bindings(subject)).isTrue
     return Finding(
       rule: rule, subject: subject, harm: isTriggered ? finding.harm : nil,

@@ -116,8 +116,8 @@ struct GuaranteeGap {
     guard !excess.isEmpty else { return [] }
     let waits = operation.stores.filter { Self.contactsOtherNodes($0, operation) }
       .compactMap { floor.order($0, operation) }.max()
-    // A replica that responds without coordination adds no latency, and waiting for other nodes is
-    // justified if durability requires it.
+    // Report no excess if it adds no latency, or if durability requires waiting for other nodes
+    // anyway.
     guard let waits, waits > .zero, !needs.durability else { return [] }
     return excess.map { ExcessGuarantee(model: $0, waits: waits) }
   }

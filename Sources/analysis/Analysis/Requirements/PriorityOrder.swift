@@ -7,7 +7,7 @@ package struct PriorityOrder: Sendable {
   package let goals: [Priority]
   private let stated: [Priority]
 
-  /// Unless the spec ranks them, correctness comes first and durability follows it.
+  /// Reads the spec's priorities. Unless it ranks them, correctness is first and durability second.
   package init(_ spec: SystemDescription) {
     stated = spec.priorities.values
     var goals = stated

@@ -15,7 +15,7 @@ package struct RequirementResult: Sendable {
     case inferred
   }
 
-  /// Several lists hold each result, so they share its large parts.
+  /// The large fields of a result, held by reference because several lists store each result.
   private final class Check: Sendable {
     let subject: Subject
     let origin: Origin
@@ -42,15 +42,16 @@ package struct RequirementResult: Sendable {
 
   package var subject: Subject { check.subject }
   package var origin: Origin { check.origin }
-  /// What the mechanisms of the design show, without any finding.
+  /// The conclusion of `RequirementCheck`, before findings are taken into account.
   package var checked: Conclusion { check.conclusion }
   /// The result. A finding can make it worse than `checked`, but never better.
   package var conclusion: Conclusion { review.conclusion ?? checked }
   /// The finding that reports, refutes or questions this result.
   package var finding: Finding? { review.finding }
-  /// Whether the team accepts or ignores its shortfall. That changes only the approval.
+  /// Whether the team accepts or ignores that the requirement may not be met. This affects the
+  /// design's approval, but not `conclusion`.
   package var isAccepted: Bool { review.isAccepted }
-  /// The entry of `accepted_risks` for a result that is not shown. It can have expired.
+  /// The `accepted_risks` entry for an unproven (`.notShown`) result. It may have expired.
   package var acceptance: AcceptedRisk? { review.acceptance }
 
   init(_ kind: RequirementKind, of subject: Subject, _ origin: Origin, _ checked: Conclusion) {
@@ -62,7 +63,8 @@ package struct RequirementResult: Sendable {
     review = Review(conclusion: conclusion ?? review.conclusion, finding: finding)
   }
 
-  /// - Parameter isExcused: Whether its finding is accepted or ignored.
+  /// Marks the result as accepted if `risk` has not expired, or if its finding is accepted or
+  /// ignored (`isExcused`).
   mutating func accept(by risk: AcceptedRisk?, isExcused: Bool) {
     guard isExcused || risk != nil else { return }
     review.acceptance = risk
@@ -97,7 +99,7 @@ package struct RequirementResult: Sendable {
     case notMet = "not-met"
   }
 
-  /// Whether the requirement holds, or is only inferred and no finding questions it.
+  /// Whether the requirement holds, or is only inferred and no finding threatens it.
   package var isUnchallenged: Bool { conclusion.holds || conclusion.caveat == .unchecked }
 
   package var projection: Projection {

@@ -13,7 +13,8 @@ package struct RequirementResults: Sendable {
   private var bySubject: [String: [Int]] = [:]
   private let index: ThreatIndex
 
-  /// - Parameter index: All findings, before any is ignored or has its severity changed.
+  /// Combines the checked results with the findings. `index` must hold all findings, before any is
+  /// ignored or has its severity changed.
   init(
     _ checked: [RequirementResult], _ index: ThreatIndex, reported: [Finding] = [],
     suppressed: [Finding] = [],
@@ -45,7 +46,7 @@ package struct RequirementResults: Sendable {
       func isCritical(_ result: RequirementResult) -> Bool {
         result.finding?.rule.severity == .critical
       }
-      // Each blueprint's design reports on this requirement instead.
+      // Omit a protocol requirement without results if blueprints are used, as they report on it.
       if results.isEmpty, requirement.kind.dependsOnProtocol, !index.graph.description.uses.isEmpty
       {
         return nil

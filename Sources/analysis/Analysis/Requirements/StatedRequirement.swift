@@ -17,7 +17,7 @@ package struct StatedRequirement: Sendable {
     didSet { worst = results.max { $0.conclusion.isBetter(than: $1.conclusion) } }
   }
   var worst: RequirementResult?
-  /// Whether the requirement applies to no subject, and `accepted_risks` accepts it as not shown.
+  /// Whether the requirement applies to no subject, and `accepted_risks` accepts it as unproven.
   var isWaived = false
 
   package var conclusion: Conclusion {

@@ -24,7 +24,7 @@ struct ThreatIndex: Sendable {
     }
   }
 
-  /// The finding that reports why a result is not met, or which setting leaves it open.
+  /// The finding that explains why a result is not met, or which setting leaves it unproven.
   func explanation(of result: RequirementResult) -> Finding? {
     let (checked, name) = (result.checked, result.subject.name)
     if checked.caveat == .setting {
@@ -63,7 +63,8 @@ struct ThreatIndex: Sendable {
       explained[ObjectIdentifier(finding), default: []].insert(results[index].kind.family)
     }
     for (index, result) in checked.enumerated() where result.checked.status != .notMet {
-      // A finding about a stricter requirement says nothing about one that was checked separately.
+      // Do not downgrade a passing result for a finding that already explains the failure of a
+      // stricter requirement of the same family.
       let found = findings(around: result).filter {
         $0.rule.severity >= .medium && $0.rule.reports.isEmpty && bears($0, on: result)
           && !(result.checked.holds
@@ -85,7 +86,8 @@ struct ThreatIndex: Sendable {
     return results
   }
 
-  /// Stale reads and lost updates are compatible with eventual consistency.
+  /// Whether a finding is relevant to a result. Stale reads and lost updates do not violate
+  /// eventual consistency; only unresolved conflicts do.
   private func bears(_ finding: Finding, on result: RequirementResult) -> Bool {
     result.kind != .consistency || !result.isStated
       || finding.rule.category == "conflict-unresolved"
@@ -99,7 +101,7 @@ struct ThreatIndex: Sendable {
     }
     if result.subject.kind == .data, let item = graph.item(result.subject.name) {
       let locks: [Node] = item.writers.compactMap(\.plan.lock.value)
-      // A writer of several items can have a race on any of them.
+      // Count a writer's race only if its counterexample names this item, or it writes no other.
       let races = item.writers.flatMap { writer in
         findings(about: writer).filter {
           $0.violation?.checks.contains { $0.subject == item.name } ?? (writer.writes.count == 1)
@@ -122,7 +124,8 @@ struct ThreatIndex: Sendable {
 }
 
 extension RequirementKind {
-  /// The requirements on reads share their rules, and so do those on redundancy.
+  /// The kind that represents a group with shared rules: `consistency` for requirements on reads,
+  /// and `survive` for those on redundancy.
   fileprivate var family: RequirementKind {
     switch self {
     case .session, .staleness: .consistency
@@ -141,7 +144,7 @@ extension OperationNode {
     let changed = writtenStores + publishes.compactMap(\.store) + consumes.compactMap(\.store)
     if changed.contains(where: { $0 === part }) { return true }
     if readStores.contains(where: { $0 === part }) { return kind != .dataLoss }
-    // Any other component matters only while it is down.
+    // A component that the operation neither reads nor writes can affect only its uptime.
     return [.survive, .recoveryTime, .availability, .tolerateFaults].contains(kind)
       && !dispensableComponents.contains(identical: component)
       && !(reads + writes).contains { $0.stores.contains { $0 === part } }

@@ -29,12 +29,12 @@ package struct Verdict: Sendable {
   }
 
   package private(set) var status = Status.nothingFound
-  /// The stated requirements and the checks that fail, or that a stated finding threatens.
+  /// The stated requirements and the checks that fail, or that a non-presumed finding threatens.
   package private(set) var failing: [Claim] = []
   /// The claims that fail only if an unmentioned safeguard is missing. The array is empty if there
   /// is a serious finding.
   package private(set) var unverified: [Claim] = []
-  /// The stated requirements that are not shown.
+  /// The stated requirements that could be neither proven nor refuted.
   package private(set) var undecided: [Claim] = []
   /// The stated requirements that fall short, which the team accepts or ignores.
   package private(set) var accepted: [Claim] = []
@@ -46,17 +46,17 @@ package struct Verdict: Sendable {
   /// The calls whose handler must meet the caller's requirements, but is not identified.
   package let ambiguousCalls: [(caller: String, service: String)]
 
-  /// - Parameter notMet: The claims that the blueprint designs do not meet. The caller reports them.
-  /// - Parameter notShown: The claims that the blueprint designs leave undecided.
+  /// Computes the verdict. `notMet` and `notShown` are the claims that the blueprint designs fail
+  /// and leave undecided, respectively. The caller reports the failed ones.
   package init(_ analysis: Analysis, notMet: [Claim] = [], notShown: [Claim] = []) {
     undecided = notShown
-    // Deployment files show no operations.
+    // A scan is never unfinished, because deployment files cannot describe operations.
     isUnfinished = analysis.options.scanFilter == nil && analysis.description.isUnfinished
     let checks = analysis.verification.checks
     undecidedChecks = checks.count { $0.result == .undecided }
     unknownGuarantees = zip(analysis.operations, analysis.graph.operations).filter {
       operation, node in
-      // Guarantees describe the main path, so there are none if only an error step uses data.
+      // Skip an operation that uses data only in error steps, which guarantees do not cover.
       operation.provided == nil && !operation.subject.names(of: "touches").isEmpty
         && (node.plan.errorSteps.isEmpty
           || node.plan.steps.contains { !$0.reads.isEmpty || !$0.writes.isEmpty })

@@ -15,8 +15,8 @@ struct Commits {
   /// The most callees that are followed, which bounds the recursion.
   private static let callLimit = 32
 
-  /// - Parameter isCounted: If given, only writes to matching items count, and events and external
-  ///   calls are ignored.
+  /// Collects an operation's commits. If `isCounted` is given, only writes to matching items count,
+  /// and events and external calls are ignored.
   init(
     of node: OperationNode, practices: [String: Bool], only isCounted: ((DataNode) -> Bool)? = nil
   ) {

@@ -4,7 +4,8 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// What unsafe, rejected and unknown settings do to the results that rely on their stores.
+/// Downgrades the requirement results that rely on a store with unsafe, rejected or unknown
+/// settings.
 struct ConfigurationCaveats: Sendable {
   private var unknown: [ObjectIdentifier: Conclusion] = [:]
   private var unsafe:
@@ -35,14 +36,14 @@ struct ConfigurationCaveats: Sendable {
       "dsdesign does not know the effect of \(names) in the settings of \(owner.label)", at: owner)
   }
 
-  /// The negative ratio ranks any other caveat first, so that accepting the setting as a risk does
-  /// not also accept the other caveat.
+  /// Marks the results that rely on `owner` as unproven. The negative ratio ranks any other caveat
+  /// first, so that accepting the setting as a risk does not also accept the other caveat.
   private mutating func addCaveat(_ reason: String, at owner: Node) {
     unknown[ObjectIdentifier(owner)] = .notShown(reason, at: owner).with(
       ratio: -1, caveat: .setting)
   }
 
-  /// - Parameter path: The operations that a result relies on.
+  /// The setting problems that affect a requirement, in the operations on `path` and their stores.
   func conclusions(for kind: RequirementKind, on path: @autoclosure () -> [OperationNode])
     -> [Conclusion?]
   {

@@ -14,7 +14,7 @@ struct ModelChecks: Sendable {
     byID = Dictionary((report?.checks ?? []).map { ($0.id, $0) }) { first, _ in first }
   }
 
-  /// Returns `nil` if there is no such check, or if it passes only because nothing exercises it.
+  /// The result of checking a property; `nil` if there is no such check, or if it passes vacuously.
   func conclusion(_ property: Property, of node: Node) -> Conclusion? {
     if let objection = objection(to: property, of: node) { return objection }
     guard let check = byID[Check.ID(property: property, subject: node.name)],
@@ -24,7 +24,7 @@ struct ModelChecks: Sendable {
       basis: .boundedSearch)
   }
 
-  /// A counterexample, or a search that has not finished.
+  /// A negative conclusion if the check has a counterexample or is incomplete, and otherwise `nil`.
   func objection(to property: Property, of node: Node) -> Conclusion? {
     guard let report, let check = byID[Check.ID(property: property, subject: node.name)] else {
       return nil

@@ -5,8 +5,8 @@ import TextFormatting
 
 /// Tests the lag of background work against the outages, pauses and loads that the spec states.
 extension RequirementCheck {
-  /// Concludes whether unbounded lags fit within `slack` seconds. The result is conditional at
-  /// best.
+  /// Checks whether lags that nothing bounds fit within `slack` seconds. At best, the requirement
+  /// is met on the assumption that they do.
   ///
   /// - Parameter outlasting: Whether to count the lag during link outages and process pauses.
   func condition(on lags: [DataAge.Lag], within slack: Double, outlasting: Bool, remedy: String)
@@ -37,8 +37,7 @@ extension RequirementCheck {
       ?? .satisfied
   }
 
-  /// Not met if the broker's retention is shorter than the time that its consumer needs for a
-  /// burst.
+  /// Checks that a broker retains messages for as long as its consumer needs to drain a burst.
   func expiry(on edge: FlowEdge) -> Conclusion {
     guard case .deliver(let consumer, let taken) = edge, let broker = taken.store,
       let seconds = facts.budgets.drainTimes[consumer.name],
@@ -50,7 +49,7 @@ extension RequirementCheck {
       fix: "Raise the retention of \(broker.label), or the throughput of \(consumer.label).")
   }
 
-  /// Not met if a stated link outage or process pause lasts longer than `slack` seconds.
+  /// Returns `.notMet` if a stated link outage or process pause lasts longer than `slack` seconds.
   private func interruption(of lag: DataAge.Lag, beyond slack: Double, fix: String) -> Conclusion? {
     if let (ends, seconds) = graph.outage(among: lag.regions), seconds > slack {
       return .notMet(
@@ -63,7 +62,8 @@ extension RequirementCheck {
     return .notMet("\(lag.subject) lags by \(durationText(pause)) in a process pause", fix: fix)
   }
 
-  /// A stated load, burst or bandwidth with which a worker or a replica cannot keep up.
+  /// Returns `.notMet` if a worker or replica cannot keep up at the stated load, burst or
+  /// bandwidth.
   private func backlog(of lag: DataAge.Lag, beyond slack: Double, fix: String) -> Conclusion? {
     guard let worker = lag.worker.flatMap(graph.operation) else {
       guard lag.regions.count > 1, !facts.budgets.budgets.isEmpty else { return nil }

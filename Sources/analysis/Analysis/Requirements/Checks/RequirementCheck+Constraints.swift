@@ -3,10 +3,10 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// Compares the price of a design with its budget. The designer has the prices.
+/// Compares the price of a design with its budget. It is injected, as only the designer has prices.
 package typealias BudgetCheck = @Sendable (FactBase, KnowledgeBase) -> Conclusion?
 
-/// The results of items, and the constraints of the system.
+/// Checks the requirements of data items and the system's `constraints`.
 extension RequirementCheck {
   func results(of item: DataNode, _ subject: Subject) -> [RequirementResult] {
     StatedRequirement.ofItem(item).compactMap { stated in
@@ -141,7 +141,7 @@ extension RequirementCheck {
         .notShown("dsdesign cannot tell whether it reaches \(part.label) in \($0)", at: part)
       }
     }
-    // Background work can also collect the rows of all home regions in one of them.
+    // A background job can also break residency by collecting every region's rows in one region.
     let pooled = users.filter { !$0.isRequest }.flatMap(targets).map { target -> Conclusion in
       target.stores.contains { item.leaves(homes, in: $0, graph) }
         ? .notShown(
@@ -157,7 +157,7 @@ extension RequirementCheck {
       unknown, pooled, carriers.map(\.truncation), users.map(CallChain.truncation))
   }
 
-  /// Some products always keep a further copy in a region that the provider chooses.
+  /// Checks data residency for products that always replicate to a region chosen by the provider.
   private func pairedRegion(of store: StoreNode, holding item: DataNode) -> Conclusion {
     guard case .string(let pair)? = store.record["paired_region"], !pair.isEmpty else {
       return .satisfied

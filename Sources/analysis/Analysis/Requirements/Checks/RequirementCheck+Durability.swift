@@ -4,9 +4,9 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// `data_loss`.
+/// Checks the `data_loss` requirement (RPO).
 extension RequirementCheck {
-  /// An item with an RPO of its own gets a result of its own.
+  /// The RPO results of an operation, with a separate one for each item that states its own RPO.
   func dataLossResults(of node: OperationNode, _ subject: Subject, isInferred: Bool)
     -> [RequirementResult]
   {
@@ -62,7 +62,7 @@ extension RequirementCheck {
 
       case .call(let caller, let call, _):
         item == nil && caller.requiredCalls.contains { $0.service === call.service }
-      // A message is the only record of an operation that writes nothing.
+      // If the sender writes nothing, its message is the only record and must be durable too.
       case .publish(let sender, _):
         item == nil && sender.writes.isEmpty && sender.value.polls == nil
       case .deliver(let consumer, _):
@@ -79,7 +79,7 @@ extension RequirementCheck {
     let edges = commits + paths.edges + (keepsInput ? node.inputs : [])
     let kept = edges.flatMap { edge -> [Conclusion?] in
       func keeping(_ stores: [StoreNode], _ user: OperationNode) -> [Conclusion?] {
-        // A write that exists only on a device counts against the request that made it.
+        // Check a store on a device only for requests, as the loss counts against the request.
         stores.filter {
           user.isRequest || !$0.nodes.regions.contains(where: graph.devices.contains)
         }.map {
@@ -110,7 +110,7 @@ extension RequirementCheck {
       }
     }
     guard !kept.isEmpty else { return nil }
-    // A crash drops only the work in progress, which a bound above zero allows.
+    // A crash drops only work in progress, so it violates only an RPO of zero.
     let dropped =
       bound > 0 ? [] : edges.map(\.loss) + ([node] + paths.operations).map(\.abandonment)
     let batches = ([node] + paths.operations).filter(\.isRequest).compactMap(\.deferral)
@@ -152,7 +152,7 @@ extension RequirementCheck {
     if loss == .everyCopy {
       return restore(of: store, after: failure, within: bound, level, isCertain: false)
     }
-    // The default replication factor says nothing about a store whose replicas the spec omits.
+    // If the spec omits the replicas, do not trust the product's default replication factor.
     let isUnknown = !store.isPlaced && (own.copies == 1 || event == nil)
     let causes = [
       "process-crash": "a crash", "node-loss": "the loss of a node", "failover": "a failover",
@@ -230,7 +230,7 @@ extension RequirementCheck {
 
   /// Checks whether backups meet the RPO after a store has lost every replica.
   ///
-  /// - Parameter isCertain: Whether backups are unlikely unless the spec has them.
+  /// - Parameter isCertain: Whether to treat omitted `backups` as absent instead of unknown.
   private func restore(
     of store: StoreNode, after failure: String, within bound: Double, _ level: SystemModel.Loss,
     isCertain: Bool
@@ -287,7 +287,8 @@ extension RequirementCheck {
 }
 
 extension StoreNode {
-  /// Whether its backups outlast a failure that takes all of its replicas; `nil` if the spec does not say.
+  /// Whether the store's backups survive a failure that destroys all of its replicas; `nil` if the
+  /// spec does not say.
   func hasBackups(outside level: SystemModel.Loss) -> Bool? {
     let sites = value.backups?.value.at.values ?? []
     guard level == .region else {

@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// `atomicity` and `exactly_once`.
+/// Checks the `atomicity` and `exactly_once` requirements.
 extension RequirementCheck {
   func atomicity(of node: OperationNode) -> Conclusion? {
     guard node.plan.requirements.atomicity?.value == .allOrNothing else {
@@ -37,8 +37,8 @@ extension RequirementCheck {
     return conclusion
   }
 
-  /// Two-phase commit needs participants that can prepare a transaction and keep it through a
-  /// failover.
+  /// Downgrades `conclusion` unless every participant in a two-phase commit can prepare a
+  /// transaction and keep it through a failover.
   private func preparation(by node: OperationNode, giving conclusion: Conclusion?) -> Conclusion? {
     let items = path(of: node).flatMap(\.writes)
     let stores = unique(items.compactMap(\.home).filter(\.isSourceOfTruth))
@@ -135,7 +135,8 @@ extension RequirementCheck {
         || node.plan.calls.contains(where: \.mayHaveSideEffect)
     else { return nil }
     let before = flow.upstream(from: .operation(node)) { _ in true }
-    // A system-wide requirement is checked separately for each downstream operation.
+    // Look downstream only for the operation's own requirement. A system-wide one is checked
+    // separately for each downstream operation.
     let after = node.states(.exactlyOnce) ? effects(of: node, .exactlyOnce) : nil
     let actors = [node] + (after?.operations ?? [])
     let edges = before.edges + (after?.edges ?? flow.edges(outOf: .operation(node)))
@@ -150,7 +151,7 @@ extension RequirementCheck {
     return resting(checked, on: histories(of: actors.flatMap(\.writes)))
   }
 
-  /// How a hop can lose its work, including a loss in its broker.
+  /// Checks that a call or message cannot be lost on this edge, including inside its broker.
   private func loss(on edge: FlowEdge) -> Conclusion {
     if let loss = edge.loss ?? worst([expiry(on: edge)]) { return loss }
     guard case .publish(let sender, let sent) = edge, let broker = sent.store,
@@ -168,7 +169,8 @@ extension RequirementCheck {
     return kept.status == .notMet ? kept.with(caveat: .lostWrite) : .satisfied
   }
 
-  /// After a timeout, the caller risks a duplicate or a loss unless the callee deduplicates calls.
+  /// Checks for an external call whose outcome is unknown after a timeout. Unless the callee
+  /// deduplicates, retrying risks a duplicate and giving up risks a loss.
   private func unknownOutcome(of node: OperationNode) -> Conclusion {
     let steps = node.plan.steps.filter { step in
       step.tolerates.isEmpty && step.listed?.idempotent?.value != true
@@ -186,7 +188,7 @@ extension RequirementCheck {
       fix: "Have a person resolve a timeout (`on_timeout: escalate`), or set `tolerates`.")
   }
 
-  /// A retry in another region does not find the key that the first attempt has stored.
+  /// Checks whether a retry in another region can miss the first attempt's idempotency key.
   private func secondWriter(for node: OperationNode) -> Conclusion {
     worst(node.plan.writes.map { secondWriter(of: $0, by: node) }) ?? .satisfied
   }
@@ -195,7 +197,7 @@ extension RequirementCheck {
     -> Conclusion
   {
     let item = write.item
-    // The retry of a device stays on that device.
+    // Ignore devices, because a retry on a device never moves to another region.
     let regions = Set(node.origins.map(\.region)).filter { !graph.devices.contains($0) }
     let isSpread =
       item.writingRegions.isEmpty

@@ -5,7 +5,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// `latency`, `availability` and `deadline`.
+/// Checks the `latency`, `availability` and `deadline` requirements against the estimates.
 extension RequirementCheck {
   /// The factor by which an estimate of downtime can be wrong, because failure rates are assumed.
   private static let downtimeError = 4.0
@@ -94,7 +94,7 @@ extension RequirementCheck {
       {
         return .omitted("latency", of: service)
       }
-      // The median follows from the round trips, and the tail from assumed distributions.
+      // If only the tail exceeds the limit, the result is rough, as its distribution is assumed.
       let isRough = estimate.milliseconds(atQuantile: 0.5) <= limit * 1000
       return .notMet(reason, fix: nil).with(
         ratio: ratio, attained: attained, basis: .estimate, caveat: isRough ? .rough : nil)
@@ -122,8 +122,8 @@ extension RequirementCheck {
       ratio: ratio, attained: attained, basis: .estimate)
   }
 
-  /// Not shown if a hot row could be overloaded at a plausible lock hold time. Batches are exempt,
-  /// because they take the lock in turn.
+  /// Returns `.notShown` if a hot row could be overloaded at a plausible lock hold time. Batches
+  /// are exempt, because they take the lock in turn.
   private func busyRow(of node: OperationNode) -> Conclusion {
     guard !facts.budgets.budgets.isEmpty, node.value.batch == nil else { return .satisfied }
     let row = path(of: node).flatMap(\.writes).flatMap(budgets).first {
@@ -136,7 +136,7 @@ extension RequirementCheck {
     } ?? .satisfied
   }
 
-  /// The estimate has no term for the time that large items take over a slow link.
+  /// Checks that large items cross slow links within `limit`. The estimate ignores transfer time.
   private func slowTransfer(by node: OperationNode, within limit: Double) -> Conclusion {
     let links = graph.description.topology?.value.links.values ?? []
     return worst(
@@ -189,7 +189,8 @@ extension RequirementCheck {
       fix: "Add workers to \(call.service.label), or make fewer calls.")
   }
 
-  /// The wait for a mutex that other requests hold during slow work.
+  /// Checks that waiting for a lock, held by others during slow work, does not break the latency
+  /// SLO.
   private func lockWait(of node: OperationNode, within limit: Double, share: Double) -> Conclusion {
     guard let store = node.acquiredLockStore, let lock = node.plan.lock.value else {
       return .satisfied
@@ -200,7 +201,7 @@ extension RequirementCheck {
       guard rate * time >= 1 || rate * (time - limit) > share else { continue }
       let reason =
         "\(holder.label) holds \(lock.label) for \(durationText(time)) at \(Unit.perSecond.text(rate))"
-      // The spec does not say whether a lock in a store is taken for each row.
+      // A lock in a shared store may be per row, which the spec does not say, so this is unproven.
       guard store.isLocal else {
         return .notShown(
           "\(reason), which fits only with a lock for each row; give its items a `key`", at: lock)
@@ -222,8 +223,8 @@ extension RequirementCheck {
       path(of: node).flatMap { failedCalls(by: $0, for: node, target) })
   }
 
-  /// Not shown if another operation's dependency can hang and exhaust the shared worker pool. The
-  /// estimate does not model this.
+  /// Returns `.notShown` if another operation's dependency can hang and exhaust the shared worker
+  /// pool. The estimate does not model this.
   private func starvation(of node: OperationNode) -> Conclusion {
     guard let service = node.service,
       let limits = facts.faultMatrix.workerLimits[ObjectIdentifier(service)]
@@ -237,7 +238,8 @@ extension RequirementCheck {
     } ?? .satisfied
   }
 
-  /// The requests that fail although no component is down. The estimate has no term for them.
+  /// Checks for calls that fail while every component is up, such as by timing out. The
+  /// availability estimate ignores them.
   private func failedCalls(by caller: OperationNode, for node: OperationNode, _ target: Double)
     -> [Conclusion?]
   {
@@ -373,7 +375,7 @@ extension RequirementCheck {
         "it depends on missing or incomplete values for \(codes(unique(budget.demand.guesses.map(\.path))) ?? "the capacity of its workers")"
       )
     }
-    // One item's time says nothing about a run that handles an unknown number of them.
+    // Require a `duration` if a run handles an unknown number of items.
     let isTimed =
       node.duration != nil || budget?.demand.missing.contains { $0.hasSuffix(".duration") } == false
     let isOneItem =
@@ -406,7 +408,7 @@ struct LockHold: Sendable {
   let rate: Double
   let instances: Double
 
-  /// Returns `nil` if the spec gives no reason for another request to wait for the operation.
+  /// Returns `nil` if the operation has no lock, locks per row, or has no known rate or duration.
   init?(_ holder: OperationNode, _ facts: FactBase) {
     guard let lock = holder.plan.lock.stated?.value else { return nil }
     let isPerRow = lock.store?.isLocal != true && holder.writes.contains { $0.value.key != nil }
@@ -424,7 +426,7 @@ struct LockHold: Sendable {
 }
 
 extension OperationPlan.ItemAccess {
-  /// Whether an index finds a page of rows, for which the default time of a query holds.
+  /// Whether the read fetches one page of rows by index, so that the default query time applies.
   fileprivate var isOnePage: Bool {
     query.value?.isSearch == true
       ? rows.value ?? 1 <= 100

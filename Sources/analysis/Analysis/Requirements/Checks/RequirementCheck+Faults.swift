@@ -3,9 +3,9 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// `tolerate_faults` and `byzantine`.
+/// Checks the `tolerate_faults` and `byzantine` requirements.
 extension RequirementCheck {
-  /// The number of failed nodes that a component can do without.
+  /// The number of node failures that a component tolerates.
   struct Spares {
     let spares: Int
     let reason: String
@@ -60,7 +60,7 @@ extension RequirementCheck {
       ])
   }
 
-  /// Not met, if the instances that remain cannot carry the peak load.
+  /// Returns `.notMet` if the instances left after `faults` failures cannot carry the peak load.
   private func overload(of service: ServiceNode, without faults: Int) -> Conclusion? {
     guard let count = service.value.instanceRange?.max ?? service.value.instances?.value,
       count > faults,
@@ -93,7 +93,8 @@ extension RequirementCheck {
     ].compactMap(\.self).min()
   }
 
-  /// The tightest limit from a component's machines, instances, voters and detectors.
+  /// The fewest failures tolerated by a component's machines, instances, voters or failure
+  /// detectors.
   func deploymentLimit(of part: ComponentNode) -> Spares? {
     let deployment = part.run.deployment?.value
     var all: [Spares] = []
@@ -119,7 +120,7 @@ extension RequirementCheck {
     add(deployment?.metadataReplicas?.value ?? configured, "metadata replica")
     add(deployment?.replicates?.value == false && part is StoreNode ? 1 : nil, "replica")
     for detector in part.watchedBy where detector.value.onSuspect?.value == .failover {
-      // A lost detector does harm only if the leader fails too.
+      // Losing the detector is harmless until the leader fails too, so it tolerates one more fault.
       guard let count = detector.value.observers?.value else { continue }
       all.append(
         Spares(
@@ -130,7 +131,7 @@ extension RequirementCheck {
     return all.min { $0.spares < $1.spares }
   }
 
-  /// An object store cannot forge an object if readers verify it against a hash on a ledger.
+  /// Accepts an untrusted object store if readers verify each object against a hash on a ledger.
   private func hashCommitment(of store: StoreNode, on path: [OperationNode]) -> Conclusion? {
     func isLedger(_ store: StoreNode) -> Bool { store.scheme.tolerance == .byzantine }
     let items = path.flatMap { $0.reads + $0.writes }.filter {
@@ -154,7 +155,8 @@ extension RequirementCheck {
     return worst(
       stores.map { store in
         guard store.scheme.tolerance == .byzantine, !store.provided.has(.oneSigner) else {
-          // Each party can keep its own copy of what the validators have agreed on.
+          // Skip derived stores, because each organization can keep its own copy of the agreed
+          // data.
           if !store.isSourceOfTruth,
             !node.states(.byzantine)
               || !path.contains(where: { $0.readStores.contains(identical: store) })
@@ -172,7 +174,7 @@ extension RequirementCheck {
               : "Keep that data in a Byzantine fault tolerant store.")
         }
         guard store.isPlaced else { return .omitted("replicas", of: store) }
-        // Each party can read its own node.
+        // With several organizations, a single-node read is safe, as each can read its own node.
         let hasParties = graph.description.topology?.value.trust?.value == .multiOrganization
         let trusting = path.first {
           !hasParties && !$0.states(.consistency) && $0.writes.isEmpty

@@ -21,7 +21,7 @@ extension RequirementCheck {
   func histories(of items: [DataNode], acceptsLoss: Bool = true) -> [History] {
     unique(items).flatMap { item -> [History] in
       guard let store = item.home, store.isSourceOfTruth, store.failsOverByItself else { return [] }
-      // Writers without settings of their own all get the durability of the store.
+      // Check only one of the writers without their own settings, as all have the same durability.
       let writers =
         operationsWithSettings.filter { $0.writes.contains(identical: item) }
         + item.writers.lazy.filter { $0.value.settings == nil }.prefix(1)
@@ -33,7 +33,8 @@ extension RequirementCheck {
     }
   }
 
-  /// If a failover loses a lock, two clients can hold the lock with the same fencing token.
+  /// The effect of a failover on the store of an operation's lock. If the lock is lost, two clients
+  /// can hold it with the same fencing token.
   func history(ofLockOf user: OperationNode) -> History {
     guard let store = user.plan.lock.stated?.value.store, store.failsOverByItself else {
       return .kept
@@ -78,7 +79,7 @@ extension Conclusion {
 extension StoreNode {
   fileprivate var failsOverByItself: Bool { scheme.isAutomatic == true && copies ?? 1 > 1 }
 
-  /// Not met, if the old leader keeps working after an automatic failover.
+  /// `.notMet` if the old leader keeps working after an automatic failover, and otherwise `nil`.
   var unfencedFailover: Conclusion? {
     guard value.failover?.value.fencing?.value == .unfenced, scheme.isAutomatic == true,
       !scheme.isConsensus

@@ -4,9 +4,10 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// `invariants`.
+/// Checks the `invariants` of data items.
 extension RequirementCheck {
-  /// An invariant is met if every write has a guard that suits it, and the guards exclude each other.
+  /// Checks that every write has a guard that suits the invariant, and that the guards of different
+  /// writers provide mutual exclusion.
   func invariant(_ invariant: Invariant, of item: DataNode) -> Conclusion {
     let writers = unique(item.writers).filter { !isFromBlueprint($0) }
     if writers.isEmpty, isFromBlueprint(item) {
@@ -73,7 +74,7 @@ extension RequirementCheck {
       fix: "Give \(item.label) the same `expires_after`.")
   }
 
-  /// What a crash or a failover does to an invariant that no race violates.
+  /// Checks whether a crash or a failover can violate the invariant even without a race.
   private func crash(of writer: OperationNode, breaking invariant: Invariant, of item: DataNode)
     -> Conclusion?
   {
@@ -95,7 +96,7 @@ extension RequirementCheck {
           fix: "Put both steps in one `transaction`."))
     }
     if invariant == .sequentialID {
-      // A number that is taken and then not used leaves a gap.
+      // A crash between allocating a number and using it leaves a gap in the sequence.
       let users = [writer] + flow.edges(into: .operation(writer)).compactMap(\.from.operation)
       let split = users.filter {
         Commits(of: $0, practices: practices, only: { _ in true }).parts.count > 1
@@ -116,7 +117,7 @@ extension RequirementCheck {
     func isSummed(_ other: DataNode) -> Bool {
       other.value.invariants.values.contains { [.sumPreserved, .balanced].contains($0) }
     }
-    // The entries of one transfer can be spread over a caller and its callees, or over an event.
+    // Look upstream too, because one transfer's entries can be split across calls or events.
     let before = flow.upstream(from: .operation(writer), over: \.passesWork)
     let callers = before.edges.compactMap {
       if case .call(let caller, _, _) = $0 { caller } else { nil }
@@ -166,7 +167,7 @@ extension RequirementCheck {
     {
       return .met("\(store.label) increments it atomically")
     }
-    // If other writers subtract from a row, the bound is on each row, and not on a sum of rows.
+    // If other writers decrement rows, the bound is per row and not on a sum, so appends are safe.
     if invariant == .nonNegative, write.update.value == .append,
       item.writers.contains(where: {
         $0.plan.writes.contains { $0.item === item && $0.update.value == .decrement }
@@ -246,7 +247,8 @@ extension RequirementCheck {
     )
   }
 
-  /// A lock protects the check before an insert only if the check sees all that earlier holders wrote.
+  /// Detects a check-then-insert that reads, or takes its snapshot, before it acquires the lock.
+  /// Such a check can miss the previous holder's row.
   private func lateLock(
     before write: OperationPlan.ItemAccess, by writer: OperationNode, under kind: GuardKind?,
     in store: StoreNode
@@ -276,7 +278,7 @@ extension RequirementCheck {
       fix: "Lock \(reads[parent].label) first, and list it first in `reads`.")
   }
 
-  /// A constraint or a unique key covers one shard.
+  /// Checks that the store can enforce the invariant. A constraint or unique key covers one shard.
   private func enforcement(
     of invariant: Invariant, of item: DataNode, by kind: GuardKind?, in store: StoreNode,
     for writer: OperationNode, parents: [DataNode]
@@ -312,7 +314,8 @@ extension RequirementCheck {
       "a \(kind == .constraint ? "constraint" : "unique key") in \(store.label) enforces it")
   }
 
-  /// A guard protects the application's check only if the check reads the guarded rows.
+  /// Checks that the application tests the invariant on the rows that its guard protects, and not,
+  /// for example, on a lagging copy.
   private func check(
     of invariant: Invariant, before write: OperationPlan.ItemAccess, by writer: OperationNode,
     under kind: GuardKind
@@ -352,7 +355,8 @@ extension RequirementCheck {
       return .notShown(
         "\(writer.label) lists no read or constraint that checks it (`guard`)", at: writer)
     }
-    // The model reads a locked write as an update, but the lock may be meant for another item.
+    // The model treats a locked write as an update. With several written items, it may instead be
+    // an insert that the row lock does not protect.
     if kind == .rowLock, invariant == .unique, writer.writes.count > 1, write.update.stated == nil,
       write.fields.isEmpty, write.newState == nil,
       !item.writers.flatMap(\.plan.writes).contains(where: {

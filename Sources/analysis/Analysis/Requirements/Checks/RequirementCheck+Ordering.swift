@@ -3,7 +3,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// `ordering`.
+/// Checks the `ordering` requirement.
 extension RequirementCheck {
   func ordering(of node: OperationNode) -> Conclusion? {
     guard let level = node.plan.requirements.ordering?.value else { return nil }
@@ -19,7 +19,8 @@ extension RequirementCheck {
       ?? orderOfReads(by: node, level)
   }
 
-  /// A consumer that restates the requirement has its own result, but the publisher must still publish in order.
+  /// Checks that an operation publishes in order to consumers that require the same ordering. Those
+  /// consumers get their own results.
   private func orderOfEvents(from node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
     guard node.states(.ordering) else { return nil }
     let needed = flow.edges(outOf: .operation(node)).filter { edge in
@@ -31,7 +32,7 @@ extension RequirementCheck {
     return worst(needed.map { order(on: $0, level) })
   }
 
-  /// An operation that only reads puts its rows in order by itself.
+  /// Checks the order of a read-only operation, which sorts its rows by its `ordering_by` key.
   private func orderOfReads(by node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
     guard !node.reads.isEmpty, let source = node.value.orderingBy?.value else { return nil }
     let key = code("ordering_by: \(source.rawValue)")
@@ -56,7 +57,8 @@ extension RequirementCheck {
     let unconsumed = paths.edges.filter {
       $0.to.operation == nil && flow.edges(outOf: $0.to).isEmpty
     }
-    // If the publisher keeps the order in its own data, a consumer may declare that it needs less.
+    // Per-key order is enough for a consumer of several events, or for one that declares its own
+    // ordering while the publisher records the order in its data.
     func needs(_ end: OperationNode) -> RequiredOrdering {
       end.consumes.count > 1 || !node.writes.isEmpty && end.consumes[0].entry.value.ordering != nil
         ? .perKey : level
@@ -78,7 +80,7 @@ extension RequirementCheck {
         "\(sender.label) can send its calls in any order; declare `guard: version`", at: node)
     }
     let routes = flow.routes(to: node) { edge in
-      // An operation that writes non-derived data establishes a new order.
+      // Stop at an operation that writes non-derived data, because it establishes a new order.
       edge.to.operation.map {
         $0 === node
           || $0.writes.allSatisfy { !$0.value.derivedFrom.isEmpty }
@@ -266,7 +268,8 @@ extension RequirementCheck {
         if level != .total, [.logical, .hybrid].contains(write.item.value.timestamps?.value) {
           return .met("logical timestamps order the writes to \(write.item.label)")
         }
-        // One worker at a time applies the messages of a key.
+        // A consumer needs no ordering from the store: one worker at a time applies a key's
+        // messages.
         guard node.inputs.isEmpty else { return nil }
         if level == .total, node.commitsPerShard(in: store) || store.isDeployedPerSite {
           return .notMet(

@@ -3,7 +3,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// `on_partition`.
+/// Checks the `on_partition` requirement.
 extension RequirementCheck {
   /// Whether only one side of a network partition serves the operation.
   func rejection(by node: OperationNode) -> Conclusion? {
@@ -57,7 +57,7 @@ extension RequirementCheck {
       })
   }
 
-  /// The premise that no two places can each accept a conflicting write.
+  /// Checks that no two replicas or sites can independently accept conflicting writes.
   func divergence(of write: OperationPlan.ItemAccess, by user: OperationNode) -> Conclusion {
     let item = write.item
     guard let store = write.primary else {

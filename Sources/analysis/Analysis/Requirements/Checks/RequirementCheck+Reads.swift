@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// `consistency`, `session` and `staleness`.
+/// Checks the `consistency`, `session` and `staleness` requirements.
 extension RequirementCheck {
   func consistency(of node: OperationNode) -> Conclusion? {
     guard
@@ -15,7 +15,7 @@ extension RequirementCheck {
       return .met("the system only passes messages, and has no data whose copies could diverge")
     }
     let provided = provision(of: model, to: node)
-    // Causal and eventual consistency need no single order.
+    // The checks below protect a total order, which causal and eventual consistency do not need.
     guard model.implies(.sequential) else { return provided }
     let mayLie = graph.description.topology?.value.faultModel?.value == .byzantine
     let forgery = mayLie && provided != nil ? byzantineTolerance(of: node) : nil
@@ -51,7 +51,7 @@ extension RequirementCheck {
   private func provision(of model: ConsistencyModel, to node: OperationNode) -> Conclusion? {
     let isAboutReads = [.readYourWrites, .monotonicReads].contains(model)
     let users = path(of: node).filter { !$0.reads.isEmpty || !isAboutReads && !$0.writes.isEmpty }
-    // A write that waits in a queue takes effect in the order of its consumer.
+    // If the operation only enqueues its writes, their order depends on the queue's consumer.
     let isQueued =
       [.monotonicWrites, .writesFollowReads, .pram, .causal, .sequential].contains(model)
       && node.writes.isEmpty
@@ -66,8 +66,8 @@ extension RequirementCheck {
         isQueued ? orderDownstream(of: node, .perKey) : nil,
       ])
     guard isAboutReads else { return provided }
-    // A new leader that lacks the latest writes takes back what a client has written or seen. A client
-    // that overlays its own writes still has them.
+    // A failover can lose writes that a client has made or seen. Read-your-writes still holds if
+    // the client merges its own writes into what it reads.
     if model == .readYourWrites, path(of: node).contains(where: \.plan.overlaysOwnWrites) {
       return provided
     }
@@ -130,7 +130,8 @@ extension RequirementCheck {
     } ?? .met("replication in \(user.stores.labels) converges")
   }
 
-  /// Linearizability holds across stores if it holds in each. Causal and sequential consistency do not.
+  /// Returns `.notMet` if causal or sequential consistency must hold across stores or shards.
+  /// Unlike linearizability, these models do not compose.
   private func composition(
     of model: ConsistencyModel, for user: OperationNode, providing provided: ModelSet
   )
@@ -219,8 +220,9 @@ extension RequirementCheck {
     return model.family == .session ? nil : staleFill(of: item)
   }
 
-  /// A replica knows its position in the leader's log. A view knows it only if its writers record the
-  /// source's version, or apply the source's log in order.
+  /// Checks that a read of a derived view can wait for the client's log position. Unlike a replica,
+  /// a view knows its position only if its writers record the source's version, or apply the
+  /// source's log in order.
   private func position(
     in read: OperationPlan.ItemAccess, of user: OperationNode, after entry: OperationNode
   ) -> Conclusion {
@@ -265,7 +267,7 @@ extension RequirementCheck {
     return isFromLog && orderUpstream(of: writer, .perKey)?.holds == true
   }
 
-  /// A reader can store the old value in a cache after the writer has evicted it.
+  /// Checks for a stale cache fill: a reader caches an old value after the writer has evicted it.
   private func staleFill(of copy: DataNode) -> Conclusion {
     let sources = copy.value.derivedFrom.values.compactMap(graph.item)
     guard sources.contains(where: { !$0.writers.isEmpty }) else { return .satisfied }
@@ -313,7 +315,7 @@ extension RequirementCheck {
       }
   }
 
-  /// A model over several items holds only within one transaction.
+  /// Checks that a transactional model's reads and writes all happen in one transaction.
   private func isolation(
     _ model: ConsistencyModel, of node: OperationNode, across users: [OperationNode]
   ) -> Conclusion {
@@ -360,7 +362,7 @@ extension RequirementCheck {
         ratio: bound > 0 ? age.waits.seconds / bound : 1, attained: durationText(age.waits.seconds))
     }
     if conclusion.holds, !age.lags.isEmpty {
-      // A read that is rejected in a partition is not stale.
+      // Lag during a partition counts only if reads are still served, instead of rejected.
       let isServed =
         age.isDeferred || readers.contains { OperationAccess.outcome(of: $0) != .refuses }
       let estimate = (numbers(of: node).numbers.staleness?.freshAfterMilliseconds ?? 0) / 1000

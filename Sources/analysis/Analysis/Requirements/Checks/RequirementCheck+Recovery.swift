@@ -4,9 +4,9 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// `survive` and `recovery_time`.
+/// Checks the `survive` and `recovery_time` requirements.
 extension RequirementCheck {
-  /// The most components that a cold start follows, which bounds the recursion.
+  /// The maximum number of startup dependencies to follow in a cold start, to bound the recursion.
   private static let startLimit = 100
   private typealias Outcome = (loss: FailureCase, outcome: FailureOutcome)
 
@@ -25,7 +25,7 @@ extension RequirementCheck {
     }
   }
 
-  /// Not shown, if the failure analysis lacks a location.
+  /// Returns `.notShown` if the spec omits where one of the operation's components or items is.
   func missingLocation(of node: OperationNode) -> Conclusion? {
     if let item = (node.reads + node.writes).first(where: \.stores.isEmpty) {
       return .omitted("store", of: item)
@@ -40,7 +40,7 @@ extension RequirementCheck {
     return codes(keys).map { .notShown("the spec omits \($0)") }
   }
 
-  /// Not shown, if the effect of a failure is unknown.
+  /// Returns `.notShown` if the effect of a failure is unknown.
   func uncertainty(
     of node: OperationNode, in outcomes: [(loss: FailureCase, outcome: FailureOutcome)]
   ) -> Conclusion? {
@@ -67,7 +67,7 @@ extension RequirementCheck {
     let own = parts.filter { ($0 as? ServiceNode)?.isExternal != true }
     let stopped = outcomes.filter { $0.outcome.state == .refuses }.map {
       loss, outcome -> Conclusion in
-      // Many teams deliberately leave the move to another region to an operator.
+      // A manual region failover counts as surviving, because many teams choose it deliberately.
       guard loss.kind == .region, !outcome.needsRestart,
         let moved = movedByOperator(for: node, from: loss)
       else {
@@ -150,7 +150,7 @@ extension RequirementCheck {
   {
     let parts = components(of: node)
     let promoted = parts.compactMap { $0 as? StoreNode }.filter { $0.hasStandby(outside: loss) }
-    // The operator takes the place of a lost failover manager.
+    // Ignore a lost coordination store if an operator promotes the standby that depends on it.
     let moved = stopping(parts, by: loss).filter { part in
       (part as? StoreNode)?.role != .coordination
         || !promoted.contains { $0.dependsOn.contains(identical: part) }

@@ -14,7 +14,8 @@ extension RequirementCheck {
     }
     switch kind {
     case .exactlyOnce, .dataLoss:
-      // The client of a request sees the failure, and can send it again.
+      // Only background work can be dropped silently. A request's client sees the error and
+      // retries.
       guard !node.inputs.isEmpty, let service = node.service, node.plan.repairers.timely.isEmpty
       else { return [] }
       return [
@@ -75,7 +76,8 @@ extension OperationNode {
 }
 
 extension StoreNode {
-  /// The load as a multiple of the planning figure or tested load, with a phrase for both.
+  /// The store's load as a multiple of its planned or tested capacity, and a phrase that compares
+  /// them.
   package var loadFactor: (factor: Double, text: String)? {
     guard case .double(let factor)? = record["load_factor"],
       case .string(let text)? = record["load_text"]

@@ -7,11 +7,11 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// Decides each requirement from the mechanisms of the design. It reads no finding.
+/// Decides whether the design meets each requirement, without looking at any finding.
 ///
-/// Each extension has one function for a kind of requirement. It returns `nil` if the requirement does
-/// not apply, and otherwise the worst conclusion over all paths. The check of a premise has no
-/// `nil`: it returns `.satisfied`, `.notExamined` or a failure.
+/// Each kind of requirement has one function in an extension. It returns `nil` if the requirement
+/// does not apply, and otherwise the worst conclusion over all paths. A helper that checks one
+/// precondition returns `.satisfied`, `.notExamined` or a failure instead of `nil`.
 final class RequirementCheck: Sendable {
   let facts: FactBase
   let knowledge: KnowledgeBase
@@ -19,7 +19,7 @@ final class RequirementCheck: Sendable {
   let practices: [String: Bool]
   let coordinators: [OperationNode]
   let operationsWithSettings: [OperationNode]
-  /// The work of known duration that runs under each lock.
+  /// For each lock, the operations that hold it for a known time.
   let holds: [String: [LockHold]]
   let checks: ModelChecks
   let configuration: ConfigurationCaveats
@@ -138,7 +138,8 @@ final class RequirementCheck: Sendable {
     return completed(conclusion, kind, of: node).map { .init(kind, of: subject, origin, $0) }
   }
 
-  /// Accounts for what the spec leaves open about an operation's callees, and for keys that are not modeled.
+  /// Downgrades a conclusion if the operation's callees are ambiguous or undescribed, or if it
+  /// depends on problematic settings or on keys that are not modeled.
   func completed(_ conclusion: Conclusion?, _ kind: RequirementKind, of node: OperationNode)
     -> Conclusion?
   {
@@ -187,8 +188,8 @@ final class RequirementCheck: Sendable {
     guard let shared = systemWide[kind], shared.span == statement.span else {
       return .passedOn
     }
-    // The system's uptime targets are about its requests, if it has any, because background work
-    // catches up.
+    // System-wide uptime targets bind only requests, if there are any, because background work
+    // catches up after an outage.
     let isUptime = kind == .recoveryTime || kind == .availability && !node.hasShortDeadline
     return isUptime && !node.isRequest && hasRequests ? .inferred : .stated(shared.path)
   }
@@ -238,7 +239,7 @@ extension OperationNode {
 }
 
 extension Conclusion {
-  /// A budget that is exceeded.
+  /// Creates a `.notMet` conclusion from an exceeded capacity budget.
   init(exceeding budget: Budget) {
     func text(_ marked: String) -> String {
       marked.unicodeScalars.split(omittingEmptySubsequences: false) {

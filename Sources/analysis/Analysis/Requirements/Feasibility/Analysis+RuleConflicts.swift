@@ -11,7 +11,7 @@ extension Analysis {
     }
   }
 
-  /// The entries of `conflicts` that are not already in `clashes`.
+  /// The conflicts that rules report and that the feasibility analysis (`clashes`) did not find.
   public var ruleConflicts: [Conflict] {
     conflicts.filter { conflict in
       let fields = conflict.requirements.map { String($0.split(separator: ".").last ?? "") }

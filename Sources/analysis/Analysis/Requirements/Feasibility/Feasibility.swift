@@ -17,9 +17,9 @@ struct FeasibilityModel: Sendable {
   let lagMilliseconds: Double
   let priorities: PriorityOrder
 
-  /// - Parameters:
-  ///   - ceiling: The availability limit set by the specified availabilities of external services.
-  ///   - options: A cached result of `options(for:isRead:)`, if many operations share it.
+  /// Returns a minimal set of conflicting requirements and its relaxations, or `nil` if there is no
+  /// conflict. `ceiling` is the availability limit set by external services, and `options` is a
+  /// cached result of `options(for:isRead:)`.
   func clash(_ demands: FeasibilityRequirements, ceiling: Double, options: [DesignOption]? = nil)
     -> (
       requirements: [FeasibilityRequirements.Kind], because: String, relaxations: [Relaxation],
@@ -207,7 +207,7 @@ struct FeasibilityModel: Sendable {
       if kinds.count == 1 { value = number }
     }
     let gained = demands.kinds.first { !kinds.contains($0) }?.priority ?? "correctness"
-    // Rejecting requests does not require a different design.
+    // Name no design if the relaxation only allows more requests to be rejected.
     let isAboutDesign = kinds != [.availability] && kinds != [.partition]
     return Relaxation(
       text: texts.joined(separator: ", and ") + (isAboutDesign ? design(best) : ""),

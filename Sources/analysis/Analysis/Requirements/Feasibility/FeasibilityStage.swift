@@ -10,8 +10,8 @@ struct FeasibilityStage {
   let graph: Graph
   let assumed: AssumedValues
 
-  /// - Parameter decisions: The design decisions, which resolve conflicts about availability during
-  ///   a network partition.
+  /// Returns the operations' requirement conflicts. `decisions` resolves those about availability
+  /// during a network partition.
   func clashes(_ operations: [OperationAnalysis], _ decisions: [Decision]) -> [FeasibilityConflict]
   {
     let stances = Dictionary(
