@@ -1,8 +1,8 @@
 import SystemGraph
 import SystemModel
 
-/// The bursts of work in a spec, propagated along events and calls. A queue keeps the size of a burst,
-/// and its consumer limits the rate.
+/// The bursts of work in a spec, propagated along events and calls. Passing through a queue leaves
+/// a burst's size unchanged, but limits its rate to the consumer's.
 struct BurstFlow {
   struct Burst {
     var size: Estimate
@@ -22,7 +22,7 @@ struct BurstFlow {
     }
   }
 
-  /// The bursts of each event, omitting any burst that another covers in both size and rate.
+  /// The bursts of each event, omitting a burst if another is at least as large and as fast.
   private(set) var published: [String: [Burst]] = [:]
   /// The bursts of each operation, at the rate at which it runs them.
   private(set) var processed: [String: [Burst]] = [:]
@@ -60,7 +60,7 @@ struct BurstFlow {
     }
   }
 
-  /// - Returns: `false` if the list has a burst that is as large and as fast.
+  /// Adds a burst, or returns `false` if the list has one that is at least as large and as fast.
   private static func insert(_ burst: Burst, into list: inout [Burst]) -> Bool {
     guard !list.contains(where: { $0.covers(burst) }) else { return false }
     list.removeAll(where: burst.covers)

@@ -24,9 +24,8 @@ final class LoadFlow {
     let isCall: Bool
   }
 
-  /// - Parameters:
-  ///   - peak: The flow in the peak scenario, or `nil` when creating that flow.
-  ///   - isLimited: Whether the limits of consumers apply.
+  /// Computes the rates in a scenario. `peak` is the flow of the peak scenario, or `nil` when
+  /// creating that flow. If `isLimited` is false, every consumer is assumed to keep up.
   init(_ model: LoadModel, _ scenario: Budget.Scenario, peak: LoadFlow?, isLimited: Bool = true) {
     let operations = model.graph.operations
     description = model.graph.description
@@ -64,7 +63,7 @@ final class LoadFlow {
         }
         arrivals[index] = rates[index]
         if isLimited, operation.isDrivenByMessages, !rates[index].isZero {
-          // A queue counts each retry as a dispatch.
+          // Retries count against a queue's dispatch limit, so divide the limit by the attempts.
           let dispatches = model.dispatchLimit(of: operation, isShared: true)?.value ?? .unlimited
           let most = model.drainRate(of: operation).capped(at: dispatches / attempts)
           // If the worker count is unspecified, assume the highest plausible drain rate.

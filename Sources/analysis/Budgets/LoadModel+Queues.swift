@@ -81,7 +81,8 @@ extension LoadModel {
     var arePartitions = false
   }
 
-  /// Each event has its own partitions or its own order, so the lanes of a consumer's events add up.
+  /// The number of messages that ordering lets a consumer process at once. It is a sum over the
+  /// consumer's events, because each event has its own partitions or order.
   func lanes(of consumer: OperationNode) -> Lanes {
     let each = consumer.consumes.map { lanes(of: consumer, $0) }
     var all = each[0]

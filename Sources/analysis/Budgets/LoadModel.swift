@@ -96,7 +96,8 @@ final class LoadModel {
 
   // MARK: Rates
 
-  /// The peak rates if every consumer kept up. Volumes use these, because queues only delay work.
+  /// The peak rates if every consumer kept up. Data volumes are computed from these rates, because
+  /// a queue delays work without reducing it.
   private(set) lazy var offered = LoadFlow(self, .peak, peak: nil, isLimited: false)
   private(set) lazy var bursts = BurstFlow(self)
 
@@ -259,8 +260,8 @@ final class LoadModel {
     return (rate * wait / fillers).capped(at: size ?? .unlimited).raised(to: .one)
   }
 
-  /// Returns the items that one execution stands for. The rate of a scheduled job counts its runs, but
-  /// its calls and events are per item.
+  /// Returns the number of items that one execution processes. The rate of a scheduled job counts
+  /// its runs, but its calls and events are per item.
   func itemsPerRun(of operation: OperationNode) -> Estimate {
     guard operation.countsRuns, let every = Estimate(operation.period, "every") else { return .one }
     let size = Estimate(operation.value.batch?.value.size, "batch")
@@ -350,7 +351,7 @@ final class LoadModel {
     let setting: String?
   }
 
-  /// - Parameter operation: An operation whose own settings override the store's.
+  /// Returns a product limit under the store's settings, which those of `operation` override.
   func limit(_ name: LimitName, of store: StoreNode, for operation: OperationNode? = nil) -> Limit?
   {
     let operation = operation?.value.settings == nil ? nil : operation

@@ -3,7 +3,7 @@ import SystemModel
 
 /// The time and the load of each step in an operation's plan.
 struct RequestPlan {
-  /// One step, or the reads, calls or writes of an operation's only step.
+  /// A phase of a request: a whole step or, if the step is split, its reads, calls or writes.
   struct Part {
     var accesses: [Access] = []
     var calls: [Call] = []
@@ -50,7 +50,7 @@ struct RequestPlan {
     for step in steps {
       let (reads, calls, writes) = work(of: step, model)
       var own = [Part(accesses: reads + writes, calls: calls)]
-      // Outside a transaction, a request holds no connection during its calls.
+      // Split the step, because outside a transaction a request holds no connection during calls.
       if !calls.isEmpty, step.listed?.runTime == nil, step.position == nil || steps.count == 1 {
         own = [Part(accesses: reads), Part(calls: calls), Part(accesses: writes)].filter {
           !$0.accesses.isEmpty || !$0.calls.isEmpty
@@ -59,7 +59,7 @@ struct RequestPlan {
       for var part in own where !step.isEmpty || step.position != nil {
         part.time = time(of: part, step.listed, model)
         parts.append(part)
-        // An assumed transaction is certain only while it holds a row lock.
+        // Count a transaction that the spec does not declare only while it holds a row lock.
         let isOpen =
           !step.transaction.isAssumed || step.guardKind.value == .rowLock && !part.accesses.isEmpty
         transactions.append(isOpen ? step.transaction.value : nil)

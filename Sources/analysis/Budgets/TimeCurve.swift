@@ -13,7 +13,7 @@ struct TimeCurve {
   /// that percentile.
   private static let lowestMeanShare = 0.15
 
-  /// - Parameter path: The key that holds the percentiles, such as `services.api.latency`.
+  /// Creates the curve from the percentiles at `path`, such as `services.api.latency`.
   init?(_ percentiles: Percentiles?, path: @autoclosure () -> String) {
     guard let entries = percentiles?.entries, let first = entries.first else { return nil }
     var points: [(score: Double, seconds: Double)] = []

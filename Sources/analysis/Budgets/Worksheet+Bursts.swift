@@ -1,7 +1,7 @@
 import SystemGraph
 import SystemModel
 
-/// The `burst-wait` budget.
+/// The `burst-wait` budget: how long messages wait behind another consumer's burst.
 extension Worksheet {
   /// The messages that arrive for one consumer at once.
   struct Burst {

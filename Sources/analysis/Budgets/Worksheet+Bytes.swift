@@ -51,7 +51,7 @@ extension Worksheet {
     func rate(_ access: OperationPlan.ItemAccess) -> Estimate {
       model.runs(of: operation, .peak) * model.rows(access.rows, of: operation)
     }
-    // An aggregate, a state test and a partial update move less than the item.
+    // Skip aggregates, state checks and partial updates, which transfer less than a whole item.
     for read in operation.plan.reads where read.query.value != .aggregate && read.states.isEmpty {
       let cache = read.cache.value
       add(read.item, cache, isWrite: false, rate(read))
@@ -72,7 +72,7 @@ extension Worksheet {
         payload(of: operation, in: broker), broker, isWrite: true,
         model.flow(.peak).rate(of: operation) * model.events(perRunOf: operation))
     }
-    // The rate of a consumer does not say how it is divided among several events.
+    // Skip a consumer of several events, because the rate of each event is unknown.
     if operation.consumes.count == 1, let broker = operation.consumes[0].store,
       broker.role == .broker,
       let publisher = model.publishers[operation.consumes[0].event]?.first
@@ -87,7 +87,7 @@ extension Worksheet {
   // MARK: Nodes
 
   private func addNode(of store: StoreNode, _ transfers: [Transfer]) {
-    // A service without visible nodes has quotas instead.
+    // Skip managed services that hide their nodes, because quotas limit them instead.
     guard !transfers.isEmpty, let product = store.product, product.family != .object,
       product.managed != .only || store.offers(.leader) != false
     else { return }
@@ -219,6 +219,7 @@ extension OperationNode {
 }
 
 extension StoreNode {
-  /// Also checks the catalog, because `scheme` has no leader if the spec lists no replicas.
+  /// Whether one leader takes all writes. The catalog is checked too, because `scheme` has no
+  /// leader if the spec lists no replicas.
   fileprivate var hasOneWriter: Bool { offers(.leader) == true || scheme.hasLeader }
 }

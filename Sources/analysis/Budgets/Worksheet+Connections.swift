@@ -128,8 +128,8 @@ extension Worksheet {
     }
   }
 
-  /// Returns the fix for a pool that must grow to `pool`, or `nil` unless that would exceed the
-  /// store's connection limit.
+  /// Returns a fix that raises both the store's connection limit and the pool size, or `nil` if a
+  /// pool of size `pool` fits the current limit.
   private func raisingBoth(_ service: ServiceNode, _ store: StoreNode, pool: Double) -> String? {
     guard let size = service.value.pools[store.name]?.value.total, pool > size,
       pooler(of: store) == nil, let limit = connectionLimit(of: store),

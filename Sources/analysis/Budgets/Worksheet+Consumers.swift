@@ -64,7 +64,8 @@ extension Worksheet {
     }
   }
 
-  /// Returns `nil` if the time or the number of messages in progress has no known limit.
+  /// The budget that compares a consumer's arrival rate with its workers' throughput; `nil` if the
+  /// processing time or the concurrency is unknown.
   private func workerThroughput(
     of operation: OperationNode, for demand: Estimate, _ scenario: Budget.Scenario
   ) -> Budget? {

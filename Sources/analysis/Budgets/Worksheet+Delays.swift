@@ -3,7 +3,7 @@ import SystemModel
 
 /// Delays to background work other than its own queue: upstream hops, failures and retries.
 extension Worksheet {
-  /// One term of a deadline's sum.
+  /// One of the delays that are added up and compared with a deadline.
   struct Delay {
     let time: Estimate
     /// The cause of the delay, as a noun phrase.
@@ -14,8 +14,9 @@ extension Worksheet {
     var key: String?
   }
 
-  /// The paths whose time counts against a consumer's deadline. An operation with its own deadline, a schedule
-  /// and a `delay` each start a new clock. If there are too many paths, the requirement's result says so.
+  /// The upstream paths whose time counts against a consumer's deadline. A path is cut at a
+  /// schedule, a `delay` or an operation with its own deadline. The list is empty if there are too
+  /// many paths, which the requirement's result reports.
   private func timedRoutes(to operation: OperationNode) -> [[FlowEdge]] {
     graph.flow.routes(to: operation) { edge in
       switch edge {
@@ -49,7 +50,7 @@ extension Worksheet {
     }.max { $0.seconds < $1.seconds } ?? []
   }
 
-  /// The shortest-lived item that a consumer uses and its publishers write.
+  /// The item with the shortest `expires_after` that a consumer uses and its publishers write.
   func expiring(for operation: OperationNode) -> (item: DataNode, time: Estimate)? {
     guard !operation.consumes.isEmpty else { return nil }
     let used = operation.plan.reads + operation.plan.writes.filter { !$0.states.isEmpty }
@@ -112,7 +113,7 @@ extension Worksheet {
     }
   }
 
-  /// The work of a failed worker waits until its claim ends.
+  /// The delays until a failed worker's leases expire and another worker can take over.
   private func leases(of operation: OperationNode) -> [Delay] {
     operation.claims.compactMap { claim in
       let key = code("\(claim.owner).\(claim.key)")

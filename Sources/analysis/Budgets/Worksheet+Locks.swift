@@ -74,10 +74,11 @@ extension Worksheet {
       time = guess(Self.commitTime, atLeast: time.high)
       trips = max(trips, zoneTrip(of: key.store) ?? 0)
     } else if time.low == 0, !readsFirst || trips <= Self.commitTime.best {
-      // Other stores may commit from memory, and pipeline the updates that need no earlier read.
+      // Assume no lock time for a non-relational store, which may commit in memory and pipeline
+      // blind writes.
       return nil
     }
-    // After a locking read, the service must answer before the commit can start.
+    // After a locking read, the lock is also held for a round trip to the service.
     if readsFirst, let leader = key.store.nodes.leader, key.store.value.per == nil {
       trips +=
         operation.service?.places.map {

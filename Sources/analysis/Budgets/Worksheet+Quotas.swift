@@ -26,7 +26,8 @@ extension Worksheet {
   }
 
   func addQuotaUse(of store: StoreNode, to load: inout StoreLoad) {
-    // A copy can be smaller than the item, and a cache skips what it cannot hold.
+    // Count only items whose primary store this is. Copies can be smaller, and caches skip
+    // oversized items.
     var sized = store.data.filter { $0.home === store }
     var (writes, reads, bytes) = (0.0, 0.0, 0.0)
     func units(_ bytes: Double, _ name: LimitName) -> Double {
@@ -47,7 +48,7 @@ extension Worksheet {
           (model.executions(of: operation, .peak) * model.events(perRunOf: operation)).low * events
         let item = payload(of: operation, in: store)
         writes += rate
-        // A load test counts each message as a write.
+        // For comparison with `tested_load`, count each message as a write.
         if store.value.testedLoad != nil { load.measures[.writes, default: 0] += rate }
         bytes += rate * (item?.itemBytes ?? 0)
         sized += [item].compactMap(\.self)

@@ -135,8 +135,8 @@ extension Worksheet {
     }
   }
 
-  /// - Parameter isForTenant: Whether to count only the destination of the largest tenant. Each
-  ///   destination has its own quota.
+  /// Compares the rate of calls to a service with its quota. If `isForTenant`, counts only the
+  /// calls to the largest tenant's destination, because each destination has its own quota.
   private func rateLimit(
     _ quota: Stated<Rate>, of service: ServiceNode, callers: [OperationNode], isForTenant: Bool,
     _ scenario: Budget.Scenario
@@ -219,7 +219,7 @@ extension Worksheet {
       return Estimate(entry.at, "limits")
     }.first
     let processes = (model.instances(of: service, .peak) ?? .one) * model.processes(of: service)
-    // With multicast or a managed gateway, the number of clients sets no limit.
+    // The best case is unlimited, because the service may use multicast or a managed gateway.
     let limit =
       stated
       ?? Estimate(

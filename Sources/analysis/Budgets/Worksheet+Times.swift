@@ -37,7 +37,8 @@ extension Worksheet {
     add(.fanOutLatency, operation) { _ in
       targets.flatMap { target in
         fans.compactMap { callee, curve, count, misses -> Budget? in
-          // Cache hits make no call, so they take up the lowest percentiles.
+          // Convert the target to a percentile of cache misses, as hits make no call and are
+          // fastest.
           let quantile = (min(target.percent.fraction, 0.99999) - (1 - misses)) / misses
           guard quantile > 0 else { return nil }
           let best = curve.quantile(quantile, slowestOf: count.low)

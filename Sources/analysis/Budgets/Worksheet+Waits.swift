@@ -10,7 +10,7 @@ extension Worksheet {
     let throughput: Estimate
     /// The origin of the limit, as a phrase to show in parentheses.
     let note: String
-    /// The items that pass at once, before the limit applies.
+    /// The number of items that are processed immediately, before the rate limit applies.
     var allowance = 0.0
     /// Whether the items beyond the allowance wait for later runs.
     var spansRuns = false
@@ -99,7 +99,7 @@ extension Worksheet {
     add(.deadline, operation, degraded: [.failure, .retries]) { scenario in
       let delay = delay(of: operation, in: scenario)
       guard scenario == .peak || delay != nil else { return [] }
-      // If retries are declared to last far beyond the deadline, it covers only the first attempt.
+      // If the declared retries last far beyond the deadline, apply it to the first attempt only.
       if scenario == .retries, bound != .expiry, operation.value.retries?.value.maxElapsed != nil,
         delay?.time.low ?? 0 > 10 * limit.low
       {
@@ -121,7 +121,7 @@ extension Worksheet {
     }
   }
 
-  /// Returns `nil` if the consumer has no backlog of known size.
+  /// The seconds that a consumer needs to drain its backlog; `nil` if it has none of known size.
   func drainTime(of consumer: OperationNode) -> Double? {
     let peak = Estimate(model.scale?.peakDuration, "peak_duration")
     guard !consumer.consumes.isEmpty, peak != nil || burst(of: consumer) != nil else { return nil }
@@ -324,7 +324,7 @@ extension Worksheet {
     )
   }
 
-  /// Formats a sum. A single time needs no total.
+  /// Formats a sum as `a + b = total`. A single term has no total unless it is a quotient.
   private func total(_ terms: [String], _ total: Estimate, hasQuotient: Bool = false) -> String {
     let (text, result) = (terms.joined(separator: " + "), Unit.seconds.text(total.low))
     return terms.count == 1 && !hasQuotient ? text : "\(text) = \(result)"
@@ -332,7 +332,7 @@ extension Worksheet {
 
   private func name(of wait: Wait) -> String { code("\(wait.owner).\(wait.key)") }
 
-  /// The owner and key of the longest wait.
+  /// The spec key that sets the longest wait, as `owner.key`.
   private func longest(of waits: [Wait]) -> String? {
     waits.max { $0.time.value < $1.time.value }.map { "\($0.owner).\($0.key)" }
   }

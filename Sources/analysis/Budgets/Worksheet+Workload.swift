@@ -4,7 +4,7 @@ import SystemModel
 /// The peak rate of an operation, per second.
 package struct OperationRate: Sendable {
   package var items = 0.0
-  /// The items of a batch share one run.
+  /// The runs per second, counting a whole batch as one run.
   package var runs = 0.0
   /// The average rate as a share of the peak, if a daily volume gives it.
   package var averageShare: Double?
