@@ -19,15 +19,15 @@ package enum Designer {
   /// earlier ones have problems.
   private static let finalistLimit = 3
 
-  /// The limit on the analyses that check the approach.
+  /// The maximum number of analyses in the search for an approach.
   private static let approachLimit = 48
 
   package static func needsProposal(_ analysis: Analysis) -> Bool {
     hasTarget(analysis) && isUnbuilt(analysis)
   }
 
-  /// Whether a spec has no architecture yet. Declared products that the designer cannot complete are
-  /// an architecture, and are analyzed as they are declared.
+  /// Whether a spec has no architecture yet. A spec that declares products and leaves the designer
+  /// nothing to choose counts as having one.
   package static func isUnbuilt(_ analysis: Analysis) -> Bool {
     analysis.facts.graph.isUnbuilt
       && (!analysis.description.declaresProduct || Brief(analysis) != nil)
@@ -37,21 +37,23 @@ package enum Designer {
     analysis.options.depth == .full && analysis.facts.file.bytes.count <= sizeLimit
   }
 
-  /// - Parameter plan: The plan of the report, which the target of an existing system follows.
-  /// - Returns: `nil` if the spec is too large, or if the analysis is of deployment files.
+  /// Builds a spec's target; `nil` if the spec is too large or comes from deployment files.
+  ///
+  /// - Parameter plan: The report's plan, which the target of an existing system follows.
   package static func target(of analysis: Analysis, plan: Once<RepairPlan>? = nil) -> TargetDesign?
   {
     target(of: analysis, plan: plan, settling: nil)
   }
 
-  /// The design for the recommended options of a new system's conflicts; `nil` if it needs none.
+  /// The target of a new system after each requirements conflict is resolved as recommended; `nil`
+  /// if no resolution is needed.
   ///
-  /// - Parameter stated: The design for the requirements as they are stated.
+  /// - Parameter stated: The target for the unchanged requirements.
   package static func settledTarget(of analysis: Analysis, stated: Once<TargetDesign?>)
     -> TargetDesign?
   {
     guard needsProposal(analysis), let settled = SettledSpec(analysis) else { return nil }
-    // A witness or an escrow can meet the requirements as they are stated.
+    // Resolve no conflict if a witness region or escrow already meets the stated requirements.
     if let design = stated.value?.presented, let verdict = design.verdict,
       verdict.status != .fallsShort,
       settled.keepsRequirements && !settled.analysis.usesEscrow
@@ -152,7 +154,8 @@ package enum Designer {
     brief.schemes = approach.sketch.schemes.filter { brief.spec.data[$0.key] != nil }
     var design = withoutOwnDefects(brief)
     design.approachScore = approach.score
-    // Reuse the data paths chosen by price, so that reports with and without products agree.
+    // Reuse the product design's choices other than stores, which price may have decided, so that
+    // the reports with and without products agree.
     let paths = design.selection.filter { !$0.key.hasPrefix("store ") }
     design.lazyVendorFree = Once { [brief = brief.vendorFree, products = design.stores] in
       let selection = approach.sketch.selection.merging(paths) { own, _ in own }
@@ -167,7 +170,7 @@ package enum Designer {
     return design
   }
 
-  /// Designs again without each option whose own operations or items fail the analysis.
+  /// Completes the design, and retries without any option that adds a defective operation or item.
   private static func withoutOwnDefects(_ brief: Brief) -> TargetDesign {
     var brief = brief
     var design = complete(brief)
@@ -189,8 +192,8 @@ package enum Designer {
     let plainest = search.plainest
     for index in unique(search.ranking.prefix(finalistLimit) + [plainest].compactMap(\.self)) {
       let candidate = search.candidates[index]
-      // Model checking only worsens a score, but fixing a setting can still make the candidate
-      // closest to the default stores win.
+      // Model checking only worsens a score, so skip candidates that cannot win. The one closest to
+      // the default stores is an exception, because fixing a setting can still make it win.
       let isRepairable =
         index == plainest && !candidate.score.flaws.contains { $0.kind == .overloaded }
       guard
@@ -238,7 +241,7 @@ package enum Designer {
         )
       }
     }
-    // A blueprint states its own limits, which the planning figures do not know.
+    // Estimate no growth limit with blueprints, whose own limits the capacity model does not know.
     if brief.spec.uses.isEmpty {
       design.lazyGrowth = Once { [winner] in GrowthLimit(of: winner, brief) }
     }

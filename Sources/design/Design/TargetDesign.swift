@@ -44,7 +44,7 @@ package struct TargetDesign: Sendable {
   package internal(set) var noProductReason: String?
   /// Whether the stores are reference algorithms, and not products.
   package internal(set) var isVendorFree = false
-  /// The scheme of each new store that the approach concerns.
+  /// The replication scheme that the approach chose for each new store, if any.
   var schemes: [String: Scheme] = [:]
   /// The score of the approach's vendor-free stores.
   var approachScore: Score?

@@ -6,8 +6,8 @@ import SystemGraph
 import SystemModel
 
 extension Approach {
-  /// The maximum number of subjects read per topic, and of subjects per option whose parameters are
-  /// reported.
+  /// The maximum number of subjects to examine per topic, and the maximum number per option whose
+  /// configuration is reported.
   private static let (subjectLimit, detailLimit) = (500, 4)
   private static let aspects: [String: DesignTopic] = [
     "cap-stance": .partitions, "consistency-model": .consistency, Scheme.topic: .replication,
@@ -16,7 +16,7 @@ extension Approach {
     "failure-detection": .detection,
   ]
 
-  /// The part of an approach that a topic decides; `nil` if it decides none.
+  /// The aspect of an approach that a topic decides, such as clocks; `nil` if it decides none.
   package static func aspect(of topic: DecisionTopic) -> DesignTopic? { aspects[topic.id] }
 
   /// Whether a choice of the designer is one of the approach's decisions.
@@ -35,7 +35,7 @@ extension Approach {
     var isSubstituted = false
   }
 
-  /// - Parameter proposal: The design, if the analysis is that of a proposal.
+  /// Derives the approach from an analysis. If that is of a proposal, pass the proposal too.
   package init(_ analysis: Analysis, proposal: TargetDesign? = nil) {
     let own = analysis.operations.indices.prefix(Self.subjectLimit).filter {
       proposal?.isUsers(analysis.operations[$0].subject) != false
@@ -56,7 +56,8 @@ extension Approach {
             && proposal?.choices.outlinedOperations.contains(subject.name) == true
           || subject.kind == .operation && proposal?.isUsers(subject) == false
           || analysis.description.blueprints.owner(ofPath: subject.path) != nil
-      // `conflict: merge` does not say which CRDT the designer chose for an item without a type.
+      // Look up the CRDT that the designer chose, because `conflict: merge` does not identify it
+      // for an item without a type.
       let merge = proposal?.choices.first {
         Self.aspects[$0.topic] == .conflicts && $0.topic == topic.id && $0.subject == subject.name
           && $0.page != nil
@@ -84,7 +85,8 @@ extension Approach {
       operations: operations)
   }
 
-  /// - Returns: `nil` if the option is unknown or ruled out, or if any design would have it.
+  /// The index of the option that a decision's subject uses; `nil` if the option is unknown, ruled
+  /// out or common to all designs.
   private static func option(
     inUseBy decision: AnalyzedDecision, _ operations: [OperationBehavior], _ analysis: Analysis
   ) -> Int? {
@@ -201,8 +203,8 @@ extension Approach {
 extension Approach.Decision {
   /// The sort key. Protocols that the application runs come before those that a store runs.
   ///
-  /// - Parameter isMerged: Whether a store accepts writes at several replicas, which makes conflict
-  ///   handling a consequence of replication.
+  /// - Parameter isMerged: Whether a store accepts writes at several replicas. If so, conflict
+  ///   handling sorts after replication, which causes the conflicts.
   fileprivate func rank(isMerged: Bool) -> Int {
     switch aspect {
     case .replication: option.id == "byzantine" ? 0 : 4
@@ -218,14 +220,14 @@ extension Approach.Decision {
 }
 
 extension TargetDesign.Choice {
-  /// Whether a decision of the approach is about the same mechanism.
+  /// Whether the approach already has a decision for the same subject and mechanism.
   package func isPartOf(_ approach: Approach) -> Bool {
     approach.decisions.contains { $0.option.recipe.page == page && $0.subjects.contains(subject) }
   }
 }
 
 extension DesignTopic {
-  /// The requirements that decisions on the topic answer.
+  /// The kinds of requirement that this topic's decisions address.
   package var kinds: [RequirementKind] {
     switch self {
     case .partitions: [.onPartition]

@@ -2,7 +2,7 @@ import Analysis
 import Knowledge
 import SystemModel
 
-/// The name of `Decision` within `Approach`, which has a type of the same name.
+/// An alias for the analysis's `Decision`, which `Approach.Decision` shadows.
 typealias AnalyzedDecision = Decision
 
 /// The decisions of a design on consistency, replication, transactions, clocks and failure detection,
@@ -17,10 +17,10 @@ package struct Approach: Sendable {
     package let topic: DecisionTopic
     package let option: DecisionOption
     package let subjects: [String]
-    /// Whether the spec lacks the steps of the pattern, so that nothing about it is checked.
+    /// Whether the pattern is only outlined: the spec lacks its steps, so it is not checked.
     package let isToImplement: Bool
     package let summary: BoundText
-    /// The strongest reason comes first.
+    /// The reasons for the option, strongest first.
     package var reasons: [Reason]
     /// The option's configuration for the spec's topology, as sentences.
     package let parameters: [String]
@@ -29,7 +29,7 @@ package struct Approach: Sendable {
     /// The acceptance test for the steps, as a clause.
     package let test: String?
     package let costs: [BoundText]
-    /// The conditions under which to decide again.
+    /// The conditions under which to reconsider the decision.
     package let revisit: [BoundText]
 
     package var phrase: String? { option.recipe.phrase }

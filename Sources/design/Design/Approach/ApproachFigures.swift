@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The figures for the texts of a decision, which come from the analyzed spec.
+/// Computes the values for the placeholders in a decision's texts, from the analyzed spec.
 struct ApproachFigures {
   private let analysis: Analysis
   private let proposal: TargetDesign?
@@ -17,7 +17,10 @@ struct ApproachFigures {
     (self.analysis, self.proposal) = (analysis, proposal)
   }
 
-  /// - Parameter isSubstituted: Whether the nodes of a store run another protocol than the option's.
+  /// The placeholder values for one subject.
+  ///
+  /// - Parameter isSubstituted: Whether the store gives the option's guarantees by another
+  ///   protocol.
   func of(_ subject: Subject, isSubstituted: Bool) -> Figures {
     let figures: Figures? =
       switch subject.kind {
@@ -89,7 +92,7 @@ struct ApproachFigures {
     ]
   }
 
-  /// The load of a vendor-free store, if it exceeds the planning figures of one primary.
+  /// The load of a vendor-free store, if it exceeds the planning capacity of one SQL primary.
   private func excess(of store: StoreNode) -> String? {
     guard proposal?.isVendorFree == true,
       let limits = analysis.knowledge.archetypes.archetype(.sql)?.envelope
@@ -104,7 +107,8 @@ struct ApproachFigures {
     }.first
   }
 
-  /// The figures of one deployment's nodes. A store that hides or shards them has none.
+  /// The placeholder values that describe one deployment's replicas; empty if the store is sharded
+  /// or does not expose its nodes.
   private func replicas(of store: StoreNode) -> Figures {
     let (scheme, all) = (store.scheme, store.nodes.nodes)
     guard let home = store.nodes.leader?.region ?? store.nodes.regions.first,

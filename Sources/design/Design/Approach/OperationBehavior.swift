@@ -32,7 +32,7 @@ package struct OperationBehavior: Sendable {
     }
     (name, writes, isToImplement) = (node.name, node.hasEffects, promised != nil)
     model = promised ?? Self.model(node, analysis.operations[index])
-    // A commit that needs the vote of every participant cannot go on without one of them.
+    // An atomic commit needs every participant's vote, so it is unavailable in a partition.
     let isUnanimous = proposal?.choices.providing(.atomicity, for: node.name) != nil
     let partition =
       isUnanimous
@@ -44,7 +44,7 @@ package struct OperationBehavior: Sendable {
   /// The model that the operation gets, by the name that the spec uses; `nil` if it is unknown.
   private static func model(_ node: OperationNode, _ operation: OperationAnalysis) -> String? {
     let models = (operation.provided ?? []).compactMap { ConsistencyModel($0) }
-    // Each share of an escrowed amount is exact, but their sum is only eventually known.
+    // Escrow counts as stale, because each share is exact but the total is eventually consistent.
     let isCurrent = !node.isOffline && !node.readsGlobalIndex && !node.usesOnlyShares
     if isCurrent, let causal = models.first(where: { $0.id.hasPrefix("causal") }),
       !models.contains(where: { $0.availability == .unavailable })
@@ -58,9 +58,8 @@ package struct OperationBehavior: Sendable {
       ? "eventual" : (strong.first { $0.id == stated } ?? strong.first ?? models.first)?.id
   }
 
-  /// What the operation does on the wrong side of a network partition. It is `nil` if that is
-  /// unknown, or if no replicated store is involved. The stance is `nil` if the operation is neither
-  /// strongly consistent nor available.
+  /// What the operation does when a network partition isolates it; `nil` if that is unknown, or if
+  /// it uses no replicated store. The stance is `nil` if the operation is neither CP nor AP.
   private static func partition(
     _ node: OperationNode, _ model: String?, _ numbers: OperationNumbers
   ) -> (stance: Stance?, behavior: String)? {
@@ -84,7 +83,8 @@ package struct OperationBehavior: Sendable {
     case .pauses: return (isStrong ? .consistent : nil, waiting)
     case .goesOn where node.writes.contains { $0.isEscrowed }:
       return (.available, "stays available within its share")
-    // Clients near the leader survive a partition between regions, but not every partition.
+    // A strongly consistent operation is CP even if it survives a partition between regions,
+    // because another partition can still separate its clients from the leader.
     case _ where isStrong: return (.consistent, waiting)
     case .goesOn: return (.available, "stays available")
     case .ageing: return (.available, "serves stale data")
@@ -116,7 +116,8 @@ extension OperationNode {
       }
   }
 
-  /// In a store that is partitioned by key, an index under another key is updated asynchronously.
+  /// Whether the operation is read-only and queries a global secondary index of a key-value store.
+  /// Such an index is updated asynchronously.
   package var readsGlobalIndex: Bool {
     writes.isEmpty
       && plan.reads.contains { read in

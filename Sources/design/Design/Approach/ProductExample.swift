@@ -64,12 +64,13 @@ extension TargetDesign.NewStore {
       .prefix(Self.exampleLimit))
   }
 
-  /// Puts first the product that the search chose for the same data, because it suits the load.
+  /// Moves to the front the product that the search chose for the same data, since it suits the
+  /// load.
   mutating func prefer(_ products: [Self]) {
     let same = products.first {
       items.isEmpty ? $0.archetype == archetype : $0.items.contains(items[0])
     }
-    // An in-memory store does not provide the replication scheme of a general-purpose store.
+    // Do not offer an in-memory product for a general-purpose store, as their replication differs.
     guard let best = same?.candidates.first, same?.kind != .memory || kind == .memory else {
       return
     }

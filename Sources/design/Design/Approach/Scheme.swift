@@ -14,9 +14,9 @@ struct Scheme: Sendable {
   /// Whether several replicas accept writes to the same item.
   var merges: Bool { option.isMerging }
 
-  /// Whether a product in a layout can stand in for the vendor-free store of this scheme.
+  /// Whether a product, in its layout, implements this replication scheme.
   func isImplemented(by product: Placement) -> Bool {
-    // A specialized store has its own protocol, so only require that it agrees on local writes.
+    // A specialized store has its own protocol, so compare only whether regions write locally.
     guard product.archetype.replication == nil, !isImplied else {
       return product.layout.has(.localWrites) == layout.has(.localWrites)
     }
@@ -54,7 +54,7 @@ extension Brief {
           && !["ledger", "coordination"].contains(archetype.id)))
   }
 
-  /// The witness that some product of the cloud adds to two regions.
+  /// A witness region that some available product can add to two regions to form a quorum.
   func offeredWitness(for pair: [String]) -> WitnessRegion? {
     guard let layout = catalog.layout("quorum") else { return nil }
     return catalog.archetypes.lazy.filter(\.isGeneral).flatMap {

@@ -6,8 +6,8 @@ import SystemModel
 
 /// Ranks the replication schemes for each group of data.
 ///
-/// The topic `replication` decides on a neutral store, which has no product, replicas or guarantees. So
-/// only the requirements and the topology count.
+/// The topic `replication` is evaluated on a placeholder store without a product, replicas or
+/// guarantees, so only the requirements and the topology affect the ranking.
 struct SchemeChoice {
   private let workload: Workload
   private let groups: [DataGroup]
@@ -30,16 +30,15 @@ struct SchemeChoice {
 
   private static func storeName(_ index: Int) -> String { "\(Workload.placeholder)\(index)" }
 
-  /// The vendor-free stores for a group, in the order in which they are tried: the best supported option
-  /// first, and its layouts from the simplest.
+  /// The vendor-free stores to try for a group: the best replication option first, and its simplest
+  /// layout first.
   ///
-  /// - Parameters:
-  ///   - kinds: The kinds of store that suit the group, best supported first.
-  ///   - named: The products that the user asks for. If there are any, the scheme is one of theirs.
+  /// `kinds` lists the suitable kinds of store, best first. `named` lists the products that the
+  /// user asks for. If they implement any of the schemes, only those schemes are returned.
   func placements(for index: Int, kinds: [Archetype], named: [Placement]) -> [Placement] {
     let (brief, layouts) = (workload.brief, groups[index].layouts(workload))
     let ranked = options(for: index)
-    // Ordinary records need the same scheme in any kind of database.
+    // Use SQL to represent all general-purpose databases, because they would get the same scheme.
     let general = brief.catalog.archetype(.sql)
     let distinct = kinds.map { $0.replication == nil ? general ?? $0 : $0 }.groups(by: \.id)
     let all = distinct.map { $0[0] }.flatMap { kind in

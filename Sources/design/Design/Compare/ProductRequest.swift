@@ -15,13 +15,16 @@ package struct ProductRequest {
   private var knowledge: KnowledgeBase { source.knowledge }
   private var constraints: Constraints { source.description.constraints?.value ?? Constraints() }
 
+  /// Resolves the names of the required and forbidden products.
+  ///
   /// - Throws: If a product is unknown, or if it is both required and forbidden.
   package init(with required: [String], without forbidden: [String], for source: Analysis)
     throws(DiagnosticError)
   {
     func resolved(_ name: String) throws(DiagnosticError) -> String {
       let knowledge = source.knowledge
-      // A name that implies a setting, such as `rds-mysql`, is narrower than the ID.
+      // Keep a name that implies a setting, such as `rds-mysql`, since the product ID would lose
+      // it.
       if let reference = knowledge.reference(to: name) {
         return reference.settings.isEmpty ? reference.product.id : name
       }
@@ -74,7 +77,7 @@ package struct ProductRequest {
       tree.rest["constraints", key] = .list(unique(stated + names.map(YAMLValue.text)))
     }
     var editor = tree.text(editing: source.facts.file).editor
-    // `constraints` holds either keys or free text, so the text becomes comments.
+    // `constraints` cannot mix keys with free text, so preserve any free text as comments.
     editor.finish(
       comments: constraints.texts.values.map { (["constraints"], VisibleText.line($0)) })
     let files = editor.files
@@ -140,7 +143,7 @@ package struct ProductRequest {
       return "It serves as a \(role), and the best design has no use for it."
     }
     guard let workload = Workload(brief.tree, brief) else { return "" }
-    // The workload owns the nodes of the groups.
+    // Keep the workload alive, because it owns the graph nodes that the groups refer to.
     defer { withExtendedLifetime(workload) {} }
     let groups = DataGroup.all(in: workload)
     let gaps = groups.compactMap { group -> String? in

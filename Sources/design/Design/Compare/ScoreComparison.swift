@@ -39,20 +39,21 @@ package struct ScoreComparison: Sendable {
 }
 
 extension ScoredDesign {
-  /// The keys in which the specs ask for different things. A design with looser requirements or a
-  /// smaller load can seem better without being so.
+  /// The key paths of the requirements and loads that differ between the two specs. A design with
+  /// looser requirements or a smaller load can seem better without being so.
   package func differingDemands(from new: ScoredDesign) -> [String] {
     let old = self
-    // A proposal also agrees with a spec that was copied from it.
+    // Compare both the user's spec and its proposal, so that a copy of the proposal also matches.
     let before = old.demands
     let after = new.demands
     let oldNames = old.operationNames
     let newNames = new.operationNames
     let unshared = Set(oldNames).symmetricDifference(newNames)
-    // A design adds operations to its requirements, such as an outbox relay.
+    // The operations that only `one` has. Against a proposal, a hand-written design's extra
+    // operations do not count, because they can be mechanisms such as an outbox relay.
     func missing(_ one: ScoredDesign, _ other: ScoredDesign) -> [String] {
       guard let source = one.source, one.isProposal || !other.isProposal else { return [] }
-      // An operation without a load or requirements of its own is only a part of the mechanism.
+      // Ignore an operation with no rate or requirements, because it is an implementation detail.
       return source.facts.graph.operations.filter {
         unshared.contains($0.name) && ($0.value.rate != nil || $0.value.requirements != nil)
       }.map(\.name)

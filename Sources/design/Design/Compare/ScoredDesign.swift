@@ -19,7 +19,7 @@ package struct ScoredDesign: Sendable {
   package let score: Score
   package let isProposal: Bool
   package let requirements: [Requirement]
-  /// The results that its blueprints give for the keys of their uses.
+  /// Whether the design's blueprints meet each requirement that applies to them.
   package let blueprintNeeds: [ProposalVerdict.Row]
 
   /// The design that a spec describes.

@@ -39,9 +39,9 @@ package struct SettledSpec: Sendable {
     if resolutions.isEmpty { return nil }
   }
 
-  /// The order of resolution, lowest first. Flow and topology changes come early, because they can
-  /// make a relaxation unnecessary. A new region cannot be near clients in several regions, so
-  /// their relaxations precede topology changes.
+  /// The order in which to resolve a conflict, lowest first. Changes to a flow or the topology come
+  /// early, because they can avoid relaxing a requirement. Relaxations for clients in several
+  /// regions precede topology changes, because no new region can be near all those clients.
   private func rank(_ finding: Finding) -> Int {
     if finding.choice?.recommendedOption.gives.isEmpty == true {
       return finding.subject.kind == .system ? 2 : 0
@@ -94,7 +94,8 @@ package struct SettledSpec: Sendable {
       return finding.choice?.recommendedOption.gives == [.latency]
         ? operation.map(relaxedLatency) ?? [] : []
     }
-    // Writes that wait for one leader or majority are no longer made independently in each region.
+    // Remove `written_in` if writes now wait for one leader or majority, because the regions no
+    // longer write independently.
     let shared = finding.choice?.recommendedOption.stance == .refuses ? operation?.writes ?? [] : []
     return resolution.example
       + shared.filter { item in
@@ -115,7 +116,8 @@ package struct SettledSpec: Sendable {
     }
   }
 
-  /// Restates a top-level requirement once if the edits override it for every operation that inherits it.
+  /// Changes a system-wide requirement once, if the edits would override it in every operation that
+  /// inherits it.
   private func hoisted(_ edits: [SpecEdit]) -> [SpecEdit] {
     let operations = analysis.description.operations
     return unique(
@@ -179,7 +181,8 @@ package struct SettledSpec: Sendable {
     return relaxed
   }
 
-  /// Whether the finding only says that an operation waits for a call which it now makes afterward.
+  /// Whether the finding is obsolete, because it is about waiting for a call that the operation now
+  /// makes after it responds.
   package func isSettled(_ finding: Finding, in analysis: Analysis) -> Bool {
     pending.contains(finding.subject.name)
       && (analysis.conflict(explaining: finding) ?? finding).isAboutWaiting

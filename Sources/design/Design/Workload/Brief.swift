@@ -83,7 +83,7 @@ struct Brief: Sendable {
     openStores = graph.stores.filter {
       $0.value.legacy?.value != true && (isNew && $0.isBare || unfit.contains($0.name))
     }.map(\.name)
-    // The data of a running system is somewhere, even if the spec does not say where.
+    // Choose no store for production data, which already has one even if the spec omits it.
     let unplaced = graph.data.filter { $0.stores.isEmpty && stage != .production }
     openItems = Set(
       (unplaced + graph.data.filter { [openStores] in openStores.contains($0.home?.name ?? "") })
@@ -93,7 +93,7 @@ struct Brief: Sendable {
     }
     self.tree = tree
     self.tree.listEntries(of: spec.blueprints)
-    // The target must still be recognized as a system that nobody has built.
+    // Mark the target as greenfield, so that it still counts as new once it has stores.
     if graph.isUnbuilt { self.tree.rest.fill(["system": ["stage": "greenfield"]]) }
     for name in spec.assumedRemoteClients.sorted() {
       self.tree["operations"][name]["from"] = graph.operation(name).map { .texts($0.clientRegions) }
@@ -135,8 +135,8 @@ struct Brief: Sendable {
     }.map(\.subject.name)
     return Set(
       names.compactMap(analysis.facts.graph.store).filter { store in
-        // A product that the user names for a new system is a constraint. A queue that carries no
-        // events is a broker only by default.
+        // Never replace a product that the user names for a new system. A queue that holds data but
+        // carries no events can be replaced, because its broker role is only a default.
         !store.data.isEmpty && !(isGreenfield && store.isBare)
           && (store.isSourceOfTruth
             || store.role == .broker && store.value.role == nil && store.messaging.isEmpty)
@@ -148,7 +148,8 @@ struct Brief: Sendable {
     let unreliable = topology.links.values.filter {
       $0.outage?.value.inSeconds ?? 0 >= Self.offlineOutage
     }.map { [$0.between.value.first.value.region, $0.between.value.second.value.region] }
-      // If one end is a device or a site, it is the one that goes offline.
+      // Skip links to a declared device or site, so that their other end is not taken to be
+      // offline.
       .filter { $0.allSatisfy { topology.regions[$0]?.value.kind == nil } }.joined()
     offline = all.filter { region in
       region.value.kind.map { $0.value != .clients }
@@ -165,14 +166,15 @@ struct Brief: Sendable {
     offline.removeAll(where: regions.contains)
   }
 
-  /// Without a `provider`, the system runs in the cloud that its products or its team's skills imply.
+  /// The stated `provider`, or else the cloud that the products or the team's skills imply, or else
+  /// the default cloud; `nil` if the system runs on the team's own hardware.
   private func chooseCloud() -> String? {
     if let stated = regions.lazy.compactMap(provider).first { return stated }
     if regions.allSatisfy(spec.isOwnHardware) { return nil }
     let names =
       constraints.required.values + spec.stores.compactMap { $0.value.product?.value }
       + team.skills.names
-    // No cloud is known to be inside the permitted regions, and the team can run its own servers.
+    // Under residency limits, self-host if the team can, because no cloud is known to comply.
     let staysOnSite =
       !constraints.residency.isEmpty && constraints.managedOnly?.value != true && team.canSelfHost
     return names.lazy.compactMap { knowledge.product(named: $0)?.platform }.first

@@ -2,8 +2,8 @@ import Budgets
 import TextFormatting
 import YAMLDocument
 
-/// The values for the texts of an option, with names in backticks. A line that uses a figure which may be missing
-/// must name it as a condition.
+/// The values for the `$name` placeholders in an option's texts, with names in backticks. If a
+/// value can be `nil`, each line that uses it must list it as a condition.
 typealias Figures = [String: String?]
 
 /// Rounds up to an integer of at least 1, capped so that extreme loads cannot overflow.

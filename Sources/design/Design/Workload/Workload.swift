@@ -7,13 +7,15 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// The plans, needs and loads of a design in progress. Options read it, and never the spec's keys.
+/// The operation plans, inferred requirements and loads of a design in progress. Options read these
+/// instead of the spec's keys.
 final class Workload: Sendable {
   let brief: Brief
   let facts: FactBase
   private let allNeeds: [Needs]
 
-  /// The store of the items that have none yet. Some needs are inferred only for stored data.
+  /// The name of a dummy store for unplaced items, since some needs are inferred only for stored
+  /// data.
   static let placeholder = "_"
 
   var graph: Graph { facts.graph }
@@ -30,7 +32,7 @@ final class Workload: Sendable {
     }
     guard let (spec, file) = tree.read(for: brief) else { return nil }
     self.brief = brief
-    // The built-in design topics read no estimate or result, but those of the user can.
+    // Compute estimates only for user-defined topics, because built-in design topics read none.
     let hasOwnTopics = brief.knowledge.topics.contains { $0.isCustom && $0.use != nil }
     (facts, allNeeds) = brief.analysis.evaluatingFacts(
       of: spec, in: file, withEstimates: hasOwnTopics)
@@ -98,7 +100,7 @@ extension FactBase {
     return accumulates && inflow > 0 && 1.5 * inflow * year < bytes ? inflow * year : nil
   }
 
-  /// The outage that the claims and sweeps of these operations must outlast, in seconds.
+  /// The outage, in seconds, that these operations' leases and recovery jobs must allow for.
   func outage(of operations: [OperationNode]) -> Double {
     max(graph.defaults.outage, roundTime(longestPause(of: operations) ?? 1))
   }
@@ -118,7 +120,7 @@ extension FactBase {
 }
 
 extension BudgetSheet {
-  /// The items per second at peak. A worker handles the rows that others insert.
+  /// The items processed per second at peak. A poller's default is its table's insert rate.
   func rate(of operation: OperationNode) -> Double {
     if operation.value.rate == nil, let item = operation.polledItem {
       return items[item.name]?.rowsInserted ?? 0
@@ -139,7 +141,7 @@ extension BudgetSheet {
 
   /// The calls per second that an operation makes to a service at peak.
   func callRate(of operation: OperationNode, to service: ServiceNode) -> Double {
-    // A sweep calls only for the few rows that were left behind.
+    // Ignore a recovery job, which makes calls only for the few rows that are stuck.
     guard operation.value.polls?.value.olderThan == nil else { return 0 }
     let calls = operation.plan.calls.filter { $0.service === service }
     return rate(of: operation) * Double(calls.reduce(0) { $0 + ($1.fanOut.value ?? 1) })
