@@ -42,10 +42,11 @@ package struct FixChecker: Sendable {
     budget(minimumAnalyses: minimumAnalyses) > Self.analysisCost
   }
 
-  /// Checks the alternatives of each finding in turn, until one passes or the work limit is reached.
+  /// Checks each finding's alternative fixes in turn, until one passes or the work limit is
+  /// reached.
   ///
-  /// - Parameter minimumAnalyses: The work that is allowed however large the spec is.
-  /// - Returns: By fingerprint, the fix that passed, or else the last one that was tried.
+  /// - Parameter minimumAnalyses: The number of analyses to allow however large the spec is.
+  /// - Returns: For each finding's fingerprint, the fix that passed, or else the last one tried.
   package func check(_ alternatives: [[SpecFix]], minimumAnalyses: Int = 0) -> [String: CheckedFix]
   {
     var budget = budget(minimumAnalyses: minimumAnalyses)
@@ -63,7 +64,7 @@ package struct FixChecker: Sendable {
         let affordable = batches.compactMap { batch -> [SpecFix]? in
           let count = min(batch.count, budget - Self.analysisCost)
           guard count > 0 else { return nil }
-          // The model checker has already searched the models of its own fixes.
+          // Do not charge for the model checker's own edits, whose states it has already explored.
           let edited = batch.filter { !$0.isFromModelChecker }.edits.operations
           let searched = analysis.verification.states(
             involving: edited, fixing: batch.map(\.finding).violatedChecks)
@@ -99,7 +100,7 @@ package struct FixChecker: Sendable {
     var (accepted, open) = ([CheckedFix](), fixes[...])
     var failures: [String: CheckedFix.Failure] = [:]
     var analyses = min(budget(minimumAnalyses: 1) / Self.analysisCost, Self.jointAnalysisLimit)
-    // The first `failing` open fixes are known to fail, and a binary search finds the one at fault.
+    // The length of a prefix of `open` that is known to fail. Bisecting it finds the faulty fix.
     var failing: (count: Int, reason: CheckedFix.Failure)?
     while let first = open.first {
       if let reason = failing?.count == 1 ? failing?.reason : analyses == 0 ? .notChecked : nil {
@@ -141,8 +142,8 @@ package struct FixChecker: Sendable {
     return effect.losses.first?.failure
   }
 
-  /// Checks independent fixes with one analysis. Omits the fixes that might have caused a regression
-  /// that is not in the scope of exactly one of them.
+  /// Checks independent fixes with one analysis. If a regression cannot be attributed to exactly
+  /// one fix, the result omits every fix that might have caused it.
   private func check(batch: [SpecFix]) -> [CheckedFix] {
     let owners = Dictionary(batch.map { ($0.edits, scopes.value.of($0)) }) { $0.union($1) }
     guard let edited = analyze(applying(batch), fixing: batch.map(\.finding)) else {
@@ -213,8 +214,8 @@ package struct FixChecker: Sendable {
 }
 
 extension SpecFix {
-  /// Whether a new finding is as bad as the one that the fix closes. A further cause of the same
-  /// harm to the same subject existed before, and is only uncovered.
+  /// Whether the fix only trades its finding for a new one that is at least as bad. Another cause
+  /// of the same problem on the same subject does not count, because the fix only uncovers it.
   func merelyTrades(for new: Finding) -> Bool {
     guard new.rule.severity == finding.rule.severity else {
       return new.rule.severity > finding.rule.severity

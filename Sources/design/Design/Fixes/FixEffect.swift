@@ -8,10 +8,10 @@ import Verification
 struct FixEffect {
   let closed: [Finding]
   let added: [Finding]
-  /// The remaining violations that are reported only when no serious problem is left.
+  /// The edited spec's unlikely violations, which are reported only if no serious problem is left.
   let unlikelyViolations: Set<FindingKey>
   let losses: [FixSideEffect]
-  /// The results of stated requirements that are worse, by the path of their subject.
+  /// The stated requirements whose results got worse, each with the path of its subject.
   let worsened: [(path: String, name: String, conclusion: Conclusion)]
 
   init(from analysis: Analysis, _ score: Score, to edited: Analysis) {
@@ -21,7 +21,7 @@ struct FixEffect {
     let known = Dictionary(
       analysis.verification.checks.map { ($0.id, Dictionary(grouping: $0.violations, by: \.key)) }
     ) { first, _ in first }
-    // These have a finding only because no serious problem is left, which is no fault of the fix.
+    // Do not blame the fix for unlikely violations, which surface once no serious problem is left.
     let unlikelyViolations = Set(edited.verification.unlikelyViolations.map(\.key))
     self.unlikelyViolations = unlikelyViolations
     let missed = Set(analysis.requirements.stated.filter { $0.status == .notMet }.map(\.kind))
@@ -46,10 +46,10 @@ struct FixEffect {
         }
     }
     let remaining = Set(after.map(\.fingerprint))
-    // A finding is not closed if the model checker now reports the same violation by itself.
+    // A rule's finding is not closed if its violation reappears as a model checker finding.
     let violations = Set(
       after.filter { $0.rule.isSearched && !$0.isPresumed }.compactMap(\.violation?.key))
-    // Nor is it closed if the search merely ends before it finds the violation.
+    // A finding is not closed if the model check merely stopped before reaching its violation.
     let unfinished = Set(edited.verification.checks.filter { !$0.isComplete }.map(\.id))
     closed = analysis.findings.filter { old in
       !remaining.contains(old.fingerprint)

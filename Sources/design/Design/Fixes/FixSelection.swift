@@ -34,7 +34,7 @@ package struct FixSelection {
   /// The most findings whose fixes are compared with each other.
   private static let limit = 100
 
-  /// - Parameter findings: The findings, most important first.
+  /// Groups the findings that share a fix or advice. Pass the most important findings first.
   package static func parts(of findings: [Finding], checkedFix: (Finding) -> CheckedFix?) -> [Part]
   {
     stride(from: 0, to: findings.count, by: limit).flatMap {

@@ -27,7 +27,8 @@ struct FixSideEffect {
       + regressions.map { FixSideEffect(path: $0.path, failure: .harms($0.text)) }
   }
 
-  /// The constraints and invariants that are newly broken, and what the products do not offer.
+  /// The constraints and invariants that the edit breaks, including new uses of features that a
+  /// product lacks.
   private static func brokenConstraints(from before: Scored, to after: Scored) -> [FixSideEffect] {
     let old = before.analysis
     let new = after.analysis
@@ -47,8 +48,8 @@ struct FixSideEffect {
       }
   }
 
-  /// The operations that lose their retries, although no caller in the spec makes up for them and a
-  /// failed run must not be dropped.
+  /// The operations whose retries the edit removes, although their work must not be lost and no
+  /// caller in the spec retries it.
   private static func droppedWork(from old: Analysis, to new: Analysis) -> [FixSideEffect] {
     func retries(_ operation: OperationNode) -> Bool {
       operation.value.retries.map { $0.value.attempts?.value != .atMost(1) } ?? false

@@ -4,8 +4,8 @@ import Parallel
 import SystemModel
 
 extension FixChecker {
-  /// Checks the fixes of findings. The last alternatives are the edits of the options that list a
-  /// finding's rule under `fixes`, and those are returned only if they pass.
+  /// Checks the proposed fixes of findings. If none passes for a finding, tries the decision
+  /// options that list its rule under `fixes`, and returns such a fix only if it passes.
   package func checkFixes(of findings: [Finding], minimumAnalyses: Int = 0) -> [String: CheckedFix]
   {
     let proposed = Chunks.map(findings) { $0.map(analysis.proposedFixes) }.flatMap(\.self)

@@ -8,7 +8,7 @@ extension VerificationReport {
     let causes = causes(of: violations)
     guard causes.contains(where: { $0.fix != nil }) else { return causes }
     var options = AnalysisOptions()
-    // The search for the fixes has already repeated the checks.
+    // Skip model checking, because the model checker verified these fixes when it found them.
     options.depth = .estimates
     let checker = FixChecker(
       Analyzer(knowledge: knowledge).analyze(spec, in: facts.file, options: options))

@@ -1,9 +1,9 @@
 import SystemGraph
 import TextFormatting
 
-/// How a design answers a need.
+/// Whether and how a design meets a need of the spec, such as a requirement or an invariant.
 package struct Answer: Sendable {
-  /// The cases are in order of increasing concern.
+  /// Whether the need is met, from best to worst.
   package enum Status: String, Sendable, CaseIterable {
     case met
     case metIf = "met-if"
@@ -24,9 +24,9 @@ package struct Answer: Sendable {
   }
 
   package let status: Status
-  /// The mechanism, the figure or the reason, as sentences.
+  /// The explanation of the status, as sentences: a mechanism, an estimate or a reason.
   package var how: String
-  /// The reasons of the operations that have the same status for another reason.
+  /// Further explanations, for operations that have the same status for a different reason.
   package var others: [String] = []
   /// Breaks ties between answers with the same status. Larger is worse.
   var figure = 0.0
@@ -55,7 +55,7 @@ extension Answer {
       among: answers)
   }
 
-  /// Adds the operations that have this answer, unless all of them do.
+  /// Adds the names of the affected operations to the explanation, unless it applies to all.
   package func naming(among answers: [(name: String, answer: Answer)]) -> Answer {
     let same = answers.filter { $0.answer.how == how }.map(\.name)
     guard same.count < answers.count, let names = codes(unique(same)) else { return self }

@@ -17,7 +17,7 @@ extension NeedsTable {
     return Answer.worst(of: answers)
   }
 
-  /// The answer to a key of a service that only blueprints call.
+  /// Whether the blueprints meet a need stated on a service; `nil` if it has other callers too.
   func blueprintAnswer(_ need: StatedNeed, of service: ServiceNode) -> Answer? {
     let designs = target.blueprints.filter { $0.instance.services.contains(service.name) }
     guard service.callers.allSatisfy({ target.blueprints.owning($0.name) != nil }) else {
@@ -26,7 +26,7 @@ extension NeedsTable {
     return Answer.worst(of: designs.map { ($0.name, answer(to: need.key, by: $0)) })
   }
 
-  /// Reads a line such as `Met: …` of the blueprint's text.
+  /// Parses the blueprint's own statement about a need, which is a line such as `Met: …`.
   func answer(to key: String, by design: BlueprintDesign) -> Answer {
     let parts = design.text.needs[key]?.split(separator: ": ", maxSplits: 1) ?? []
     guard parts.count == 2,
@@ -47,8 +47,8 @@ extension NeedsTable {
 }
 
 extension TargetDesign {
-  /// The needs under `uses`, and the system's requirements on the protocols of blueprints. Only their
-  /// designs answer these.
+  /// The results that only blueprints can supply: those for the needs stated under `uses`, and for
+  /// the system-wide requirements that depend on a protocol.
   package var blueprintNeeds: [ProposalVerdict.Row] {
     guard !blueprints.isEmpty else { return [] }
     let table = NeedsTable(target: self, findings: [])

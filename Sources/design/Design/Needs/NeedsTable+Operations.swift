@@ -30,7 +30,7 @@ extension NeedsTable {
     }
   }
 
-  /// Returns `nil` if a requirement does not apply to the operation.
+  /// Whether and how an operation meets a requirement; `nil` if the requirement does not apply.
   func requirement(_ name: String, of operation: OperationNode, isInherited: Bool) -> Answer? {
     guard let kind = RequirementKind(rawValue: name) else { return nil }
     if let design = target.blueprints.owning(operation.name), kind.dependsOnProtocol {
@@ -56,7 +56,8 @@ extension NeedsTable {
     if let outline = target.choices.answering(result, of: operation) { return Answer(outline) }
     if result.conclusion.status == .notMet {
       var answer = Answer(result.conclusion)
-      // Alternatives are compared by score, so suggest one only for a shortfall in the score.
+      // Suggest an alternative design only if the score records this miss, because alternatives are
+      // compared by score.
       if target.score.shortfalls.contains(where: {
         $0.subject == operation.name && $0.requirement == name
       }) {
@@ -64,12 +65,12 @@ extension NeedsTable {
       }
       return answer
     }
-    // The estimate says more than the finding that reports it.
+    // Show the estimate itself, which is more informative than the finding that reports it.
     if result.checked.caveat == .assumedShortfall {
       return Answer(result.checked)
     }
     if result.conclusion.caveat == .needsOperator { return .yours(Answer(result.conclusion).how) }
-    // Build instructions cannot answer a result that has a finding.
+    // If the result has a finding, show the result instead of instructions on what to build.
     return (result.finding == nil ? work : nil) ?? Answer(result.conclusion)
   }
 

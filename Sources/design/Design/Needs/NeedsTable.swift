@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// Answers each need of a spec from the analysis of its target.
+/// Determines whether and how the target meets each `StatedNeed` of a spec.
 struct NeedsTable {
   let target: TargetDesign
   /// The findings that a proposal shows.
@@ -107,7 +107,7 @@ struct NeedsTable {
 
   // MARK: Shared evidence
 
-  /// The result of a need of an item or of the system.
+  /// The analyzer's result for a need stated on a data item or on the whole system.
   func result(of need: StatedNeed) -> Answer? {
     results.stated.first { $0.path == need.path }.map { Answer($0.conclusion) }
   }
@@ -138,12 +138,12 @@ struct NeedsTable {
     target.choices.first { $0.subject == subject && $0.topic == topic }
   }
 
-  /// Refers to the step that a choice has in the proposal.
+  /// An answer that points to the proposal's step for a subject and topic.
   func step(for subject: String, topic: String) -> Answer? {
     choice(for: subject, topic: topic).map(Answer.init)
   }
 
-  /// The outline that stands in for the steps of an operation.
+  /// An answer that points to the operation's outline, if that replaces all of its steps.
   func outline(of operation: OperationNode) -> Answer? {
     target.choices.first { $0.subject == operation.name && $0.outline?.isWhole == true }
       .map(Answer.init)

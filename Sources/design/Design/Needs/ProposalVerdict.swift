@@ -13,9 +13,9 @@ package struct ProposalVerdict: Sendable {
     package var isRelaxed = false
   }
 
-  /// The cases are in order of increasing concern.
+  /// The overall result, from best to worst.
   package enum Status: String, Sendable {
-    /// Every need is met or has its instructions.
+    /// Every need is met, or the proposal says what to build to meet it.
     case complete
     /// A protocol is only outlined, or a need is not designed.
     case open
@@ -32,9 +32,9 @@ package struct ProposalVerdict: Sendable {
   /// The outlined subjects that still need a decision from the user.
   package let undecided: [String]
   package let declined: [Declined]
-  /// The findings to show as problems. Their subjects are the user's, or they are serious.
+  /// The findings to show as problems: those of high severity, and those on the user's own entries.
   package let findings: [Finding]
-  /// The lesser findings about what the design has added. Their advice is part of what to build.
+  /// The less severe findings on entries that the designer added, shown as implementation advice.
   package let advice: [Finding]
   /// The defects that no finding reports, as sentences.
   package let flaws: [String]

@@ -6,8 +6,8 @@ import YAMLDocument
 
 /// A key of a spec that asks for something: a requirement, invariant, limit, deadline or retention.
 ///
-/// Every key is a need unless it is listed as an input, so a key that nobody has thought of is reported
-/// as not designed.
+/// Every key is a need unless `inputs` lists it, so a key that the designer does not handle is
+/// reported as not designed.
 package struct StatedNeed: Sendable {
   /// The section, the entry's name if the section has entries, and the keys below it.
   package let path: [String]

@@ -23,8 +23,8 @@ package struct PlanSearch {
     budget = WorkBudget(.plan, of: plan.source, atLeast: 1)
   }
 
-  /// - Parameter fixes: The result of checking each finding's fix alone.
-  /// - Parameter conflictFixes: The result of checking the recommended option of each conflict.
+  /// Finds the patches for a plan's steps. `fixes` holds the result of checking each finding's fix
+  /// alone, and `conflictFixes` the result of checking each conflict's recommended option.
   package static func plan(
     _ steps: [RepairPlan.Step], checker: FixChecker, fixes: [String: CheckedFix],
     conflictFixes: [String: CheckedFix]
@@ -44,7 +44,7 @@ package struct PlanSearch {
     return search.run(checker, fixes: fixes)
   }
 
-  /// Returns the plan with steps for minor findings, which get one round.
+  /// Appends steps for minor findings to a plan. Their patches get at most one round of search.
   package static func plan(_ steps: [RepairPlan.Step], after plan: RepairPlan, patches: Bool)
     -> RepairPlan
   {
@@ -101,7 +101,8 @@ package struct PlanSearch {
     return !selected.isEmpty && add(selected)
   }
 
-  /// A fix may change an earlier patch only by adding details to it, or by replacing all of it.
+  /// Whether a fix is compatible with the patches so far. It may change an earlier patch only by
+  /// adding nested keys to it, or by replacing all of it.
   private func admits(_ checked: CheckedFix, in step: Int) -> Bool {
     let edits = checked.fix.edits
     func conflicts(_ old: SpecEdit) -> [SpecEdit] { edits.filter(old.conflicts) }
@@ -136,7 +137,7 @@ package struct PlanSearch {
   private mutating func analyze(_ next: RepairPlan) -> RepairPlan? {
     budget.analyses -= 1
     guard let analyzed = next.analyzed() else { return nil }
-    // A check that the patches leave alone comes from the cache.
+    // Charge only for the model checks that the patches changed, because the others are cached.
     let before = Dictionary(
       plan.result.verification.checks.map { ($0.id, $0.states) }, uniquingKeysWith: max)
     let searched = analyzed.result.verification.checks.filter { before[$0.id] != $0.states }.reduce(

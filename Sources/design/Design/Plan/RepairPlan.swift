@@ -21,7 +21,7 @@ package struct RepairPlan: Sendable {
 
   package struct Patch: Sendable {
     package let checked: CheckedFix
-    /// The round of the search that found it, on top of the patches of earlier rounds.
+    /// The search round that found the patch. It applies on top of the patches of earlier rounds.
     let round: Int
 
     package var fix: SpecFix { checked.fix }
@@ -33,7 +33,7 @@ package struct RepairPlan: Sendable {
   package internal(set) var steps: [Step]
   /// The analysis of the spec with all patches.
   package private(set) var result: Analysis
-  /// The analysis without the patches that depend on a choice.
+  /// The analysis without the patches that depend on how the user resolves a conflict.
   package private(set) var unconditional: Analysis
   /// The last fix that was rejected for each finding, by its fingerprint.
   package internal(set) var rejected: [String: CheckedFix] = [:]
@@ -99,7 +99,7 @@ package struct RepairPlan: Sendable {
   package func prerequisites(of index: Int) -> [Int] {
     let own = steps[index].patches
     let edits = Set(own.flatMap(\.fix.prerequisites))
-    // A patch of a later round needs the earlier changes to the elements that it edits or names.
+    // A patch depends on the patches of earlier rounds that change an entry it edits or refers to.
     let late = own.prefix(1).filter { $0.fix.finding.rule.severity >= .medium }
     let names = Set(
       late.flatMap(\.fix.edits).flatMap { [$0.keys.dropFirst().first, $0.value] }.compactMap(\.self)

@@ -44,7 +44,7 @@ package struct SimplerDesign: Sendable {
       verdict.undecidedChecks == 0,
       design.declined.isEmpty
     else { return nil }
-    // A defect in the flow of an operation needs its own step in either design.
+    // Tolerate findings on operations that are already flawed, which need a fix in either design.
     let flawed = Set(
       analysis.majorFindings.filter { $0.subject.kind == .operation }.map(\.subject.name))
     let missed = verdict.rows.filter { $0.answer.status == .missed }
@@ -63,7 +63,7 @@ package struct SimplerDesign: Sendable {
     (self.design, self.reason, currentPrice, replaced) = (
       design, reason, cost.total, graph.stores.map(\.name)
     )
-    // The designer also repairs races and retries, but those need the same change in any store.
+    // Do not credit the simpler design with fixing races and retries, which any store needs.
     let kept = Set(design.analysis.findings.map(\.fingerprint))
     let isMerged = design.stores.count == 1
     closed = Set(

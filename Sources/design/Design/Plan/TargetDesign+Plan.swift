@@ -4,7 +4,7 @@ import SystemModel
 import TextFormatting
 
 extension TargetDesign {
-  /// The plan for the findings of a spec that no report lists, such as one that the designer has written.
+  /// Builds a repair plan for a spec that has no report to supply one, such as a generated spec.
   func ownPlan() -> RepairPlan {
     let checker = FixChecker(analysis)
     var search = PlanSearch(RepairPlan([.init(unexplainedFindings)], checker: checker)) {
@@ -33,14 +33,16 @@ extension TargetDesign {
     if next.replaceSpec(editor, comments: comments) { self = next }
   }
 
-  /// The search has weighed the other products and layouts for the stores that it chose.
+  /// Whether a fix changes the product or layout of a store that the search chose. Such a fix is
+  /// skipped, because the search has already compared those alternatives.
   private func changesChosenStore(_ fix: SpecFix) -> Bool {
     let isMove =
       if case .product = fix.origin { true } else { fix.edits == fix.finding.layoutEdits }
     return isMove && stores.contains { store in fix.edits.contains { $0.keys[1] == store.name } }
   }
 
-  /// A new system gets only the fixes that leave its flow alone. The others are offered in the report.
+  /// Checks the fixes that may be applied automatically. For a new system, fixes that change its
+  /// business logic (`Flow`) are excluded, and only offered in the report.
   private static func checkPermittedFixes(of findings: [Finding], by checker: FixChecker)
     -> [String: CheckedFix]
   {
