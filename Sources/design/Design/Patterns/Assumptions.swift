@@ -42,11 +42,11 @@ enum Assumptions {
     for operation in unrated where !workload.brief.builtOperations.contains(operation.name) {
       sketch.operations[operation.name].fill(["rate": .rate(rate / Double(unrated.count))])
     }
-    // A retention period gives a size at the average rate.
+    // The part of the system's total data size that no item accounts for yet.
     var rest = scale?.dataSize.map { Double($0.value.bytes) } ?? 0
     var unsized: [DataNode] = []
     var sums: [String] = []
-    // The bytes that will not share the relational primary.
+    // The total size of bulky items, which will be stored outside the relational primary.
     var bulk = 0.0
     for item in graph.data {
       if let bytes = item.value.statedBytes {
@@ -88,7 +88,8 @@ enum Assumptions {
       guard bytes >= usual.notable else { continue }
       let basis =
         "\(item.isBlob ? "objects" : "rows") of \(sizeText(each)) that accumulate for \(timeText(time))"
-      // A guessed row size must not rule out a relational primary, unless no plausible one fits.
+      // Cap a size that rests on a guessed row size, so that a guess does not rule out one
+      // relational primary. Do not cap it if the excess is beyond the error of the guess.
       let isCapped =
         item.value.itemSize == nil && !item.isBlob && bytes > room && bytes <= guessError * primary
       let planned = rounded(isCapped ? max(room, usual.notable) : bytes)

@@ -3,7 +3,7 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// The timeouts, concurrency and quotas of calls. They are the same for any protocol.
+/// Chooses the timeouts, concurrency limits and quotas of calls, which depend on no protocol.
 enum CallLimits {
   /// The minimum concurrency limit per destination.
   private static let leastCap = 4

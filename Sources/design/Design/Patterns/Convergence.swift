@@ -5,7 +5,7 @@ import YAMLDocument
 
 /// How the copies of an item converge if several places write it without waiting for each other.
 enum Convergence {
-  /// Supplies the figures for an item that several regions write.
+  /// Supplies the values for the option's texts, for an item that several regions write.
   static let rewrite: Rewrite = { name, _, workload in
     workload.graph.item(name).map { figures(of: $0, in: workload.graph) }
   }

@@ -3,7 +3,7 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// Ways to answer a query from data that is kept in the shape of its result.
+/// Patterns that answer a query from a precomputed view, such as a rollup or a search index.
 enum DerivedViews {
   /// The rows that a rollup combines into one, and the size of an index relative to its data.
   private static let (reduction, indexShare) = (1000.0, 0.5)
@@ -113,7 +113,7 @@ enum DerivedViews {
     ]
   }
 
-  /// Searches by location in a memory store, which has no index on its rows.
+  /// Uses geographic cells for location queries on an in-memory store, which cannot index its rows.
   static let geoCells: Rewrite = { name, sketch, workload in
     guard let item = workload.graph.item(name),
       sketch.placement(of: item.home?.name)?.archetype.kind == .memory

@@ -25,7 +25,8 @@ enum Detectors {
       else { return nil }
       let period = detector.interval?.value.inSeconds ?? interval
       let pause = workload.brief.topology.pauses?.value.max?.value.inSeconds ?? 0
-      // A suspicion must reach the suspect and its refutation must return, each in log n periods.
+      // SWIM's timeout grows with log n, the number of gossip periods that a suspicion takes to
+      // reach the suspect and that the refutation takes to return.
       let members =
         workload.graph.service(detector.watches?.value.text ?? "")?.value.instances?.value ?? 1
       let rounds = keys["method"] == "swim" ? 4 * Double(String(members - 1).count) : missed

@@ -42,7 +42,8 @@ struct Events {
     open = unique(open)
   }
 
-  /// A consumer receives every event, so a rate that it states is that of the event.
+  /// The events per second after a year of growth. A consumer receives every event, so its stated
+  /// rate takes precedence over the sum of the senders' rates.
   private func rate(of event: String) -> Double {
     let stated = receivers[event]?.filter { $0.consumes.count == 1 }.compactMap {
       $0.value.rate?.value.perSecond
@@ -78,7 +79,7 @@ struct Events {
           \.store)
       routes[event] = stated.first?.name
       guard routes[event] == nil, let store = table(for: event, sketch) else { continue }
-      // A device, an engine or a ledger keeps its events in its own log, however many there are.
+      // A device, state machine engine or ledger has its own event log, so it needs no broker.
       let isOwnLog =
         store.isLedger
         || [.device, .engine].contains(sketch.placement(of: store.name)?.archetype.kind)
@@ -94,7 +95,7 @@ struct Events {
     // If no event uses a table, this option duplicates the broker options.
     if usingTables, inTables.isEmpty { return nil }
     let brokered = rest
-    // A log runs one handler for each partition, so long jobs get a queue beside it.
+    // Route long jobs to a separate queue, because a log runs only one handler per partition.
     let jobs = rest.filter {
       receivers[$0]?.count == 1 && receivers[$0]?[0].duration?.inSeconds ?? 0 > Self.longHandler
     }
@@ -108,7 +109,7 @@ struct Events {
     let rate = rest.reduce(0) { $0 + self.rate(of: $1) }
     var broker = declared.flatMap { brief.openStores.contains($0.name) ? nil : $0.name }
     if broker == nil, !rest.isEmpty || declared != nil {
-      // A queue has one reader for each message, and is planned for a limited rate.
+      // A queue suffices only if it can carry the rate and no event has several consumers.
       let fitsQueue =
         rate <= brief.catalog.archetype(.queue)?.envelope[.writes] ?? 0
         && rest.allSatisfy { receivers[$0]?.count ?? 0 < 2 }

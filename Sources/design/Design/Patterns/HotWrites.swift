@@ -6,7 +6,7 @@ import YAMLDocument
 
 /// Patterns for a row whose write rate exceeds the throughput of its lock.
 enum HotWrites {
-  /// The updates per second that one row is planned for, as in the condition of the topic.
+  /// The planned capacity of one row, in updates per second. The topic's condition uses the same.
   static let rowLimit = 250.0
   /// The longest flush interval, in seconds. A longer one saves little more.
   private static let longestInterval = 30.0
@@ -25,7 +25,7 @@ enum HotWrites {
     }
     guard let loss = losses.map({ $0 ?? 0 }).min(), loss >= 2 else { return nil }
     let staleness = operation.writes.flatMap(\.readers).compactMap(\.stalenessBound).min()
-    // Half of the limit leaves time for a flush that is slow or has to be repeated.
+    // Flush within half of the data loss or staleness bound, to allow for a slow or retried flush.
     let interval = min(longestInterval, min(loss, staleness ?? loss) / 2).rounded(.down)
     guard interval >= 1 else { return nil }
     let rate = workload.rate(of: operation)

@@ -5,13 +5,13 @@ import YAMLDocument
 
 /// Enforces an item's invariants in its store.
 enum Invariants {
-  /// Supplies a figure for each invariant, so that the option can say what enforces it.
+  /// Flags each of the item's invariants, which selects the option's text on how to enforce it.
   static let rewrite: Rewrite = { name, _, workload in
     guard let item = workload.graph.item(name) else { return nil }
     if item.home?.isLedger == true {
       return ["rules": codes(item.value.invariants.values.map(\.rawValue))]
     }
-    // The bound of a set is on its number of rows, which no single row holds.
+    // For a set or an insert-only item, a bound limits the number of rows rather than a column.
     let isCounted =
       item.value.type?.value == .set || item.writers.allSatisfy { $0.appends(to: item) }
     var figures: Figures = [

@@ -12,7 +12,7 @@ enum LogFirst {
     guard let operation = workload.graph.operation(name), operation.value.steps.isEmpty else {
       return nil
     }
-    // Another pattern may have moved the writes.
+    // Skip the operation if an earlier pattern has already changed its writes.
     guard sketch.operations[name]["writes"]?.keys == operation.writes.map(\.name) else {
       return nil
     }

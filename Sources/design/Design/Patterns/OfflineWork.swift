@@ -32,7 +32,7 @@ enum OfflineWork {
     for write in operation.plan.writes where write.update.value == .delete {
       writes?[write.item.name, "update"] = "upsert"
     }
-    // Clients in a server region must not depend on a device.
+    // Give clients in server regions an online variant of the operation, which needs no device.
     let connected = unique(operation.value.from.values.map(\.region)).filter {
       !regions.contains($0)
     }
@@ -78,7 +78,7 @@ enum OfflineWork {
       let publishes = value.take("publishes")
       value.fill([
         "guard": "single-writer",
-        // Only changes that can conflict need more than the order of the location's log.
+        // Use a clock only if changes can conflict. Otherwise the order of the local log is enough.
         "ordering_by": isOwner
           || operation.writes.allSatisfy {
             $0.onlyAccumulates && ($0.isLog || $0.isBlob) || $0.changesByAmounts
@@ -87,7 +87,8 @@ enum OfflineWork {
         "publishes": [event: ["to": .text(site.store), "via": "outbox", "key": "entity-id"]],
       ])
       let updated = operation.writes.filter(operation.reads.contains(identical:)).map(\.name)
-      // A transition can arrive before the one that it follows.
+      // Retry a state transition that fails during sync, since it can arrive before its
+      // predecessor.
       for write in operation.plan.writes where !write.states.isEmpty {
         writes?[write.item.name, "otherwise"] = "retry"
       }
@@ -113,7 +114,8 @@ enum OfflineWork {
     "attempts": "8", "backoff": "exponential", "jitter": "true", "budget": "10%",
   ]
 
-  /// A late change must not bring a deleted row back, or win by a device's wall clock alone.
+  /// Adds tombstones, so that a late change cannot resurrect a deleted row, and makes
+  /// last-writer-wins use hybrid clocks instead of a device's wall clock.
   private static func prepareToMerge(_ item: DataNode, _ sketch: inout Sketch, _ workload: Workload)
   {
     sketch.data[item.name].fill(["tombstones": tombstones(of: item, workload)])
@@ -171,7 +173,7 @@ enum OfflineWork {
         "conflict": source["conflict"], "states": source["states"], "key": source["key"],
         "derived_from": .texts([item.name]), "tombstones": tombstones(of: item, workload),
       ])
-    // A location that changes a shared item must see the changes of the others.
+    // Download changes only if the item has a conflict policy or is read offline.
     guard
       item.value.conflict != nil
         || item.readers.contains(where: {

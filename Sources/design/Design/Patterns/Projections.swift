@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 import YAMLDocument
 
-/// Makes each operation write one store. Copies in other stores follow from its events.
+/// Makes each operation write one store, and updates the copies in other stores from its events.
 enum Projections {
   /// The tightest staleness bound, in seconds, that leaves time for a full recomputation.
   private static let refreshBound = 600.0
@@ -71,7 +71,7 @@ enum Projections {
   static let refresh: Rewrite = { name, sketch, workload in
     guard let item = workload.graph.item(name), item.writers.isEmpty,
       let bound = item.readers.compactMap(\.stalenessBound).min(),
-      // A source that no operation writes has no events to follow.
+      // Accept a tighter bound if no operation writes the sources, since they then emit no events.
       bound >= refreshBound
         || bound >= 2 * refreshInterval.shortest
           && item.value.derivedFrom.values.allSatisfy({
@@ -102,7 +102,7 @@ enum Projections {
   ) -> String {
     var events: YAMLValue = [:]
     for writer in writers {
-      // A column store has no change stream, so the copy follows what the store itself is loaded from.
+      // A column store has no change stream, so feed the copy from the events that load that store.
       if let source = writer.consumes.first, writer.publishes.isEmpty,
         writer.writtenStores.allSatisfy({
           sketch.placement(of: $0.name)?.archetype.kind == .columns
@@ -113,7 +113,8 @@ enum Projections {
         continue
       }
       let event = writer.publishes.first?.event ?? "\(writers[0].writes[0].name)-changed"
-      // A store without transactions cannot commit an outbox row with the write, and a memory store has no log to capture.
+      // Use change data capture if the store has no transactions for an outbox. An in-memory store
+      // is an exception, because it has no log to capture.
       let needsCapture = writer.writes.filter { writes[$0.name] == nil }.compactMap(\.home).contains
       {
         !$0.provided.has(.transactions) && sketch.placement(of: $0.name)?.archetype.kind != .memory

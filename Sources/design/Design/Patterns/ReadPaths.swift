@@ -3,7 +3,7 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// Where an operation reads the items that it does not write.
+/// Patterns that choose where an operation reads from, such as the primary, a replica or a cache.
 enum ReadPaths {
   /// The hit ratio of a CDN that fetches on demand, and of one that is loaded in advance.
   private static let edgeHitRatios = (pulled: 0.95, pushed: 0.999)
@@ -62,7 +62,7 @@ enum ReadPaths {
         sketch.operations[name].fill(["settings": [setting: "true"]])
       }
     }
-    // The default level of a relational database gives each statement a separate snapshot.
+    // Use REPEATABLE READ, because the default level gives each statement a separate snapshot.
     if operation.writes.isEmpty, placements.allSatisfy(\.hasRowLocks),
       snapshotModels.contains(operation.plan.requirements.consistency?.value.rawValue ?? "")
     {
@@ -81,7 +81,7 @@ enum ReadPaths {
 
   /// Reads from a replica, either to be near the client or to offload the primary.
   static let replica: Rewrite = { name, sketch, workload in
-    // Each party reads from its own node. The ledger's build steps already explain this.
+    // A ledger needs no read replica or further advice, as each organization reads its own node.
     if let operation = workload.graph.operation(name),
       let ledger = operation.readStores.first(where: \.isLedger)
     {
@@ -116,7 +116,8 @@ enum ReadPaths {
     }
     guard !remote.isEmpty || !readable.isEmpty else { return nil }
     for (store, placement) in readable where !placement.offering.has(.serverless) {
-      // A managed service's standby serves no reads, but those of a self-hosted cluster do.
+      // Add one replica fewer if an existing one can serve reads. A managed service's standby
+      // cannot.
       let added = count - (!remote.isEmpty || placement.offering.copies == nil ? 1 : 0)
       let known = workload.graph.store(store)?.value.replicas.values.count ?? 0
       var replicas = sketch.stores[store]["replicas"]?.items ?? []
@@ -139,7 +140,7 @@ enum ReadPaths {
     let first = stores[0].placement
     let distant = remote.filter(clients.contains)
     let trip = distant.map { workload.brief.roundTrip($0, first.regions[0]) }.max()
-    // If every region has current data, there is neither a primary nor a lag.
+    // Omit the advice on replication lag if every region has current data.
     let lags = workload.graph.store(stores[0].name)?.provided.has(.freshCopies) != true
     return [
       "regions": codes(unique(remote)), "distant": codes(unique(distant)),
@@ -149,7 +150,7 @@ enum ReadPaths {
           && operation.plan.requirements.onPartition?.value != .continue ? timeText($0) : nil
       },
       "trip": first.writesEverywhere ? nil : trip.map { timeText(rounded($0)) },
-      // A request that touches resident data must stay in its home region.
+      // A request that writes, or that may touch residency-restricted data, cannot change regions.
       sketch.hasResidentData || !operation.writes.isEmpty ? "resident" : "movable": "",
       "monotonic": operation.needsOnlyMonotonicReads ? "" : nil,
       "inputs": operation.writes.isEmpty
@@ -210,7 +211,7 @@ enum ReadPaths {
         ? bytes <= localLimit
         : item.isOf(.configuration) && item.value.items?.value ?? 0 <= localEntries
     }
-    // A device's copy is local already.
+    // Do not cache data that is stored on a device, because it is already local.
     guard items.count == all.count,
       !items.contains(where: { sketch.placement(of: $0.home?.name)?.archetype.kind == .device })
     else { return nil }
@@ -236,7 +237,7 @@ enum ReadPaths {
   static let cdn: Rewrite = { name, sketch, workload in
     guard let (operation, all, _) = sources(name, sketch, workload),
       case let items = needsEdge(operation, workload) ? all : all.filter(\.isBlob), !items.isEmpty,
-      // A CDN keeps copies wherever its clients are.
+      // Use no CDN under data residency limits, because it keeps copies wherever its clients are.
       workload.brief.constraints.residency.isEmpty,
       items.allSatisfy({ sketch.permittedRegions[$0.home?.name ?? ""] ?? [] == [] })
     else { return nil }

@@ -8,8 +8,8 @@ enum Retention {
   private static let day = 86400.0
   /// The time for which an item is assumed to have grown if it is kept forever.
   private static let horizon = 5 * 365 * day
-  /// How long rows stay in their store, depending on whether an operation reads them. They also
-  /// outlast the window of an idempotency key by a margin, so that a late retry finds its row.
+  /// How long rows stay in hot storage, depending on whether any operation reads them. They also
+  /// stay for `margin` beyond the idempotency window, so that a late retry finds its row.
   private static let hotTime = (unread: 7 * day, read: 90 * day, margin: 3 * day)
   /// The minimum ratio of a row's lifetime to its hot period that justifies a cold tier.
   private static let coldFactor = 4.0
@@ -62,7 +62,7 @@ enum Retention {
   }
 
   static let partitions: Rewrite = { name, sketch, workload in
-    // Dropping an old partition could delete a row that was just overwritten.
+    // Do not partition overwritten rows by time, since dropping a partition could lose a new value.
     guard let item = workload.graph.item(name),
       item.isLog
         || !item.writers.flatMap(\.plan.writes).contains(where: {

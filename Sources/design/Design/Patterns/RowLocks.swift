@@ -6,17 +6,17 @@ import YAMLDocument
 
 /// Serializes requests that depend on the same row.
 enum RowLocks {
-  /// Takes each number from a locked counter row.
+  /// Allocates sequential IDs from a locked counter row.
   static let counter: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name), operation.value.guardKind == nil,
       operation.effects.isEmpty,
       let item = operation.writes.first(where: { $0.invariants.contains(.sequentialID) }),
-      // A location that writes offline numbers its own rows.
+      // Skip an item that is written only offline, because each location numbers its own rows.
       item.writingRegions.isEmpty
         || !item.writingRegions.allSatisfy(workload.brief.offline.contains),
       workload.isOpen(item),
       operation.plan.writes.contains(where: {
-        // The only writer of an item must be the one that inserts its rows.
+        // Require an insert. An unspecified write counts as one if the item has no other writer.
         $0.item === item && $0.newState == nil
           && ($0.update.value == .append
             || $0.update.value == nil && unique(item.writers).count == 1)
@@ -67,7 +67,7 @@ enum RowLocks {
         "item": code(read.item.name), "changers": codes(changers.map(\.name)),
         isHot ? "shared" : "exclusive": "", "hot": rateText(rate),
         "limit": rateText(HotWrites.rowLimit),
-        // Unless the spec says otherwise, all requests can test the same row.
+        // Without `hottest_key`, assume that all requests check the same row.
         "copies": countText(
           Double(
             whole(
@@ -90,7 +90,7 @@ enum RowLocks {
     return items.isEmpty ? nil : ["items": codes(items)]
   }
 
-  /// Numbers an operation's changes. A consumer gets its order from the events instead.
+  /// Orders an operation's writes by sequence number. A consumer uses its events' order instead.
   static let sequence: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name), operation.consumes.isEmpty,
       sketch.operations[name]["ordering_by"] == nil

@@ -3,7 +3,7 @@ import Analysis
 import SystemGraph
 import SystemModel
 
-/// The application on a ledger whose parties do not trust each other.
+/// Patterns for an application on a ledger that mutually distrusting organizations share.
 enum SharedLedger {
   static let rewrite: Rewrite = { name, _, workload in
     guard let store = workload.graph.store(name), store.isLedger else { return nil }

@@ -13,7 +13,7 @@ enum Transitions {
       sketch.editParts(of: writer.name) { part in
         guard var write = part["writes", name], write["from"] == nil, write["update"] == nil,
           part["update"] == nil, writer.value.update == nil,
-          // Only the user knows whether a write of the initial state inserts a row.
+          // Skip a write of the initial state, because only the user knows whether it is an insert.
           let target = write["to"]?.text.flatMap(lifecycle.states.firstIndex), target > 0
         else { return }
         var sources = lifecycle.states.indices.filter { lifecycle.successors[$0].contains(target) }
@@ -29,12 +29,12 @@ enum Transitions {
     return [:]
   }
 
-  /// Applies if an item that the operation reads and then writes has no guard of its own.
+  /// Applies if the operation has an unguarded read-modify-write.
   static let unguarded: Rewrite = { name, _, workload in
     guard let operation = workload.graph.operation(name) else { return nil }
     let isOpen = operation.reads.contains { item in
       let writes = operation.plan.writes.filter { $0.item === item }
-      // A read before an insert has no update to lose.
+      // Ignore a read followed only by inserts, which cannot lose an update.
       let onlyInserts = writes.allSatisfy { $0.update.value == .append } && item.invariants.isEmpty
       return !writes.isEmpty && !onlyInserts && item.value.conflict?.value != .merge
         && writes.allSatisfy { $0.states.isEmpty && $0.guardKind.value == nil }
@@ -54,8 +54,8 @@ enum Transitions {
       ? nil : unguarded(name, &sketch, workload)
   }
 
-  /// Like `unguarded`, unless the operation changes rows that another one inserts, or replaces the
-  /// only matching row. A constraint does not prevent a lost update of those.
+  /// Like `unguarded`, but only where a constraint is enough. A constraint cannot prevent a lost
+  /// update if the operation changes rows that another inserts, or replaces the only matching row.
   static let unguardedClaim: Rewrite = { name, sketch, workload in
     let stated = workload.brief.analysis.facts.graph.operation(name)
     let isUpdate = stated?.writes.contains { item in

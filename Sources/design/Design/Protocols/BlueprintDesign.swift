@@ -16,7 +16,7 @@ package struct BlueprintDesign: Sendable {
     case sharded
     /// The store is another relational database.
     case portable
-    /// The store lacks the transactions and locks, so the blueprint gives way to an outline.
+    /// The store lacks the necessary transactions and locks, so an outline replaces the blueprint.
     case outline
   }
 
@@ -32,6 +32,8 @@ package struct BlueprintDesign: Sendable {
 
   package var name: String { instance.name }
 
+  /// Returns a design for each blueprint use in the spec.
+  ///
   /// - Throws: The errors in a blueprint's templates.
   package static func all(in analysis: Analysis) throws(DiagnosticError) -> [BlueprintDesign] {
     var designs: [BlueprintDesign] = []

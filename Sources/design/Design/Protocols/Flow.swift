@@ -35,7 +35,7 @@ enum Flow {
     var ignored = plumbing
     if !operation.lacksProtocol { ignored.formUnion(safeguards) }
     if !operation.lacksProtocol, operation.effects.isEmpty { ignored.formUnion(localSafeguards) }
-    // A counter's writes are additive, and without a bound their sign does not matter.
+    // Marking writes to an unbounded counter as commutative increments does not change the flow.
     if !operation.lacksProtocol, !operation.writes.isEmpty,
       operation.writes.allSatisfy({ $0.value.type?.value == .counter && $0.invariants.isEmpty }),
       operation.plan.writes.allSatisfy({ [nil, .increment].contains($0.update.value) })

@@ -8,7 +8,7 @@ import TextFormatting
 ///
 /// Outlines are derived from a complete spec, so a target has the same outlines as its proposal.
 package struct Outline: Sendable {
-  /// The outline's own bookkeeping, with one row for each attempt.
+  /// The table in which the outlined protocol records each attempt.
   package struct Table: Sendable {
     package let name: String
     package let store: String
@@ -24,7 +24,7 @@ package struct Outline: Sendable {
     static let rowSize = 300.0
   }
 
-  /// When a job takes over an attempt that is still open. The times are in seconds.
+  /// The timing of the recovery job that resumes unfinished attempts, in seconds.
   package struct Recovery: Sendable {
     package let age: Double
     package let interval: Double
@@ -46,7 +46,7 @@ package struct Outline: Sendable {
   let provides: [RequirementKind]
   package var table: Table?
   package var recovery: Recovery?
-  /// Whether the outline stands in for the steps of its operation, and not only for their recovery.
+  /// Whether the outline describes all steps of its operation, rather than only their recovery.
   package var isWhole = false
   /// The paths of the other subjects that the outline covers: a lock, or the rows of a job.
   var parts: [String] = []
@@ -111,7 +111,7 @@ package struct Outline: Sendable {
     }
   }
 
-  /// The category of the hazard that arises if two effects share no transaction.
+  /// The finding category that marks an outline as covering a whole operation.
   private static let wholeHazard = "dual-write"
 
   private static func figures(of item: DataNode, in graph: Graph) -> Figures {
@@ -135,15 +135,15 @@ extension [TargetDesign.Choice] {
     first { $0.path == ["operations", operation] && $0.outline?.provides.contains(kind) == true }
   }
 
-  /// The outline that replaces the steps which a result is about, so that the result does not apply.
+  /// The outline that supersedes a requirement's result, because it replaces the analyzed steps.
   func answering(_ result: RequirementResult, of operation: OperationNode) -> TargetDesign.Choice? {
     if let outline = providing(result.kind, for: operation.name) { return outline }
     guard result.kind.dependsOnProtocol, result.kind != .deadline, result.finding == nil else {
       return nil
     }
     let required = operation.plan.requirements
-    // No protocol makes a call without an idempotency key take effect exactly once, or isolates
-    // separate commits.
+    // An outline cannot excuse what no protocol provides: exactly-once calls without an idempotency
+    // key, or isolation across separate commits.
     let isBeyondOutline =
       switch result.kind {
       case .exactlyOnce:
@@ -167,7 +167,8 @@ extension [TargetDesign.Choice] {
       if ([choice.path.joined(separator: ".")] + outline.parts).contains(finding.subject.path) {
         return true
       }
-      // The other party of a race, and the item of a stuck row, can be the subject of its finding.
+      // Also match by the trace's operations, because a race can be reported on the other
+      // operation, and a stuck row on its item.
       let isRace = finding.rule.category == "check-then-act-race"
       guard let violation = finding.violation else { return false }
       return (isRace || finding.subject.kind == .data)

@@ -3,7 +3,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The timers of an operation's outline, and the figures for its texts.
+/// Computes the timers of an operation's outline, and the values for its text placeholders.
 struct OutlineSums {
   private let operation: OperationNode
   private let facts: FactBase
@@ -45,7 +45,7 @@ struct OutlineSums {
     let run = max(
       operation.callTimeout * Double(callees.count), operation.duration?.inSeconds ?? 0)
     var age = roundTime(2 * min(run, 86400) + max(facts.outage(of: [operation]), pause ?? 0))
-    // An early retry only wastes a call, so a deadline may shorten the wait.
+    // Recover repeatable work sooner to meet a deadline, since an early retry only wastes a call.
     let deadline = operation.plan.requirements.deadline?.value.inSeconds
     if isRepeatable, let deadline { age = min(age, roundTime(max(1.5 * run, deadline / 4))) }
     let stated = operation.value.retries?.value.maxElapsed?.value.inSeconds
@@ -128,7 +128,8 @@ struct OutlineSums {
     ]
   }
 
-  /// The order of the calls, if the spec says which can be undone, and at most one cannot.
+  /// The order of the calls as text: reversible, irreversible, then optional. It is `nil` unless
+  /// every required callee declares `reversible`, and exactly one is irreversible.
   private var order: String? {
     let optional = operation.value.optionalDependencies.values.map(\.text)
     let required = callees.filter { !optional.contains($0.name) }
@@ -145,7 +146,7 @@ struct OutlineSums {
     let tested = rows.filter {
       operation.reads.contains(identical: $0) && operation.polledItem !== $0
     }
-    // A new row of an item without invariants changes nothing that the operation relies on.
+    // The other writers that can race with the operation. Inserts into an uncontended item cannot.
     func rivals(for item: DataNode) -> [OperationNode] {
       item.writers.filter { $0 !== operation && (item.isContended || !$0.appends(to: item)) }
     }

@@ -30,13 +30,14 @@ package struct Alternative: Sendable {
     for index in Score.ranking(others.map(\.0.score)) {
       let (other, ownCheck) = others[index]
       let difference = Difference(other, from: winner, brief)
-      // Its score is compared with that of the winner at the same depth of analysis.
+      // Compare like with like: either both scores include model checking, or neither does.
       let (score, against) = ownCheck.map { ($0, checked) } ?? (other.score, winner.score)
       guard difference.size > 0, difference.size < best[difference.kind]?.distance ?? .max,
         !score.isBetter(than: against)
       else { continue }
       let shown = ownCheck ?? score.assuming(checked, before: winner.score)
-      // A fix can change the winner's price, and a reason must agree with the prices beside it.
+      // Detect whether a fix changed the winner's price, since the reason must match the prices
+      // shown.
       let isRepriced = checked.cost.total != against.cost.total
       let alternative = Alternative(
         summary: English.capitalized(difference.text), store: difference.replaced ?? "",

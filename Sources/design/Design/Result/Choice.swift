@@ -43,7 +43,7 @@ extension TargetDesign {
 
     /// The operations and items that the choice adds.
     var added: [String] = []
-    /// An error message for each figure that the option's texts use but lack.
+    /// An error message for each placeholder in the option's texts that has no value.
     var errors: [String] = []
     /// Whether the problem is a contradiction in the spec's own figures.
     package var isAboutFigures = false
@@ -82,7 +82,7 @@ extension TargetDesign.Choice {
         decisions: texts.fill(recipe.decide), covers: recipe.covers,
         provides: recipe.provides.compactMap(RequirementKind.init))
     }
-    // A team's own text can contain a dollar sign that was never meant as a figure.
+    // Report missing values only for built-in topics, since `$` in a user's text may be literal.
     if !topic.isCustom {
       errors = texts.missing.map {
         "A text of the option \(code(id)) lacks the figure \(code($0))."

@@ -103,7 +103,7 @@ package struct Declined: Sendable {
       }
       return source.budgets.rate(of: operation) * max(1000, sizes.max() ?? 0)
     }
-    // Without their producer, consumers would be designed for no load.
+    // Never omit an operation that publishes events, or its consumers would be sized for no load.
     guard let busiest = users.max(by: { load($0) < load($1) }), busiest.publishes.isEmpty,
       source.graph.description.blueprints.owner(of: busiest.name, in: "operations") == nil
     else {

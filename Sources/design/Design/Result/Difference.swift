@@ -3,7 +3,8 @@ import TextFormatting
 
 /// What one candidate does differently from another.
 struct Difference {
-  /// The compared options that the other candidate does not use for the same subject.
+  /// The choices that differ from the other candidate's, in topics whose options the search
+  /// compares.
   let choices: [TargetDesign.Choice]
   /// The stores that the other candidate lacks.
   let stores: [TargetDesign.NewStore]
@@ -21,7 +22,7 @@ struct Difference {
     }
     let after = TargetDesign.NewStore.all(of: candidate, brief)
     stores = after.filter { store in
-      // A store that differs only by the items of a pattern follows from that pattern.
+      // If the patterns differ, ignore a store that differs only in its items, which they explain.
       !before.contains {
         $0.title == store.title && (!choices.isEmpty || Set(store.items).isSubset(of: $0.items))
       }

@@ -1,10 +1,10 @@
 import TextFormatting
 import Knowledge
 
-/// Fills the figures into the texts of an option.
+/// Substitutes values, called figures, for the `$name` placeholders in an option's texts.
 struct RecipeTexts {
   private var figures: Figures
-  /// The figures that a line used although they are unknown.
+  /// The placeholders that had no value.
   private(set) var missing: [String] = []
 
   init(_ figures: Figures, subject: String) {

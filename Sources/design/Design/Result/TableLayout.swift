@@ -52,7 +52,7 @@ package struct TableLayout {
       item.home?.product?.family == .analytics
       ? reads.first { !$0.queryFields.isEmpty }?.queryFields : nil
     let partition = scanned ?? item.value.key.map { [$0.value] } ?? []
-    // The partition key identifies the row of a unique item, unless rows are listed under it.
+    // A unique item's partition key is its whole primary key, unless a query lists several rows.
     let isListed = reads.contains { $0.query.value != .key && !$0.queryFields.isEmpty }
     let isOwnKey =
       !partition.isEmpty && item.isUnique && item.value.states == nil && !isListed && !item.isLog
@@ -147,7 +147,7 @@ package struct TableLayout {
     if item.isLog || write.guardKind.value == .uniqueIndex { return insert }
     if item.invariants.contains(.sumPreserved) { return .transfer }
     if !item.value.derivedFrom.isEmpty { return .upsert }
-    // A read before the write of a unique item can also be a check that the value is free.
+    // Reading a unique item first does not imply an update, as it may check that the value is free.
     return isRead && !item.isUnique || item.isBounded || !write.fields.isEmpty && isInserted
       ? .update : .unknown
   }
@@ -158,7 +158,8 @@ extension DataNode {
     !invariants.isDisjoint(with: [.unique, .exactlyOne]) || isOf(.uniqueness)
   }
 
-  /// A bound on an item whose rows are only inserted limits their number, and not a field.
+  /// Whether the rows need an amount column. A bound on an insert-only item does not imply one,
+  /// because it limits the number of rows.
   fileprivate var holdsAmount: Bool {
     let updates = writers.flatMap(\.allWrites).filter { $0.item === self }.map(\.update.value)
     return updates.contains(.increment) || updates.contains(.decrement)

@@ -14,13 +14,13 @@ extension TargetDesign {
 
   /// Why a proposal should keep its vendor-free stores; `nil` if its products implement the approach.
   var productDefect: String? {
-    // A vendor-free store would replace a product that the user has declared.
+    // Never fall back to vendor-free stores if that would replace a product that the user declared.
     guard let approachScore, !source.description.declaresProduct else { return nil }
     guard obstacles.isEmpty else { return isChanged ? nil : obstacles.joined(separator: " ") }
     return ownDefect ?? (source.description.namesProduct ? nil : lostGuarantee(of: approachScore))
   }
 
-  /// Whether a proposal has a defect that its spec does not force.
+  /// Whether a proposal has a defect caused by the designer's choices rather than by the spec.
   package var hasOwnDefect: Bool { isProposal && ownDefect != nil }
 
   /// The first stated guarantee that the vendor-free stores give and the products do not, as a sentence.
@@ -36,7 +36,7 @@ extension TargetDesign {
     }
   }
 
-  /// The first defect of the deployment that the spec does not force, as a sentence.
+  /// The first defect caused by the designer's choices rather than by the spec, as a sentence.
   private var ownDefect: String? {
     guard isChanged else { return nil }
     let table = NeedsTable(target: self, findings: [])
@@ -54,7 +54,7 @@ extension TargetDesign {
       return spec.stores[store]?.value.product == nil
         && !required.contains { analysis.stores(using: $0).contains(store) }
     }
-    // A violation is the designer's if it chose the stores and guards, and the user gave no steps.
+    // Whether the designer is to blame for a race: the user declared no steps, guards or stores.
     func isOwnViolation(_ finding: Finding) -> Bool {
       guard let names = finding.violation?.operations else { return false }
       return names.allSatisfy { name in
@@ -63,7 +63,7 @@ extension TargetDesign {
           && operation.calls.isEmpty && operation.stores.isEmpty
       } && finding.rule.category == "check-then-act-race"
     }
-    // The designer chose where the operation's data is, and no conflict of requirements forced that.
+    // Whether the designer's data placement, and no requirements conflict, limits availability.
     func isOwnPlacement(_ finding: Finding) -> Bool {
       finding.rule.category == "availability-infeasible" && finding.choice == nil
         && analysis.conflict(explaining: finding) == nil
