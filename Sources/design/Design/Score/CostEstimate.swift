@@ -40,7 +40,7 @@ package struct CostEstimate: Sendable {
   }
 
   package let lines: [Line]
-  /// The copies and batches that the application must maintain.
+  /// The number of derived items and batched operations that the application must maintain.
   private let paths: Int
   /// The month of the oldest price that the estimate uses, as `YYYY-MM`.
   package let date: String?
@@ -83,10 +83,11 @@ package struct CostEstimate: Sendable {
   }
   package var parts: Int { lines.reduce(0) { $0 + $1.parts } }
   package var operating: Double { lines.reduce(0) { $0 + $1.operating } }
-  /// The parts and data paths. A foreign product counts twice.
+  /// The design's complexity: its kinds of server, derived items and batched operations, plus one
+  /// for each `isForeign` product.
   var burden: Int { parts + paths + lines.count(where: \.isForeign) }
   var engineers: Int { lines.map(\.engineers).max() ?? 0 }
-  /// The bill and the operating work together.
+  /// The total cost of ownership: the bill plus the cost of operating the products.
   var ownership: Double { total + operating }
 
   package static func range(_ dollars: Double) -> (low: Double, high: Double) {

@@ -4,8 +4,8 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// A store of a new system that is not the default: one relational primary, or an object store for
-/// objects, which is managed unless the team has its own hardware.
+/// A store of a new system that differs from the default. The default is one relational primary, or
+/// an object store for blobs, and is managed unless the team has its own hardware.
 struct NonDefaultStore: Sendable {
   let store: String
   /// The product, as a noun phrase.
@@ -17,13 +17,13 @@ struct NonDefaultStore: Sendable {
   /// Whether only the size of its data rules out the default.
   private(set) var dependsOnSize = false
 
-  /// Returns `nil` for a default store, and for one that only serves a data path, such as a cache.
+  /// Returns `nil` for a default store, and for one without records of its own, such as a cache.
   init?(
     _ profile: StoreProfile, in spec: SystemDescription, _ catalog: ArchetypeCatalog,
     _ fit: StoreFit
   ) {
     let node = profile.store
-    // A ranking is an index of other data.
+    // A derived set, such as a ranking, only indexes other data, so it does not count as records.
     let holdsRecords = node.data.contains {
       $0.home === node && !($0.value.type?.value == .set && !$0.value.derivedFrom.isEmpty)
     }

@@ -49,7 +49,8 @@ final class PriceList {
 }
 
 extension ListPrice.Tiers {
-  /// Each part of a quantity costs the price of its own tier, so more never costs less.
+  /// The cost of a quantity under graduated pricing, where each tier prices only the units within
+  /// it.
   func cost(of quantity: Double) -> Double {
     indices.reduce(0) { sum, index in
       let end = Swift.min(quantity, index + 1 < count ? self[index + 1].from : .infinity)
@@ -70,7 +71,7 @@ extension ListPrice.Tiers {
     return padded.dropLast(places) + "." + padded.suffix(places)
   }
 
-  /// - Parameter phrase: The quantity, with its unit.
+  /// The charge for a quantity. `phrase` is the quantity with its unit, as the bill shows it.
   func charge(_ quantity: Double, _ phrase: String, factor: Double = 1) -> Charge {
     let dollars = cost(of: quantity) * factor
     let each = quantity > 0 ? dollars / quantity : 0

@@ -13,7 +13,7 @@ struct Pricing {
   let prices: PriceList
   private var products: Set<String> = []
 
-  /// The share of its planning figure up to which a server runs on a burstable machine.
+  /// The fraction of its planning capacity up to which a server runs on a burstable machine.
   private static let burstableLoad = 0.4
   /// The multipliers for the cost of operating a product.
   private static let effort = (selfHosted: 3.0, withoutOperators: 6.0, unfamiliar: 2.0, second: 0.5)
@@ -102,7 +102,7 @@ struct Pricing {
       name: store.name, product: (store.product?.id ?? "") + (profile.offering?.skill ?? ""),
       engineers: profile.engineers)
     line.needsOperator = !profile.isManaged && !store.isInProcess && store.product != nil
-    // The work of operating a store includes that of its coordinator.
+    // A coordinator adds no operating cost, because the store that needs it already includes that.
     line.operating = store.role == .coordination && !store.neededBy.isEmpty ? 0 : operating(profile)
     guard !store.isInProcess else {
       line.charges = [Charge(text: "in the application's memory", dollars: 0)]
@@ -121,7 +121,7 @@ struct Pricing {
     let isNewToTeam = isUnfamiliar(profile) && profile.archetype?.role == nil
     let addsVendor =
       profile.isManaged && store.product?.platform == nil && profile.archetype?.isGeneral == true
-    // A few dollars are no reason to leave the catalog's first relational engine.
+    // Penalize other relational engines, so that a few dollars do not displace the catalog's first.
     let isOtherEngine =
       spec.isNew && spec.team?.value.skills.isEmpty != false
       && profile.archetype?.kind == .sql
@@ -150,7 +150,8 @@ struct Pricing {
     spec.team?.value.skills.isEmpty == false && [nil, .unskilled].contains(profile.skill)
   }
 
-  /// Business records usually need SQL later, for reports and constraints that the spec omits.
+  /// Whether business records are in a non-SQL database that the team does not know. Such records
+  /// usually need SQL later, for reports and constraints that the spec omits.
   private func lacksSQL(_ profile: StoreProfile) -> Bool {
     profile.archetype?.isGeneral == true && [nil, .unskilled].contains(profile.skill)
       && profile.archetype?.id.hasSuffix("sql") == false

@@ -14,7 +14,7 @@ package struct Score: Sendable {
     let subject: String
     /// The flaw, as a sentence.
     package let text: String
-    /// The number of doublings by which a load exceeds a capacity, or else 1.
+    /// The flaw's weight: log2 of load over capacity, rounded up, for an overload, and otherwise 1.
     var size = 1
     /// Whether a finding reports the flaw. Its key is then the rule's ID.
     package var isFinding = false
@@ -23,9 +23,9 @@ package struct Score: Sendable {
   package private(set) var flaws: [Flaw]
   package private(set) var shortfalls: [Shortfall]
   package let cost: CostEstimate
-  /// The other findings of high severity, including those to verify.
+  /// The high-severity findings that are not flaws, including presumed findings.
   private(set) var concerns: [Finding]
-  /// The outlines, whose hazards count as one concern for each operation.
+  /// The design's outlines. An outlined operation weighs as much as one of the `concerns`.
   package let outlines: [TargetDesign.Choice]
   /// The uses of blueprints whose database does not run PostgreSQL.
   private let ports: [(use: String, fit: BlueprintDesign.Fit)]
@@ -35,8 +35,8 @@ package struct Score: Sendable {
   private let unspecified: [String]
   private let priorities: PriorityOrder
 
-  /// - Parameter broken: Sentences about the constraints that the design is known to break.
-  /// - Parameter countsCapacity: Whether the planning figures of products limit the stores.
+  /// Scores an analyzed design. `broken` has a sentence for each constraint that it is known to
+  /// break. If `countsCapacity` is set, a load above a product's planning capacity is a flaw.
   package init(_ analysis: Analysis, breaking broken: [String] = [], countsCapacity: Bool = true) {
     let outlines = Outline.all(in: analysis.facts, knowledge: analysis.knowledge)
     let findings = analysis.findings.filter { !outlines.cover($0) }
@@ -57,12 +57,12 @@ package struct Score: Sendable {
     var concerns: [Finding] = []
     for finding in open {
       let kind = analysis.knowledge.category(of: finding.rule)?.flaw
-      // An overload of medium severity is a warning about a limit that has not been reached.
+      // An overload of medium severity is not a flaw, because the limit has not been reached.
       let over = analysis.budgets.budgets.first {
         $0.subject.record === finding.subject.record && $0.status == .over
       }
-      // If only replication latency overloads a row, the user should split the row. The score must
-      // not favor less replication.
+      // A hot row that only replication latency overloads is not a flaw, or the score would favor
+      // less replication. The user should split the row instead.
       let local = over?.utilizationWithLocalCommit
       let isHotRow =
         finding.subject.kind == .data
@@ -97,11 +97,11 @@ package struct Score: Sendable {
     priorities = PriorityOrder(analysis.description)
   }
 
-  /// A flaw if the store's load exceeds its planning figure or tested load.
+  /// A flaw if the store's load exceeds its planning capacity or tested load.
   private static func overload(_ profile: StoreProfile) -> Flaw? {
     let store = profile.store
     let measures = [store.loadFactor, profile.readLoad, profile.partitionLoad].compactMap(\.self)
-    // The spec does not say how many sites share the load.
+    // Skip stores at sites, because the spec does not say how many sites share the load.
     guard !profile.isAtSites, let (factor, load) = measures.max(by: { $0.factor < $1.factor }),
       isOverCapacity(factor)
     else { return nil }
@@ -110,8 +110,8 @@ package struct Score: Sendable {
       text: "\(code(store.name)) has \(load).", size: doublings(factor))
   }
 
-  /// Returns the score with the problems that model checking added to another design. A design that was
-  /// not checked must not seem to be free of them.
+  /// Adds the problems that model checking found in another design, so that this unchecked design
+  /// does not look better. `quick` and `checked` are the other's scores before and after the check.
   func assuming(_ checked: Score, before quick: Score) -> Score {
     var score = self
     score.flaws += checked.flaws.filter { flaw in
@@ -148,7 +148,7 @@ package struct Score: Sendable {
         + concerns.map(\.subject.name) + misplacements.map(\.item))
   }
 
-  /// What counts before cost, with the most important first. Lower is better.
+  /// The penalties that are compared before cost, most important first. Lower is better.
   var levels: [Int] {
     let flawSizes = FindingCategory.Flaw.allCases.map { kind in
       Dictionary(flaws.filter { $0.kind == kind }.map { ($0.key, $0.size) }, uniquingKeysWith: max)
@@ -158,7 +158,7 @@ package struct Score: Sendable {
       priorities.goals.map { goal in shortfalls.filter { $0.goal == goal }.map(size).reduce(0, +) }
     }
     let open = Set(concerns.map(\.rule.id)).count + unspecified.count
-    // Rough shortfalls rank after `distance`, so that they never rule out the default store.
+    // Shortfalls within estimation error rank last, so that they never rule out the default store.
     return flawSizes + sizes { $0.isRough ? 0 : $0.size } + [open, misplacements.count, distance]
       + sizes { ($0.isRough ? $0.size : 0) + $0.risk }
   }
@@ -236,8 +236,8 @@ package struct Score: Sendable {
   }
 }
 
-/// The number of doublings that a ratio above 1 amounts to, rounded up. Sizes are this coarse so that
-/// noise in an estimate cannot outweigh cost.
+/// The base-2 logarithm of a ratio above 1, rounded up. Penalties are this coarse so that noise in
+/// an estimate cannot outweigh cost.
 func doublings(_ ratio: Double) -> Int {
   // This exceeds the doublings of any plausible load, and its sums cannot overflow.
   let unbounded = 64

@@ -43,7 +43,7 @@ package struct Shortfall: Sendable {
     "it \(isNotMet ? "does not meet" : "may not meet") `\(requirement)`\(subject.isEmpty ? "" : " for \(code(subject))"): \(reason)"
   }
 
-  /// - Parameter outlines: The protocols that are the user's to implement.
+  /// Returns a design's shortfalls, except those that one of `outlines` addresses.
   static func all(
     in analysis: Analysis, results: RequirementResults, outlines: [TargetDesign.Choice],
     costing cost: CostEstimate
@@ -67,7 +67,7 @@ package struct Shortfall: Sendable {
           reason: "it has \(load), and a year of growth exceeds that", goal: .availability,
           size: atRisk * doublings(factor * spec.growth), isNotMet: false))
     }
-    // What a new system costs, and who operates it, depends on its products.
+    // Skip the budget and team checks for vendor-free stores, because both depend on products.
     if spec.isNew, spec.stores.contains(where: { $0.value.product?.value == "custom" }) {
       return shortfalls
     }
@@ -108,14 +108,14 @@ extension Shortfall {
     guard result.isStated || ![.availability, .recoveryTime, .onPartition].contains(kind) else {
       return nil
     }
-    // Findings that apply to almost any system, or only to the requirements, do not tell designs apart.
+    // Ignore requirements conflicts and near-universal findings, which do not tell designs apart.
     let category = result.finding.flatMap { $0.isPresumed ? nil : knowledge.category(of: $0.rule) }
     let isThreatened = category.map { !$0.isUsual && $0.id != "requirements-conflict" } == true
     let isConditional =
       result.hasGap || checked.caveat == .assumedShortfall
       || kind == .survive && checked.caveat == .needsOperator
       || kind == .deadline && checked.status == .notShown
-    // An overload is a flaw already.
+    // Skip an overload, because the score already counts it as a flaw.
     guard isThreatened || isConditional, checked.caveat != .overloaded else { return nil }
     self.init(
       subject: node.name, requirement: (kind == .session ? .consistency : kind).rawValue,

@@ -18,7 +18,7 @@ struct StoreBill {
   static let month = 730.0 * 3600
   /// The vCPUs of the smallest general-purpose machine. Servers, routers and coordinators run on it.
   static let smallestCores = 2.0
-  /// The vCPUs of a primary, and of a shard, that runs at its planning figure.
+  /// The vCPUs that a primary and a shard need at their full planning capacity.
   private static let fullSize = (primary: 32.0, shard: 16.0)
   /// The memory of the smallest cache node, and that for each vCPU of a general-purpose machine, in GB.
   private static let memory = (smallest: 4.0, perCore: 4.0)
@@ -32,7 +32,7 @@ struct StoreBill {
   private static let brokerRetention = 3 * 86400.0
   /// What a managed service costs relative to its machines. The services with prices range from 1.5 to 4.
   private static let serviceMarkup = 2.5
-  /// The share of its planning figure, and the bytes, up to which a database runs on a burstable machine.
+  /// The maximum utilization and data size at which a database runs on a burstable machine.
   private static let burstable = (load: 0.03, bytes: 100e9)
 
   /// The smallest burstable machine: its relative price, and its maximum request rate and data
@@ -118,7 +118,8 @@ struct StoreBill {
       return tiers.charge(Double(count) * each, "\(machines) × \(countText(each)) GB of memory")
     }
     guard !isListed || listed(.vcpu) != nil else { return nil }
-    // A burstable size counts only where the vendor sells it with high availability.
+    // A nearly idle database gets a burstable machine, if the vendor sells one with high
+    // availability.
     let isIdle =
       profile.hasSinglePrimary && store.role != .broker
       && profile.utilization <= Self.burstable.load

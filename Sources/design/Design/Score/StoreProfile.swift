@@ -58,13 +58,13 @@ struct StoreProfile {
   private static let billedRead = (row: 200.0, unit: 4096.0)
   /// The bytes per second that a node of full size is planned to return.
   private static let readBandwidth = 1e9
-  /// A search index up to this size stays in memory, where a search takes this share of the usual work.
+  /// The size up to which a search index fits in memory, and the relative cost of a search on it.
   private static let smallIndex = (bytes: 5e9, work: 0.25)
   /// A warehouse bills at least this many bytes for a query.
   private static let smallestScan = 10e6
   /// The copies of each row that a cluster without shards keeps in each region.
   private static let copiesPerRegion = 3.0
-  /// A broker's planning figure is that of one partition, and a node carries this many at full load.
+  /// The fully loaded partitions per broker node. A broker's planning capacity is per partition.
   private static let partitionsPerBroker = 32.0
   /// The smallest teams that can own a store. A demanding store is self-hosted across regions, built
   /// in-house or sharded by the application. A global one accepts or commits writes across regions.
@@ -125,7 +125,7 @@ struct StoreProfile {
     load[.rowsWritten, default: 0] += 2 * table.rate
     traffic.transactionUnits += 2 * table.averageRate
     traffic.writtenBytes += 2 * table.averageRate * Outline.Table.rowSize
-    // Without a size of its own, the store is priced at an assumed size that covers the table.
+    // Add the table's size only to a known store size, because the default size already covers it.
     if load[.size] ?? 0 > 0 {
       load[.size]? += table.averageRate * Outline.Table.rowSize * Outline.Table.retention
     }
@@ -143,7 +143,7 @@ struct StoreProfile {
 
   private mutating func measureWrites(_ facts: FactBase) {
     let unit = store.limit(.writeUnit)?.best ?? .infinity
-    /// Returns the write units per second at the average load.
+    /// Adds a write to the traffic totals, and returns its average billed write units per second.
     func write(_ rows: Double, of item: DataNode?, by operation: OperationNode) -> Double {
       let size = item?.value.itemSize.map { Double($0.value.bytes) }
       let share = facts.averageShare(of: operation)
@@ -170,7 +170,7 @@ struct StoreProfile {
         let indexes = indexCounts[access.item.name] ?? TableLayout(access.item).indexes.count
         indexCounts[access.item.name] = indexes
         traffic.indexUnits += written * Double(indexes)
-        // An object store takes a batch of rows as one object.
+        // Bill a batch of rows as one write to an object store, because it becomes one object.
         let isOneObject = archetype?.kind == .objects && !access.item.isBlob && rows > rate.runs
         units += isOneObject ? written * rate.runs / rows : written
       }
@@ -300,7 +300,7 @@ struct StoreProfile {
   /// The number of machines. The partitions of a broker share its nodes.
   var nodes: Int { replicas * (store.role == .broker ? 1 : shards) }
 
-  /// The share of one installation's data and requests that one node takes.
+  /// The fraction of one installation's data and requests that one node handles.
   private var shareOfInstallation: Double {
     let isRing = offering?.has(.ring) == true || store.role == .broker
     return isRing
@@ -311,7 +311,7 @@ struct StoreProfile {
   /// The share of all data that one node holds.
   var shareOfNode: Double { shareOfInstallation / Double(isPartitioned ? deployments : 1) }
 
-  /// The load of one installation as a multiple of each planning figure.
+  /// The ratio of one installation's load to the planning capacity, for each measure.
   private var demands: [LoadMeasure: Double] {
     guard let archetype else { return [:] }
     var figures = hasSinglePrimary ? archetype.envelope : archetype.shard
@@ -324,7 +324,7 @@ struct StoreProfile {
     if figures[.rowsWritten] == nil {
       load[.writes] = max(load[.writes] ?? 0, load[.rowsWritten] ?? 0)
     }
-    // Every full copy of derived data takes all of its writes.
+    // Full copies of derived data do not share the write load, because each applies every write.
     let isCopy = !isPartitioned && store.data.allSatisfy { !$0.value.derivedFrom.isEmpty }
     return Dictionary(
       uniqueKeysWithValues: figures.map { measure, limit in
@@ -342,7 +342,7 @@ struct StoreProfile {
       ? 1 : max(regions.count, 1)
   }
 
-  /// The number of shards, or of nodes in each zone, that the load needs at the planning figures.
+  /// The number of shards, or of nodes in each zone, that the load needs at planning capacity.
   var demand: Double { demands.values.max() ?? 0 }
 
   /// The off-peak shard count; `nil` if the store cannot scale down. Only a managed service that
@@ -360,7 +360,7 @@ struct StoreProfile {
     usualShards.map { peakShare + (1 - peakShare) * Double($0) / Double(shards) } ?? 1
   }
 
-  /// The requests of one node as a share of its planning figure.
+  /// The request load of one node as a fraction of its planning capacity.
   var utilization: Double {
     var demands = demands
     if archetype?.kind == .search, bytes > 0, bytes <= Self.smallIndex.bytes {
@@ -373,7 +373,7 @@ struct StoreProfile {
   /// The routers and coordinators that the team must run beside the store.
   var parts: [Archetype.Offering.Part] {
     guard !isManaged, replicas > 1 else { return [] }
-    // A part that the spec declares as a store has its own price.
+    // Omit a component that the spec declares as a store, because it is priced separately.
     return offering?.parts(in: "one-region", isSharded: shards > 1)
       .filter { $0.product == nil || store.dependsOn.isEmpty } ?? []
   }

@@ -4,16 +4,18 @@ import Parallel
 import SystemModel
 import YAMLDocument
 
-/// Changes a sketch so that one subject uses an option.
+/// Applies a decision option to one subject of a design in progress.
 ///
-/// It returns the figures for the option's texts, or `nil`, without any change, if it does not apply.
+/// It returns the placeholder values for the option's texts. If the option does not apply, it
+/// returns `nil` and changes nothing.
 typealias Rewrite = @Sendable (_ subject: String, inout Sketch, Workload) -> Figures?
 
 /// Builds complete designs by deciding the catalog's topics, stage by stage.
 final class Builder: Sendable {
   private let brief: Brief
   private let topics: [DesignUse.Stage: [DecisionTopic]]
-  /// Candidates share the workloads of the stages before their first difference.
+  /// A cache of workloads by spec, since candidates are identical until their first differing
+  /// choice.
   private let workloads = Memo<SpecTree, Workload?>()
 
   init(_ brief: Brief) {
@@ -21,7 +23,7 @@ final class Builder: Sendable {
     topics = Dictionary(grouping: brief.knowledge.topics.filter { $0.use != nil }) { $0.use!.stage }
   }
 
-  /// Returns `nil` if the user's spec is not valid.
+  /// Builds the design for a selection of choices; `nil` if the user's spec is not valid.
   func build(_ selection: Selection) -> Sketch? {
     var sketch = Sketch(tree: brief.tree, selection: selection)
     let stages = DesignUse.Stage.allCases.filter { $0 != .outlines && topics[$0] != nil }
@@ -38,7 +40,8 @@ final class Builder: Sendable {
     workloads.value(for: sketch.tree) { [tree = sketch.tree] in Workload(tree, brief) }
   }
 
-  /// - Parameter validates: Whether to leave out each option that makes the spec invalid.
+  /// Decides the topics of one stage. With `validates`, undoes each option that invalidates the
+  /// spec.
   private func run(
     _ stage: DesignUse.Stage, on sketch: Sketch, _ workload: Workload, validates: Bool
   ) -> Sketch {
@@ -58,7 +61,7 @@ final class Builder: Sendable {
     _ subject: Subject, in stage: DesignUse.Stage, _ sketch: Sketch, _ workload: Workload
   ) -> Bool {
     let blueprints = brief.spec.blueprints
-    // A blueprint leaves open only where its data is kept, and where its queries read.
+    // For a blueprint's entries, the designer chooses only the stores and where queries read from.
     if subject.kind != .store, let use = blueprints.owner(ofPath: subject.path) {
       let entry = use.entries["operations", subject.name]
       guard stage == .stores || stage == .reads && entry?["reads_from"] == nil else { return false }
@@ -76,7 +79,7 @@ final class Builder: Sendable {
     }
   }
 
-  /// Applies the selected option, or else the best supported one that applies.
+  /// Applies the selected option, or else the highest-ranked one that is applicable.
   private func decide(
     _ topic: DecisionTopic, for subject: Subject, in sketch: inout Sketch, _ workload: Workload
   ) {

@@ -56,7 +56,7 @@ package struct GrowthLimit: Sendable {
     var best = first
     if winner.score.isBetter(than: best.score) {
       reason = best.score.objection(preferring: winner.score)
-      // More load can call for another approach.
+      // Drop the chosen replication schemes, because a higher load may need different ones.
       var larger = larger
       larger.schemes = [:]
       let search = Search(larger, from: winner.sketch.selection, limit: Self.analysisLimit)

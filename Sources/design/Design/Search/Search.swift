@@ -31,7 +31,7 @@ struct Search {
 
   /// The limit on analyses. A large spec gets fewer.
   static let analysisLimit = 72
-  /// The number of best candidates whose alternatives are tried while something is wrong with them.
+  /// The number of top candidates whose variations are tried until a sound design is found.
   private static let beamWidth = 3
   /// The most subsystems that are searched alone, and the limit on the analyses that combine
   /// subsystems or stores.
@@ -57,10 +57,10 @@ struct Search {
     WorkBudget(.design(limit: limit), of: brief.analysis, atLeast: 2).analyses
   }
 
-  /// Searches each troubled subsystem alone, and combines the results into further candidates.
+  /// Searches separately in each subsystem that has a problem, and combines the results.
   ///
-  /// In the whole spec, subsystems share stores and the limit on analyses, so one can keep another
-  /// from its best design.
+  /// In a search of the whole spec, subsystems share stores and the analysis budget, so one can
+  /// prevent another from reaching its best design.
   mutating func searchSubsystems() {
     guard let best, !best.score.isSound,
       case let all = Subsystem.all(in: brief), all.count > 1
@@ -81,7 +81,8 @@ struct Search {
         .merging(own.candidates[index].sketch.selection) { $1 }
     }
     guard let largest = searched.first else { return }
-    // The other subsystems then adapt to the largest, such as by joining its stores.
+    // Vary only the smaller subsystems, so that they adapt to the largest, as by sharing its
+    // stores.
     let movable = others(than: largest)
     let known = candidates.count
     budget = Self.budget(for: brief, within: Self.combinationLimit)
@@ -148,7 +149,7 @@ struct Search {
     return ranking.prefix(width).first { !expanded.contains($0) }
   }
 
-  /// The untried selections that differ from a candidate by one move. Remedies come first.
+  /// The untried selections one move from a candidate. Moves that may fix its problems come first.
   private func neighbors(of candidate: Candidate, by moves: [Variation]) -> [Selection] {
     let troubled = candidate.score.troubled
     let ordered =

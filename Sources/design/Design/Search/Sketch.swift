@@ -3,7 +3,7 @@ import Knowledge
 import SystemModel
 import YAMLDocument
 
-/// The choices that distinguish a candidate from the first one, by the name of each open question.
+/// The alternative chosen for each design question. An omitted question gets its first alternative.
 typealias Selection = [String: String]
 
 /// A search move: the changes that turn one candidate's selection into another.
@@ -64,8 +64,8 @@ struct Sketch: Sendable {
     return chosen
   }
 
-  /// Lists a guessed value under `unconfirmed`, so that no analysis of the target takes it for a
-  /// measurement. Only the result of a budget depends on that.
+  /// Lists a guessed value under `unconfirmed`, so that it is not mistaken for a measurement. Does
+  /// nothing without a cost budget, because only the budget check depends on the distinction.
   mutating func markAsGuess(_ key: String, of name: String, in section: String) {
     guard tree.rest["constraints", "budget"] != nil else { return }
     let value = tree[section][name][key]
@@ -86,7 +86,7 @@ struct Sketch: Sendable {
     return name
   }
 
-  /// Adds an operation that no client waits for, so it does not inherit the targets of requests.
+  /// Adds a background operation, which does not inherit the SLOs of client requests.
   ///
   /// - Parameter source: An operation whose service also runs the new one.
   @discardableResult

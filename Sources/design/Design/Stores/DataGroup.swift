@@ -100,7 +100,7 @@ struct DataGroup {
         || items.contains {
           !$0.invariants.isDisjoint(with: [.sumPreserved, .balanced, .referential])
         },
-      // An append-only item is deduplicated when it is loaded.
+      // Append-only analytics and telemetry need no constraints, since loading deduplicates them.
       "invariants": !items[0].isBlob
         && (items.contains { $0.isContended && !($0.isLog && $0.isOf(.analytics, .telemetry)) }
           || accesses.contains { $0.newState != nil }),
@@ -140,7 +140,7 @@ struct DataGroup {
       }
     let mustWriteLocally = writers.contains { writer in
       let entries = brief.entries(of: writer)
-      // No region is near enough to all clients.
+      // Whether the round trip from some client exceeds the latency target, wherever the leader is.
       let isHurried = brief.regions.allSatisfy { leader in
         entries.contains { brief.roundTrip($0, leader) > writer.latencyTarget ?? .infinity }
       }
@@ -189,7 +189,7 @@ struct DataGroup {
         || !users.contains { $0.plan.requirements.survive?.value == .region })
   }
 
-  /// The regions that resident items must not leave; empty if there is no such item.
+  /// The regions to which data residency confines the items; empty if it does not apply.
   func permittedRegions(_ workload: Workload) -> [String] {
     let sources = items.compactMap {
       $0.source(in: workload.graph) { $0.value.resident?.value == true }
@@ -217,12 +217,12 @@ struct DataGroup {
       || items.contains { $0.value.home != nil } && Set(writers.flatMap(brief.entries)).count > 1
   }
 
-  /// The regions that the spec names for the writes.
+  /// The server regions that the items list under `written_in`.
   func pinned(_ brief: Brief) -> [String] {
     unique(items.flatMap { $0.value.writtenIn.values.map(\.region) }).filter(brief.regions.contains)
   }
 
-  /// Returns a placement with its regions.
+  /// Assigns regions to a placement, and a witness region if it needs one.
   func locating(_ placement: Placement, _ workload: Workload) -> Placement {
     var placement = placement
     let brief = workload.brief
@@ -247,7 +247,8 @@ struct DataGroup {
     return placement
   }
 
-  /// The leader goes where the fewest latency targets are missed, and then where writes are fastest.
+  /// The regions for a placement, leader first. The leader's region is the one that misses the
+  /// fewest latency targets, with ties broken by write latency.
   private func regions(for placement: Placement, _ workload: Workload) -> [String] {
     let brief = workload.brief
     let users = users
@@ -305,7 +306,7 @@ extension OperationNode {
   fileprivate func transactions(_ workload: Workload) -> [[DataNode]] {
     let isAtomic = plan.requirements.atomicity?.value == .allOrNothing
     let sets = isAtomic ? [plan.writes] : (plan.steps + plan.errorSteps).map(\.writes)
-    // A state that a write depends on must be tested in the same transaction.
+    // Include the items whose state the operation checks, as the check must commit with the write.
     let tested = value.steps.isEmpty ? plan.reads.filter { !$0.states.isEmpty } : []
     return sets.filter { !$0.isEmpty }.map { writes in
       unique((writes + tested).map(\.item)).filter {

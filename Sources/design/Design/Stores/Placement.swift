@@ -20,16 +20,16 @@ struct Placement: Sendable {
   let layout: StoreLayout
   /// Whether the application spreads the keys over several primaries.
   var isSharded = false
-  /// The leader's region comes first.
+  /// The store's regions, starting with the leader's.
   var regions: [String] = []
   var witness: WitnessRegion?
 
-  /// The scheme that it implements; `nil` if the approach does not concern its data.
+  /// The replication scheme that it implements; `nil` if the approach chooses none for its data.
   var scheme: Scheme?
   /// The kinds of store that suit its data, and the capabilities that the data needs.
   var demand: (kinds: [Archetype], needs: [String]) = ([], [])
 
-  /// The scheme, if it is a decision of the approach, and not a property of a special kind of store.
+  /// The replication scheme if the approach chose it; `nil` if the kind of store implies it.
   var explainedScheme: Scheme? {
     scheme?.isImplied == false ? scheme : nil
   }
@@ -39,7 +39,8 @@ struct Placement: Sendable {
     archetype.shard[.writes] == nil && archetype.envelope[.writes] != nil
   }
 
-  /// The layout whose settings and notes apply. Any product can be deployed once in each home region.
+  /// The ID of the layout whose settings and notes apply. A product without a `home-regions` layout
+  /// uses its `one-region` layout in each home region.
   var model: String {
     offering.layouts[layout.id] == nil && layout.id == "home-regions" ? "one-region" : layout.id
   }
@@ -89,7 +90,7 @@ extension Brief {
   /// Whether a product that can also be self-hosted is rented as a service. A cloud's own editions of
   /// the relational databases are separate products.
   func isRented(_ placement: Placement) -> Bool {
-    // One provider would operate the validators of all parties.
+    // Self-host a multi-organization ledger, or one provider would operate everyone's validators.
     if placement.layout.hasValidators, topology.trust?.value == .multiOrganization,
       constraints.managedOnly?.value != true
     {
@@ -129,7 +130,7 @@ extension Brief {
     if let region = declared.first(where: { code($0).map(offered.contains) == true }) {
       return WitnessRegion(region: region)
     }
-    // A witness receives the log, so it cannot be outside the permitted regions.
+    // Add no new witness region under data residency limits, because a witness receives the log.
     guard constraints.residency.isEmpty, let first = offered.first else { return nil }
     return WitnessRegion(
       region: unusedName("witness") { topology.regions[$0] != nil }, provider: "\(cloud):\(first)")
@@ -198,7 +199,8 @@ extension Brief {
         ? hasRegions(for: placement)
         : (entry.managed != .only || cloud != nil || isAsked || archetype.kind == .cdn)
           && (layout.id != "quorum" || hasRegions(for: placement))
-      // A name such as `postgresql` does not ask for every service that runs that engine.
+      // Match only the product's own names, so `postgresql` does not select every service that runs
+      // it.
       let isCalled = (constraints.required.values + [product ?? ""]).contains(where: entry.isCalled)
       let needsForbidden = offering.parts(in: placement.model, isSharded: false).contains { part in
         constraints.forbidden.values.contains {
@@ -256,7 +258,7 @@ extension Sketch {
           ? "cache" : (owner.map { "\($0)-" } ?? "") + placement.archetype.storeName,
         to: "stores", [:])
     let faults = workload.graph.operations.compactMap { $0.plan.requirements.tolerateFaults?.value }
-    // The spec may name only the engine, such as `postgresql`.
+    // Replace an engine name in the spec, such as `postgresql`, with the chosen product.
     if let product = stores[name]["product"]?.text,
       brief.knowledge.product(named: product)?.id != offering.id
     {
@@ -322,8 +324,8 @@ extension Sketch {
     stores[name]["failover", "timeout"] = .time(max(1, (10 * trip).rounded(.up)))
   }
 
-  /// Returns a cache or broker of the first kind that has a product, and adds it if it is new. The
-  /// search tries the other products.
+  /// Returns the name of a cache or broker, and adds the store if the design lacks it. It defaults
+  /// to the first of `kinds` with an available product, and the search tries the others.
   mutating func supportingStore(
     _ kinds: [String], role: String, in regions: [String], _ workload: Workload
   ) -> String? {
@@ -357,6 +359,6 @@ extension Sketch {
 }
 
 extension Team {
-  /// Self-hosting needs a second operator, who takes over when the first is away.
+  /// Whether the team can self-host, which takes two operators so that one can be away.
   var canSelfHost: Bool { operators?.value ?? 0 >= 2 }
 }

@@ -100,8 +100,8 @@ enum Servers {
     return share < 0.5 ? share : 1
   }
 
-  /// The requests or messages per second at peak. Those that are buffered still arrive one by one, and
-  /// long work counts as the requests that its vCPUs could have served.
+  /// The peak load on an operation's servers, in requests or messages per second. Buffered requests
+  /// count individually, and a long job counts as the requests that its vCPUs could have served.
   static func requests(of operation: OperationNode, _ budgets: BudgetSheet) -> Double {
     let rate = budgets.rates[operation.name]
     let requests = (operation.isRequest ? rate?.items : rate?.runs) ?? 0
@@ -146,7 +146,7 @@ enum Servers {
   private static func regions(
     running operation: OperationNode, _ sketch: Sketch, _ workload: Workload
   ) -> [String] {
-    // A server sees the data that it handles, so it runs only where resident data may be.
+    // Data residency also limits where a server runs, because it sees the data that it handles.
     let items = (operation.reads + operation.writes).filter { $0.home?.isLocal != true }
     let permitted = DataGroup(items: items, store: nil).permittedRegions(workload).filter(
       workload.brief.regions.contains)

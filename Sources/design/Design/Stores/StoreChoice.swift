@@ -5,10 +5,10 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// Puts each group of data into a store, and offers the other stores to the search.
+/// Assigns each group of data to a store, and records the alternatives for the search.
 ///
-/// Groups with the same selected value share a store. A value is the ID of a placement, followed by
-/// `#` and a name if the store is a separate one, or else `@` and the name of an existing store.
+/// Groups with the same `Selection` value share a store. A value is `PLACEMENT` (a placement's ID),
+/// `PLACEMENT#NAME` for a separate store, or `@NAME` for an existing store.
 struct StoreChoice {
   private let workload: Workload
   private let groups: [DataGroup]
@@ -68,9 +68,9 @@ struct StoreChoice {
     }
   }
 
-  /// The products that can hold a group, and that implement its scheme if it has one.
+  /// The products that can hold a group, and that implement its replication scheme if it has one.
   ///
-  /// - Parameter known: The earlier results, because many groups of a large spec are alike.
+  /// - Parameter known: A cache of results, because many groups of a large spec are alike.
   private func products(for group: DataGroup, remembering known: inout [String: [Placement]])
     -> [Placement]
   {
@@ -78,7 +78,8 @@ struct StoreChoice {
       kinds(for: group), group.needs(workload), group.layouts(workload)
     )
     let product = group.store.flatMap {
-      // The name as written also selects the engine.
+      // Keep the product name as the user wrote it, since a name like `rds-mysql` selects the
+      // engine.
       $0.hasOnlyImpliedSettings
         ? brief.tree["stores"][$0.name]["product"]?.text
         : workload.graph.description.stores[$0.name]?.value.product?.value
@@ -94,7 +95,8 @@ struct StoreChoice {
     }
     if known[key] == nil {
       let implementing = all(scheme)
-      // A product that breaks a constraint never wins, but it shows what the constraint costs.
+      // Also try products other than the required one. They never win, but show the constraint's
+      // cost.
       let isConstrained =
         scheme != nil
         && implementing.contains { $0.archetype.isGeneral && brief.isRequired($0.offering) }
@@ -109,12 +111,12 @@ struct StoreChoice {
 
   private func preferringLocalWrites(_ all: [Placement], for group: DataGroup) -> [Placement] {
     guard group.isWrittenEverywhere(brief) else { return all }
-    // If the regions cannot write independently, a quorum can accept and order their writes.
+    // Prefer layouts in which each region writes locally, and fall back to a cross-region quorum.
     let local = all.filter { $0.layout.has(.localWrites) }
     return [local, all.filter { $0.layout.id == "quorum" }].first { !$0.isEmpty } ?? all
   }
 
-  /// The kinds of store that suit every item of a group, best supported first.
+  /// The kinds of store that suit every item of a group, best first.
   private func kinds(for group: DataGroup) -> [Archetype] {
     guard let topic = brief.knowledge.topics.first(where: { $0.id == Self.topic }) else {
       return []
@@ -179,7 +181,8 @@ struct StoreChoice {
     }
   }
 
-  /// The required products that a placement displaces. A store for special data displaces none.
+  /// The required products that could hold the group in place of this placement. It is empty for a
+  /// specialized store, which does not compete with them.
   private func displaced(by placement: Placement, _ index: Int) -> [String] {
     guard placement.archetype.isGeneral, !brief.isVendorFree, !brief.isRequired(placement.offering)
     else { return [] }
@@ -192,7 +195,7 @@ struct StoreChoice {
     let group = groups[index]
     let permitted = eligible[index].filter { displaced(by: $0, index).isEmpty }
     let mustSpread = group.users.contains { $0.plan.requirements.survive?.value == .region }
-    // The topic has already weighed whether a vendor-free store must accept writes in a partition.
+    // Skip this for vendor-free stores, whose ranking already accounts for writes in a partition.
     let mustStayUp =
       !brief.isVendorFree
       && group.writers.contains { $0.plan.requirements.onPartition?.value == .continue }
@@ -288,7 +291,8 @@ struct StoreChoice {
     let members = Dictionary(grouping: groups.indices) { values[$0] }
     for value in unique(values) {
       let store = addStore(value, for: members[value]!, to: &sketch)
-      // A store that the spec declares without data is meant for this data.
+      // Try no alternatives to a store that the spec declares without data, as it is meant for this
+      // data.
       if value == "@\(store)", brief.analysis.facts.graph.store(store)?.data.isEmpty == true {
         continue
       }
@@ -306,7 +310,7 @@ struct StoreChoice {
     guard value.hasSuffix(suffix(of: index)), owners[index] != nil || !value.contains("#/") else {
       return false
     }
-    // Resident data shares no store with other data, whose replicas may go anywhere.
+    // Isolate data with residency limits in its own store, since other data may replicate anywhere.
     if case let permitted = groups[index].permittedRegions(workload), !permitted.isEmpty,
       !value.contains("#"),
       groups.contains(where: { $0.permittedRegions(workload) != permitted }),
@@ -344,7 +348,7 @@ struct StoreChoice {
     return name
   }
 
-  /// Says which regions write an item, unless the spec does.
+  /// Sets the item's `written_in` regions from its placement, unless the spec already does.
   private func assignWriters(of item: DataNode, _ placement: Placement, _ sketch: inout Sketch) {
     let regions = placement.regions
     if placement.layout.has(.homed) {
@@ -374,7 +378,7 @@ struct StoreChoice {
     let current = placement(value, for: members[0])
     let declared = members.lazy.map(suffix).first { !$0.isEmpty } ?? ""
     let all = subjects(of: members, in: store)
-    // The whole store joins another one, or changes its product or layout.
+    // Offer to move all of the store's groups to another store, product or layout.
     for other in others { offer(members, other, remedies: nil) }
     var ids: Set<String> = []
     var kinds: Set<String> = []
@@ -382,7 +386,8 @@ struct StoreChoice {
       for placement in eligible[index] where ids.insert(placement.id).inserted {
         // If the design has no problems, one alternative per archetype and layout is enough.
         let isFirst = kinds.insert("\(placement.archetype.id) \(placement.layout.id)").inserted
-        // Products that are built on consensus differ widely in price.
+        // Try each consensus-based product even in a sound design, because their prices vary
+        // widely.
         let isPlain =
           !brief.isVendorFree && (isFirst || placement.scheme?.option.id == "consensus")
           && !placement.isSharded && displaced(by: placement, index).isEmpty
@@ -390,7 +395,7 @@ struct StoreChoice {
         offer(members, placement.id + declared, remedies: isPlain ? nil : all)
       }
     }
-    // One group leaves for a store of its own.
+    // Offer to move a single group out of the shared store.
     for index in members where members.count > 1 && suffix(of: index).isEmpty {
       let own = subjects(of: [index], in: store)
       for other in others { offer([index], other, remedies: own) }

@@ -11,7 +11,7 @@ enum StoreSizing {
   /// The partitions that one node of a broker carries.
   private static let partitionsPerNode = 32
 
-  /// Adds shards, or nodes in each zone, until each stays within its planning figure.
+  /// Adds shards, or nodes in each zone, until each is within its planning capacity.
   static let shards: Rewrite = { name, sketch, workload in
     guard let store = workload.graph.store(name), let placement = sketch.placement(of: name) else {
       return nil
@@ -20,7 +20,7 @@ enum StoreSizing {
     let profile = StoreProfile(
       store, in: workload.facts, knowledge: workload.brief.knowledge, outlines: workload.outlines)
     let isElastic = offering.has(.serverless) && offering.shard.isEmpty && !placement.isSharded
-    // Shards of an engine would not share one order.
+    // Never shard a state machine engine, because its commands would lose their total order.
     guard !isElastic, !offering.isVendorFree,
       ![.engine, .device].contains(placement.archetype.kind),
       placement.isSharded || !placement.hasSinglePrimary
@@ -40,7 +40,7 @@ enum StoreSizing {
         places.map { ($0.text == nil ? $0 : ["place": $0]).filled(["count": each]) })
     }
     if !offering.has(.ring) { sketch.stores[name].fill(["shards": .number(count)]) }
-    // An object's name is its key.
+    // List the items that lack a shard key. A blob needs none, because its name is its key.
     let unkeyed = store.data.filter { $0.value.key == nil && !$0.isBlob && !store.isCache }
     return ["unkeyed": codes(unkeyed.map(\.name))]
   }
@@ -61,13 +61,13 @@ enum StoreSizing {
     ])
     sketch.stores[name]["backups"] = backups
     let isBlob = placement.archetype.role == "blob"
-    // A validator catches up from its peers, and is never rolled back to an earlier time.
+    // A validator needs no point-in-time recovery: it catches up from peers and never rolls back.
     let isContinuous = backups["point_in_time"] == "true" && !placement.layout.hasValidators
     return [
       "continuous": isContinuous && !isBlob ? "" : nil,
       "snapshots": isContinuous || isBlob ? nil : "",
       "objects": isBlob ? "" : nil,
-      // Each party to a ledger keeps its own backups.
+      // Each organization that shares a ledger keeps its own backups.
       "site": workload.graph.store(name)?.isLedger == true
         ? nil : backups["at"]?.items.first?.text.map(code),
       "local": backups["at"] == nil && !permitted.isEmpty ? "" : nil,
