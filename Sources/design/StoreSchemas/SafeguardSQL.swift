@@ -25,7 +25,7 @@ package struct SafeguardSQL {
   /// Replaces the placeholders `TABLE_NAME` and `INDEX_NAME` in a snippet of the catalog.
   package func naming(_ code: String) -> String {
     let name = Names.identifier(item?.name ?? "protected_rows")
-    // Double quotes also delimit a name in SQLite and CQL, and a string in JavaScript.
+    // Default to PostgreSQL's double quotes, which also work in SQLite, CQL and JavaScript.
     let quoting = dialect ?? .postgreSQL
     return code.replacing("TABLE_NAME", with: quoting.quoted(name))
       .replacing("INDEX_NAME", with: quoting.quoted(Names.identifier(name, "unique")))

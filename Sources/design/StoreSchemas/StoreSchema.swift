@@ -100,7 +100,7 @@ extension StoreSchema.Output {
     let isPostgreSQL = interfaces.contains("postgresql")
     let isMySQL = !interfaces.isDisjoint(with: ["mysql", "mariadb"])
     if isPostgreSQL || isMySQL {
-      // A product that offers both families has a setting for its engine.
+      // If a product offers both PostgreSQL and MySQL, its engine setting selects the dialect.
       let engine = store.engineSetting ?? ""
       self = .sql(isPostgreSQL && (!isMySQL || engine.hasPrefix("postgres")) ? .postgreSQL : .mySQL)
     } else if store.role != .cache, !store.data.isEmpty,

@@ -15,7 +15,7 @@ extension Accesses {
       && write.fields.allSatisfy { $0 == "all" }
   }
 
-  /// - Parameter failure: What follows if a bound or a unique key rejects the write.
+  /// The statements for one write. `failure` says what to do if a bound or unique key rejects it.
   func write(
     _ write: OperationPlan.ItemAccess, in step: OperationPlan.Step,
     failure: Statement.NoRowAction = .stop
@@ -69,7 +69,7 @@ extension Accesses {
       statement.initial = newValues(state: states.first ?? write.newState)
     }
     if write.newState == nil, [.update, .upsert].contains(change) {
-      // An indexed field of the spec can change with the rest of the row.
+      // A write of the whole row also sets the indexed columns, because they can change too.
       if write.fields.allSatisfy({ $0 == "all" }), !rewritesAmount(write) {
         let indexed = rows.required.filter {
           ![Column.capacity.name, Column.uniqueKey.name].contains($0)
@@ -159,7 +159,7 @@ extension Accesses {
   private func timeliness(_ states: [String]) -> [Condition] {
     guard case .request = operation.plan.trigger, let lifetime = item.value.expiresAfter?.value,
       !states.isEmpty, states.allSatisfy(item.value.transient.values.contains),
-      // After a call, the write must record what has happened, however late it is.
+      // Do not reject a write that follows a call, because it must record the outcome however late.
       operation.calls.isEmpty || operation.lacksProtocol
     else { return [] }
     // For the initial state, count from the insert, so that re-entering it does not reset expiry.
@@ -167,7 +167,7 @@ extension Accesses {
     return [Condition(start, .greater, .time(-lifetime.inSeconds))]
   }
 
-  /// The two entries of a balanced posting take an amount from one key and give it to another.
+  /// The inserts for a write. A balanced posting of two rows gets a debit and a matching credit.
   private func inserts(_ write: OperationPlan.ItemAccess, failure: Statement.NoRowAction)
     -> [Statement]
   {
@@ -316,7 +316,7 @@ extension Accesses {
     statement.onNoRow = onNoRow
   }
 
-  /// Every change of a row advances its version and its change time, if it has them.
+  /// Makes a statement also advance the row's version and update time, if the table has them.
   private func touched(_ statement: Statement) -> Statement {
     statement.with { statement in
       if rows.has(.version),

@@ -21,7 +21,7 @@ struct Accesses {
     TableLayout.change(write, by: operation)
   }
 
-  /// The key of one of several rows that a write changes, with parameters of its own.
+  /// The key of one row in a multi-row write, with `row` as the prefix of its parameter names.
   func key(of row: String) -> [Binding] {
     rows.table.key.map { Binding($0, .parameter(Names.identifier(row, rows.parameter(for: $0)))) }
   }
@@ -31,7 +31,7 @@ struct Accesses {
 
   // MARK: Reads
 
-  /// The query of a poll by state.
+  /// The query with which a worker polls for rows in given states.
   var poll: Statement {
     let polls = operation.value.polls?.value
     let isDue = operation.leasesRows || polls?.dueWithin != nil
@@ -133,7 +133,7 @@ struct Accesses {
   private func prepareWrites(_ query: inout Statement) {
     if let write = ownWrites.first(where: { rows.comparesVersion($0, by: operation) }) {
       query.outputs.append(Binding(rows.parameter("version"), .column(Column.version.name)))
-      // Otherwise a write to a row in the wrong state would be retried forever.
+      // Check the state in the read, or a write to a row in the wrong state would retry forever.
       query.conditions = Condition.status(known(write.states))
     }
     if ownWrites.contains(where: setsAmount) {

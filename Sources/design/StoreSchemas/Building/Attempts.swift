@@ -13,7 +13,7 @@ struct Attempts {
 
   private var key: [Binding] { [Binding(.id, .computed("attempt_id"))] }
 
-  /// - Parameter name: Returns a table name that is not taken.
+  /// Returns `nil` if the choice's outline has no table. `name` makes a table name unique.
   init?(_ choice: TargetDesign.Choice, name: (String) -> String) {
     guard let table = choice.outline?.table else { return nil }
     operation = choice.subject

@@ -39,7 +39,8 @@ struct ItemTable {
   /// The name of the parameter for one of the row's values.
   func parameter(_ suffix: String) -> String { Names.identifier(name, suffix) }
 
-  /// The spec's own fields mean the same in every table, so their parameters have no prefix.
+  /// The parameter name for a column. Standard columns get the table's name as a prefix. The spec's
+  /// own fields do not, because they mean the same in every table.
   func parameter(for column: String) -> String {
     guard Column.standard[column] != nil else { return column }
     return table.key.contains(parameter(column)) ? parameter("row_\(column)") : parameter(column)

@@ -5,7 +5,7 @@ import SystemModel
 /// A time-limited claim on a row. The attempt number fences a worker whose lease has expired.
 struct Lease {
   let seconds: Double
-  /// The attempts and the seconds after which a row is exhausted.
+  /// The number of attempts, and the time in seconds, after which workers give up on a row.
   var attempts: Int?
   var span: Double?
   /// Whether `span` counts from the row's last state change, because another operation made the

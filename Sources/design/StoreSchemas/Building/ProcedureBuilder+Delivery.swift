@@ -29,8 +29,8 @@ extension ProcedureBuilder {
     ]
   }
 
-  /// The operation's own events commit with its last write. A saga can still be undone then, so
-  /// its events wait for its last step.
+  /// Publishes the events that belong to no step in the transaction of the last write. A saga
+  /// publishes them in its last step, because it can be compensated until then.
   func addPublications(to procedure: inout Procedure, isSaga: Bool) {
     let last = procedure.steps.count - 1
     let writing = procedure.steps.lastIndex(where: \.writes).map { isSaga ? last : $0 }
@@ -131,15 +131,16 @@ extension ProcedureBuilder {
 
   // MARK: Idempotency
 
-  /// Records the idempotency key in the same transaction as the effect. Unless a claim stops
-  /// duplicates, each transaction gets its own record, so that a retry finishes an interrupted run.
+  /// Records the idempotency key in the same transaction as the effect. Unless a conditional state
+  /// change stops duplicates, each transaction gets its own record, so a retry can finish the run.
   func addKeys(to procedure: inout Procedure, _ groups: [Group], isSaga: Bool) {
     let writing = procedure.steps.indices.filter { procedure.steps[$0].writes }
     guard let first = writing.first, polled == nil else { return }
     let isClaim = { (write: OperationPlan.ItemAccess) in
       !write.states.isEmpty && write.otherwise == .stop
     }
-    // The ID of an inserted claim is the key, and deleting an event records that it was handled.
+    // No key record is needed if an insert-if-absent uses the key as its row ID, or if deleting the
+    // event marks it as handled.
     if groups[first].writes.contains(where: { isClaim($0) && $0.states == [Lifecycle.absent] }) {
       return
     }

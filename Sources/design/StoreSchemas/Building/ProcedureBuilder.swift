@@ -211,7 +211,7 @@ struct ProcedureBuilder {
           : .run(accesses.changes))
     }
     actions += step.calls.map { .call(call($0, in: step)) }
-    // An object is stored before its row, and a copy is written after its source.
+    // Order the writes to other stores: blobs before the local rows, and copies after them.
     let remote = step.writes.filter { $0.stores.contains { $0 !== store } || $0.stores.isEmpty }
     func verb(_ write: OperationPlan.ItemAccess) -> String {
       write.update.value == .delete ? "Delete" : "Write"
@@ -222,7 +222,8 @@ struct ProcedureBuilder {
       step.listed?.retriable?.value == true || operation.leasesRows || !plan.consumes.isEmpty
         || !operation.value.calledBy.isEmpty
       ? .retry : handlesFailure && !isFirst ? .reject : .stop
-    // All operations lock the status row first, and a repeat stops before it changes anything else.
+    // Run state transitions first, so that all operations lock the status row first, and a
+    // duplicate request stops before it changes anything else.
     let local = step.writes.filter { $0.stores.contains(identical: store) }
     for write in local.filter({ !$0.states.isEmpty }) + local.filter(\.states.isEmpty) {
       actions += accesses(to: write.item)?.write(write, in: step, failure: failure) ?? []

@@ -22,7 +22,7 @@ struct Saga {
     let model = builder.model
     let value = operation.value
     let home = operation.plan.writes.lazy.compactMap(\.primary).first { $0.role != .blob }
-    // A job that repairs the operation, a poll or a redelivery also resumes the work.
+    // No progress table is needed if a repair job, a poll or a redelivery already resumes the work.
     let isResumed = model.repaired.contains(operation.name) || operation.leasesRows
     let compensates = operation.plan.steps.contains { $0.listed?.undo != nil }
     isDurable =

@@ -11,7 +11,7 @@ struct StoreModel {
   private(set) var procedures: [Procedure] = []
   /// Descriptions of the names that get the same identifier.
   private(set) var conflicts: [String] = []
-  /// For each event, the operations that take it from this store.
+  /// For each event, the operations that consume it from this store.
   private(set) var consumers: [String: [String]] = [:]
   /// The operations whose unfinished work another operation completes.
   let repaired: Set<String>
@@ -26,7 +26,7 @@ struct StoreModel {
     repaired = Set(graph.operations.flatMap(\.value.repairs.values))
     uses = graph.description.instances
     var names = Names()
-    // A blueprint has its own tables and statements.
+    // Skip the entries of blueprints, which supply their own tables and statements.
     let blueprints = graph.description.blueprints
     let data = unique(store.data).filter { blueprints.owner(of: $0.name, in: "data") == nil }
     for item in data { items[item.name] = ItemTable(item, choices: choices, names: &names) }
@@ -85,7 +85,7 @@ struct StoreModel {
     return columns
   }
 
-  /// Returns whether a table got a new parameter to carry.
+  /// Adds a column for each parameter that a table's pollers need. Returns whether it added any.
   private mutating func carryInputs(of operations: [OperationNode]) -> Bool {
     var isChanged = false
     for operation in operations {
@@ -122,7 +122,8 @@ struct StoreModel {
     for (index, item) in data.enumerated() {
       guard let rows = items[item.name], let retention = rows.retention, !rows.table.isPartitioned
       else { continue }
-      // A job that archives the rows must also delete them, once the copy is complete.
+      // Add no pruning job for archived rows, because the export job must delete them after
+      // copying.
       if item.readers.contains(where: { !$0.isRequest && $0.writes.contains(where: \.isBlob) }) {
         tables[index].notes.append(
           "Delete a row after \(timeText(retention)), once it has been exported.")

@@ -1,6 +1,6 @@
 /// Turns the names in a spec into identifiers, and detects two names that get the same one.
 struct Names {
-  /// PostgreSQL truncates a longer identifier.
+  /// The maximum length of an identifier. PostgreSQL truncates longer ones.
   private static let byteLimit = 63
   /// PostgreSQL gives every table these columns.
   private static let systemColumns: Set = ["tableoid", "xmin", "xmax", "cmin", "cmax", "ctid"]
@@ -8,7 +8,7 @@ struct Names {
   private var originals: [[String]: String] = [:]
   private(set) var conflicts: [String] = []
 
-  /// Lowercase letters, digits and underscores. No dialect can read these as anything but a name.
+  /// Converts a name to lowercase letters, digits and underscores, which are safe in every dialect.
   static func identifier(_ name: String, reserving reserved: Int = 0) -> String {
     var text = ""
     for scalar in name.lowercased().unicodeScalars {
@@ -30,7 +30,8 @@ struct Names {
     name.unicodeScalars.map { isWordCharacter($0) || $0 == "-" ? String($0) : "_" }.joined()
   }
 
-  /// MySQL allows only the Basic Multilingual Plane in identifiers.
+  /// Whether an identifier may contain the character. MySQL allows only the Basic Multilingual
+  /// Plane.
   static func isWordCharacter(_ scalar: Unicode.Scalar) -> Bool {
     scalar.value <= 0xFFFF && scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
       || scalar == "_"
@@ -43,7 +44,7 @@ struct Names {
     return (2...).lazy.map { "\(stem)\(separator)\($0)" }.first { !isTaken($0) }!
   }
 
-  /// Records that a name has an identifier among its siblings, which `scope` describes.
+  /// Records a name's identifier, and a conflict if another name in `scope` has the same one.
   mutating func register(_ name: String, as identifier: String, among scope: String) {
     let first = originals[[scope, identifier], default: name]
     originals[[scope, identifier]] = first

@@ -57,7 +57,7 @@ struct BlueprintScript {
       """
   }
 
-  /// A row for each of the user's operations, or each broker, that gets an event.
+  /// The inserts that subscribe the user's consumers, or a broker's relay, to a blueprint's events.
   private func subscriptions(to design: BlueprintDesign) -> [String] {
     func literal(_ text: String) -> String {
       "'\(text.replacing("'", with: "''").replacing("*/", with: "*_"))'"

@@ -227,7 +227,7 @@ struct KeyLayout {
 
   private func conditions(of statement: Statement, isLocked: Bool) -> [Condition] {
     guard interface != .sqlserver else { return statement.conditions }
-    // Without arithmetic or a row lock, the application tests the amount that it read.
+    // If the store lacks arithmetic or row locks, compare-and-set on the amount that was read.
     let unchanged = Condition(.amount, .equal, .computed("old_amount"))
     let lacksArithmetic =
       interface == .cassandra
@@ -300,7 +300,8 @@ struct KeyLayout {
       default: false
       }
     }
-    // These stores would otherwise create the row.
+    // Require the row to exist, because an update in DynamoDB or Cassandra would otherwise create
+    // it.
     let exists: String? =
       statement.kind != .update
       ? nil

@@ -11,12 +11,12 @@ enum SQLDialect: String {
     self == .postgreSQL ? "\"\(identifier)\"" : "`\(identifier)`"
   }
 
-  /// A name from the spec could be a reserved word, so it is always quoted.
+  /// A column's name in SQL. Names from the spec are quoted, because they could be reserved words.
   func column(_ name: String) -> String { Column.standard[name] == nil ? quoted(name) : name }
 
   private func columns(_ names: [String]) -> String { names.map(column).joined(separator: ", ") }
 
-  /// A string that no server setting, comment or parameter syntax can change.
+  /// A string literal, escaped so that no server setting, comment or parameter syntax affects it.
   func literal(_ text: String) -> String {
     func isPlain(_ scalar: Unicode.Scalar) -> Bool {
       Names.isWordCharacter(scalar) || "-. :/+,=()@&!<>".unicodeScalars.contains(scalar)
@@ -27,7 +27,7 @@ enum SQLDialect: String {
     }
     if text.unicodeScalars.allSatisfy(isPlain) { return "'\(text)'" }
     guard self == .postgreSQL else {
-      // With a character set, MariaDB would store it in a CHECK as an unescaped string.
+      // Add no character set prefix, or MariaDB would store the literal unescaped in a CHECK.
       return "X'\(text.utf8.map { hex(UInt32($0), digits: 2) }.joined())'"
     }
     let escaped = text.unicodeScalars.map {
@@ -39,7 +39,7 @@ enum SQLDialect: String {
   private var now: String { self == .postgreSQL ? "now()" : "UTC_TIMESTAMP(6)" }
 
   private func interval(_ seconds: Double) -> String {
-    // Timestamps have a limited range.
+    // Cap the interval at 100 years, so that timestamps stay within their range.
     let seconds = min(seconds, 100 * 365 * 86400)
     let units: [(Double, String)] = [(86400, "day"), (3600, "hour"), (60, "minute"), (1, "second")]
     let (size, unit) =
@@ -50,7 +50,7 @@ enum SQLDialect: String {
       : "INTERVAL \(count) \(unit.uppercased())"
   }
 
-  /// - Parameter prefix: The qualifier of columns.
+  /// The SQL for a value, with `prefix` before each column name.
   func text(_ value: Value, prefix: String = "") -> String {
     func text(_ value: Value) -> String { self.text(value, prefix: prefix) }
     return switch value {
@@ -88,8 +88,8 @@ enum SQLDialect: String {
       : "SET TRANSACTION ISOLATION LEVEL \(isolation);\nBEGIN;"
   }
 
-  /// The SQL statements that implement a dialect-neutral statement. An upsert with a condition or a
-  /// constraint creates its row first, because a single statement would test the proposed row.
+  /// Splits an upsert that has a condition or constraint into an insert and an update, because a
+  /// single statement would check the row proposed for insertion. Other statements are unchanged.
   func expanded(_ statement: Statement, in table: Table?) -> [Statement] {
     guard statement.kind == .upsert,
       !statement.conditions.isEmpty || table?.bounds.isEmpty == false
@@ -167,7 +167,7 @@ enum SQLDialect: String {
       var values: [Binding] = []
       for binding in statement.key + statement.assignments + statement.initial
       where !values.contains(where: { $0.name == binding.name }) {
-        // A new row starts at zero.
+        // A new row starts at zero, so insert `column + x` as `x`.
         if case .sum(.column, let first) = binding.value {
           values.append(Binding(binding.name, first))
         } else {
@@ -248,7 +248,9 @@ enum SQLDialect: String {
     }
   }
 
-  /// - Parameter taken: The names of all tables and indexes, which share a namespace.
+  /// The SQL that creates a table and its indexes.
+  ///
+  /// - Parameter taken: The table and index names in use, which share a namespace.
   func definition(of table: Table, taken: inout Set<String>) -> String {
     func newName(_ suffix: String) -> String {
       let name = Names.unused(Names.identifier(table.name, suffix), taken.contains)

@@ -71,7 +71,8 @@ struct SQLScript {
     }
     var names: Set<String> = []
     for (index, action) in step.actions.enumerated() {
-      // Only the main steps need the operation's level, and polls would conflict at a higher one.
+      // Poll at the default isolation level, because concurrent polls would conflict at a higher
+      // one.
       let isolation =
         step.statements.contains { $0.lock == .skipLocked } && !step.isAtomic
         ? nil : procedure.isolation
