@@ -19,8 +19,7 @@ package struct Connection {
   private var partialLine: [UInt8] = []
   private var isOpen = true
 
-  /// - Parameter timeLimit: The maximum run time of a call, excluding time spent waiting for
-  ///   earlier calls.
+  /// Creates a connection. `timeLimit` bounds each call's run time, excluding time spent queued.
   package init(_ server: MCPServer, timeLimit: Duration) {
     self.server = server
     self.timeLimit = timeLimit

@@ -67,7 +67,7 @@ package struct MCPServer {
     }
   }
 
-  /// - Returns: `nil` for a message that needs no action, such as a response or an empty line.
+  /// Decides how to handle a line of input; `nil` if it needs no action, as for a response.
   func action(for line: String) -> Action? {
     guard !line.allSatisfy(\.isWhitespace) else { return nil }
     guard let message = JSONReader.read(SourceFile(name: "<message>", text: line)).0 else {

@@ -68,7 +68,7 @@ struct ReportDigest {
 
   // MARK: Findings
 
-  /// - Parameter name: A 1-based number, a rule id or a fingerprint.
+  /// Looks up a finding by its 1-based number, rule ID or fingerprint.
   func finding(_ name: String, about subject: String?) throws(ToolError) -> (
     number: Int, finding: JSONValue
   ) {

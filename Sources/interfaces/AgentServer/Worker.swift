@@ -53,7 +53,7 @@ package struct Worker {
     closePipes()
     let file = SourceFile(name: "<result>", text: String(decoding: received, as: UTF8.self))
     if case .object(let result)? = JSONReader.read(file).0 { return result }
-    // The worker crashed, so a command that it started may still be running.
+    // Kill the process group, because a command that the crashed worker started may still run.
     kill(-process, SIGKILL)
     let failure =
       status.signal != 0
@@ -84,7 +84,8 @@ package struct Worker {
     }
     let result: ToolResult
     do {
-      // The server has checked that it offers the tool.
+      // Allow every tool here, because the parent server has already checked that it offers this
+      // one.
       result = try MCPServer(folder: ".", knowledgeFolders: knowledgeFolders, allowsTests: true)
         .run(JSONReader.read(request).0 ?? .null)
     } catch {

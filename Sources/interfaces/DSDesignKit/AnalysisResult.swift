@@ -29,7 +29,7 @@ public struct AnalysisResult: Sendable {
 
   /// The report on the spec as it is. Its fixes, plan and target are computed once for all outputs.
   package var stated: Report { reports.stated.value }
-  /// The report that people read. For a new system, it describes the proposal.
+  /// The report to show the user. For a new system, it describes the proposal.
   package var presented: Report { reports.presented.value }
 
   /// The findings, with the most important first and the accepted risks last.

@@ -55,8 +55,8 @@ public struct DesignComparison: Sendable {
 }
 
 extension AnalysisResult {
-  /// Compares this design, as the old one, with another. A spec that has no architecture yet stands
-  /// for its proposal.
+  /// Compares this design, as the old one, with another. If a spec has no architecture yet, its
+  /// proposal is compared instead.
   ///
   /// - Throws: If such a spec has no proposal.
   /// - Complexity: Runs several analyses for each proposal.
@@ -64,7 +64,7 @@ extension AnalysisResult {
     DesignComparison(scores: ScoreComparison(from: try scored(), to: try new.scored()))
   }
 
-  /// The design that the spec stands for in a comparison.
+  /// The design to compare: the spec itself, or its proposal if it has no architecture.
   ///
   /// - Throws: If the spec has no architecture, and none can be proposed.
   func scored() throws(DiagnosticError) -> ScoredDesign {

@@ -37,7 +37,7 @@ public struct DesignResult: Sendable {
   public var rejected: [String] { sections.rejected.map(MarkdownText.plain) }
   /// The requirements that the design gives up, with the reasons.
   public var relaxed: [String] { sections.relaxations.map(MarkdownText.plain) }
-  /// The conditions under which to choose a store again.
+  /// The conditions under which to reconsider the choice of a store.
   public var revisit: [String] { sections.revisit.map(MarkdownText.plain) }
   /// Why no design is possible. The array is empty if there is a design.
   public var obstacles: [String] { target.obstacles.map(MarkdownText.plain) }

@@ -15,7 +15,7 @@ package struct EvidenceSource {
 
   package init(_ analysis: Analysis) { report = Report(analysis) }
 
-  /// The built-in system that faces each decision.
+  /// The evidence source for a built-in sample spec, to which every compared decision applies.
   package static func sample(seed: UInt64) throws -> EvidenceSource {
     let file = SourceFile(name: "sample.yaml", text: BuiltIn.template("bench/sample.yaml"))
     return EvidenceSource(

@@ -3,7 +3,7 @@ import Knowledge
 import SystemModel
 import YAMLDocument
 
-/// Recognizes a product's setting in an unknown key. The parser cannot, because it has no catalog.
+/// Detects that an unknown key is a misplaced product setting. The parser has no catalog to do so.
 struct MisplacedSettings {
   let spec: SystemDescription
   let knowledge: KnowledgeBase

@@ -6,14 +6,14 @@ import SystemIO
 package enum ScanRenderer {
   private static let seconds = 30
 
-  /// - Throws: If Helm is not installed.
+  /// Returns a renderer that runs `helm template`. Throws if Helm is not installed.
   package static func helm() throws(DiagnosticError) -> ChartRenderer {
     guard let helm = Filter(named: "helm") else {
       throw DiagnosticError(
         "cannot find 'helm' on the PATH", file: "--render", help: "install Helm, or omit --render")
     }
     return { folder, values throws(FileTree.Unreadable) in
-      // Helm downloads a chart whose name is not a path, and the schemas that a chart refers to.
+      // Pass the chart as a path and skip schema validation, so that Helm downloads nothing.
       let arguments = [
         "template", "release", folder.hasPrefix("/") ? folder : "./" + folder, "--values", "-",
         "--skip-schema-validation", "--skip-tests",
@@ -26,7 +26,7 @@ package enum ScanRenderer {
           arguments, input: values, environment: environment, timeLimit: .seconds(seconds),
           maximumBytes: FolderListing.maximumMebibytes << 20)
       } catch {
-        // Helm's own message can quote a value.
+        // Omit Helm's own error message, because it could reveal one of the chart's values.
         throw FileTree.Unreadable(
           error == .failed
             ? "a chart that Helm cannot render; run 'helm template' to see why, and 'helm dependency build' if it has dependencies"

@@ -15,8 +15,8 @@ extension Session {
     case report(RecordedReport, proposal: AnalysisResult?)
   }
 
-  /// Compares two designs, each of which is a spec or a saved JSON report. A spec that has no
-  /// architecture yet stands for its proposal, and so does its report.
+  /// Compares two designs, each of which is a spec or a saved JSON report. If an input has no
+  /// architecture yet, its proposal is compared instead.
   ///
   /// - Returns: The comparison, and the warnings for the new spec only.
   package func diff(

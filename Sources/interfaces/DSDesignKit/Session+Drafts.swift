@@ -4,14 +4,14 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// Specs that were written without the manual.
+/// Handles drafts: files that describe a system in the user's own words instead of the spec format.
 extension Session {
-  /// A larger file is generated, and not a first attempt.
+  /// The maximum size of a draft, in bytes. A larger file is assumed to be generated.
   package static let draftLimit = 100_000
   /// The most problems, and the most lines of the rewritten spec, that fit on one screen.
   private static let (problemLimit, lineLimit) = (3, 12)
 
-  /// Rewrites a file that describes operations. Returns `nil` for any other file.
+  /// Converts a draft to a spec; `nil` if the file is not a draft that describes operations.
   package func rewrite(_ file: SourceFile) -> RewrittenDraft? {
     guard file.bytes.count <= Self.draftLimit, file.parts.isEmpty,
       let root = YAMLComposer.compose(file).root, ForeignFormat(root) == nil,
@@ -25,11 +25,12 @@ extension Session {
     ) { knowledge.product(named: String($0.prefix { $0 != ":" })) != nil }
   }
 
-  /// Replaces the errors of a draft with a summary, and adds to those of a spec what each unknown key stands for.
+  /// Replaces the errors with one summary if the file is a draft. Otherwise adds a hint about the
+  /// likely meaning of each unknown key.
   func explainingDraft(_ problems: [Diagnostic], in file: SourceFile) -> [Diagnostic] {
     let errors = problems.filter { $0.severity == .error }
     let unknown = errors.filter { $0.strayKey != nil }
-    // A typo or two does not make a draft, and neither do a few wrong keys in a long spec.
+    // Treat the file as a draft only if it has many errors, and not for a few typos or wrong keys.
     let hasVersion = errors.isEmpty || YAMLComposer.compose(file).root?[anyCase: "dsdesign"] != nil
     let lines = file.bytes.count { $0 == UInt8(ascii: "\n") }
     let isDraft = hasVersion ? unknown.count >= max(8, lines / 5) : errors.count >= 3

@@ -18,7 +18,7 @@ public struct ProtocolTestOptions: Sendable {
   public var postgres: String?
   /// The test calls this often, from any thread, and stops with an error once it returns `true`.
   public var isCancelled: @Sendable () -> Bool = { false }
-  /// Gets the current phase, and the fraction of it that is done.
+  /// Called with the current phase and the fraction of it that is done.
   public var progress: @Sendable (_ phase: String, _ share: Double) -> Void = { _, _ in }
 
   public init() {}
@@ -41,9 +41,9 @@ public struct ProtocolTestResult: Sendable {
   public var json: String { JSONWriter.text(TestJSON(report).value, pretty: true) + "\n" }
   public var junit: String { [self].junit }
 
-  /// The text of the protocol, with the violation that the search found as a further scripted schedule.
+  /// The protocol file's text, with the counterexample added as a scripted schedule.
   ///
-  /// - Returns: `nil` if the search found none that a script repeats.
+  /// - Returns: `nil` if the search found no violation that a script can reproduce.
   public func protocolWithViolation() throws(DiagnosticError) -> String? {
     guard let counterexample = report.counterexample, let lines = counterexample.script else {
       return nil
@@ -66,7 +66,8 @@ public struct ProtocolTestResult: Sendable {
 }
 
 extension ProtocolTestResult {
-  /// The text of a file, with the list in `span` as a block of lines, unless a flow map contains it.
+  /// The file's text with the list at `span` rewritten as a YAML block scalar. The text is
+  /// unchanged if that would be invalid, as it is inside a flow mapping.
   private static func block(of lines: [String], at span: SourceSpan?, in file: SourceFile) -> String
   {
     let original = String(decoding: file.bytes, as: UTF8.self)
@@ -118,8 +119,9 @@ extension Session {
 extension Session {
   /// Returns the protocols of a spec's blueprints, as files for ``test(_:options:)``.
   ///
-  /// Each use has one. If the events of another use start it, a second one runs both together.
-  /// - Parameter use: The name of the only use to include, or of a joint protocol, as in `orders+receipts`.
+  /// Each blueprint use has a protocol. If one use triggers another, a joint protocol runs both.
+  /// - Parameter use: The name of the only use to include, or of a joint protocol, as in
+  ///   `orders+receipts`.
   /// - Throws: Every error in the spec, or that it has no such use.
   public func protocols(of sources: [SourceFile], use: String? = nil) throws(DiagnosticError)
     -> [SourceFile]

@@ -18,7 +18,7 @@ public struct Session: Sendable {
   let additions: [KnowledgeSource]
   package let blueprints: BlueprintCatalog
 
-  /// - Parameter knowledge: Rule, product and blueprint files that extend the built-in ones.
+  /// Creates a session. `knowledge` adds rule, product and blueprint files to the built-in ones.
   public init(knowledge: [KnowledgeSource] = []) {
     additions = knowledge
     blueprints = BlueprintCatalog(
@@ -42,7 +42,7 @@ public struct Session: Sendable {
     try analyze(sources, options: options, withChecklist: true)
   }
 
-  /// - Parameter withChecklist: Whether to load the checklist, which only some commands need.
+  /// Analyzes one spec. `withChecklist` also loads the checklist, which only some commands need.
   package func analyze(
     _ sources: [SourceFile], options: AnalysisOptions, withChecklist: Bool
   ) throws(DiagnosticError) -> AnalysisResult {
@@ -176,7 +176,8 @@ public struct Session: Sendable {
     return (spec, diagnostics)
   }
 
-  /// Reads as much of a spec as possible, and adds the help that needs more than the format.
+  /// Decodes as much of a spec as possible, and adds hints that the parser alone cannot give, such
+  /// as for misplaced product settings.
   private func readDraft(_ file: SourceFile) -> (SystemDescription?, [Diagnostic]) {
     var (draft, problems) = SystemDescription.readDraft(file, uses: .expanding(blueprints))
     problems = explainingDraft(problems, in: file)

@@ -7,27 +7,29 @@ import SystemIO
   import Darwin
 #endif
 
-/// Writes output files, and keeps a copy of whatever a person may have written there.
+/// Writes output files, and backs up existing contents that a person may have edited.
 enum EditableFiles {
   static func write(_ text: String, to path: String) throws(DiagnosticError) {
     try write([(text, path)])
   }
 
-  /// Replaces no file before every file with other contents has a copy, and names the copies.
+  /// Backs up every file whose contents would change, prints the backup paths, and only then
+  /// writes.
   static func write(_ files: [(text: String, path: String)]) throws(DiagnosticError) {
     for file in files { try Files.checkWritable(file.path) }
     for (text, path) in files { try backUp(path) { $0.elementsEqual(text.utf8) } }
     for (text, path) in files { try Files.write(text, to: path) }
   }
 
-  /// Writes a format that nobody edits, such as JSON. An earlier output of the same kind needs no copy.
+  /// Writes a format that nobody edits, such as JSON. Earlier output of that format is not backed
+  /// up.
   static func writeGenerated(_ pieces: some Sequence<String>, to path: String)
     throws(DiagnosticError)
   {
     try Files.checkWritable(path)
     var (rest, head) = (pieces.makeIterator(), "")
     while head.utf8.count < signatureLimit, let piece = rest.next() { head += piece }
-    // Each format names dsdesign near its start, after text that never varies.
+    // Recognize earlier output by its prefix up to "dsdesign", which is constant in each format.
     let start = head.utf8.prefix(signatureLimit)
     let signature = start.firstRange(of: "dsdesign".utf8).map { start[..<$0.upperBound] }
     try backUp(path) { old in signature.map { old.starts(with: $0) } ?? old.elementsEqual(head.utf8)
@@ -38,9 +40,9 @@ enum EditableFiles {
   static let printable = "a name such as report.html, which a browser can print, or report.md"
   private static let signatureLimit = 500
 
-  /// Refuses a file name that promises a format which the command cannot write.
+  /// Rejects an output path whose extension implies an unsupported format, such as `.pdf`.
   ///
-  /// - Parameter others: Such extensions, besides those that no command writes.
+  /// - Parameter others: Further extensions that this command cannot write.
   static func checkExtension(of path: String?, refusing others: [String] = [], use: String)
     throws(DiagnosticError)
   {
@@ -55,7 +57,7 @@ enum EditableFiles {
       "this command cannot write a .\(suffix) file", file: path, help: "use \(use)")
   }
 
-  /// Copies a file unless its contents need no copy, and names the copy.
+  /// Backs up a file unless its contents are expendable, and prints the backup's path.
   static func backUp(_ path: String, unless isExpendable: ([UInt8]) -> Bool) throws(DiagnosticError)
   {
     guard let copy = try keep(path, unless: isExpendable) else { return }

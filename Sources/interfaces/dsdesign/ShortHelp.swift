@@ -1,9 +1,10 @@
 import TextFormatting
 
-/// The text of `--help`, which only names the rare commands and options. `dsdesign help COMMAND` has
-/// the whole text.
+/// The text of `--help`, which lists rarely used commands and options by name only. `dsdesign help
+/// COMMAND` has the whole text.
 ///
-/// ArgumentParser can hide an entry, but then omits it from the shell completions and the man pages.
+/// ArgumentParser can hide an entry, but then omits it from the shell completions and the man
+/// pages.
 enum ShortHelp {
   /// The name of the group of commands that get no description.
   static let otherCommands = "Other"
@@ -33,7 +34,7 @@ enum ShortHelp {
           options.append(name)
         }
       }
-      // The note that names the omitted entries also says where the details are.
+      // Drop ArgumentParser's pointer to `dsdesign help`, because the note added below repeats it.
       if !isOmitted, !line.hasPrefix("  See 'dsdesign help") { lines.append(line) }
     }
     while lines.last?.isEmpty == true { lines.removeLast() }
@@ -42,7 +43,7 @@ enum ShortHelp {
     let texts =
       notes.map { "\($0): \($1.joined(separator: ", "))." }
       + ["'dsdesign help COMMAND' describes a command and all its options."]
-    // ArgumentParser has wrapped the other lines to the width of the terminal.
+    // Infer the terminal's width from the lines that ArgumentParser has already wrapped.
     let width = lines.map(\.count).max() ?? 80
     return (lines.map(String.init) + [""] + texts.flatMap { $0.wrapped(to: width) })
       .joined(separator: "\n") + "\n"

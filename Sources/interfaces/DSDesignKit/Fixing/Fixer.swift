@@ -17,7 +17,7 @@ public struct FixResult: Sendable {
   package let applied: [FixSummary.Applied]
   package let skipped: [FixSummary.Skipped]
 
-  /// - Parameter isPreview: Whether the files are left unchanged.
+  /// Summarizes the applied and skipped fixes. `isPreview` means that no file is written.
   package func summary(isPreview: Bool) -> FixSummary {
     FixSummary(
       applied: applied, skipped: skipped, before: before.analysis, after: after.analysis,
@@ -91,7 +91,7 @@ private struct Fixer {
       .filter { !$0.fixes.isEmpty || request.isNaming($0.finding) }
   }
 
-  /// - Returns: Whether anything was left to try.
+  /// Checks and applies one round of fixes. Returns whether anything was left to try.
   private mutating func applyRound() throws(DiagnosticError) -> Bool {
     let report = current.stated
     let (checker, presenter) = (report.fixChecker, FindingPresenter(report))
@@ -101,10 +101,11 @@ private struct Fixer {
     }
     var passed: [CheckedFix] = []
     if applied.isEmpty, failures.isEmpty, !request.names.isEmpty {
-      // Start with the report's patches, where the fix of a related finding can serve a named one.
+      // Try the report's patches first, since a related finding's patch may close a requested one.
       let shown = presenter.all().filter { $0.findings.contains(where: request.isNaming) }
         .flatMap(\.changes).flatMap(\.fixes).compactMap { patch in
-          // A way out of a conflict, or a patch that needs another step, has not passed by itself.
+          // Keep only patches that passed alone, unlike conflict options and those that need
+          // another step.
           report.checkedFix(for: patch.fix.finding).flatMap { $0.failure == nil ? $0 : nil }
         }
       passed = open.compactMap { finding, _ in
@@ -114,7 +115,8 @@ private struct Fixer {
     }
     let next = independent(open.compactMap(\.fixes.first))
     if passed.isEmpty, next.isEmpty {
-      // Only patterns are left, which redesign an operation and so need a named finding.
+      // Fall back to design patterns. They redesign an operation, so the user must name the
+      // finding.
       let named = requested.map(\.finding).filter { request.isNaming($0) && !wasFixed($0) }
       let results = checker.checkFixes(of: named, minimumAnalyses: 4)
       passed = named.compactMap { results[$0.fingerprint] }.filter { $0.failure == nil }

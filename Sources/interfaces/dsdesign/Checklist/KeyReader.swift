@@ -36,7 +36,7 @@ final class KeyReader {
   private var openMask = sigset_t()
   private var bytes: [UInt8] = []
 
-  /// - Returns: `nil` if standard input is not a terminal.
+  /// Starts reading single keys. Fails if standard input is not a terminal.
   init?() {
     var settings = termios()
     guard isatty(0) == 1, tcgetattr(0, &settings) == 0 else { return nil }

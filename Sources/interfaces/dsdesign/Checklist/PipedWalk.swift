@@ -14,7 +14,7 @@ struct PipedWalk {
   /// Runs until the input or the checklist ends.
   mutating func run() throws(DiagnosticError) -> ChecklistState {
     var number = 0
-    // Until another step is taken, a note, owner or due date belongs to the answered item.
+    // The position of the item just answered, to which a following note, owner or due date applies.
     var answered: Int?
     session.showItem()
     reading: while session.walk.current != nil || answered != nil, let line = Self.line() {

@@ -118,7 +118,8 @@ struct TerminalWalk {
     }
   }
 
-  /// Saves an answer. One that the spec contradicts needs a reason, and "no" an owner and a date.
+  /// Saves an answer. Asks for a reason if the spec contradicts it, and for an owner and a due date
+  /// if it is "no".
   private mutating func answer(_ answer: ChecklistAnswer, on page: ChecklistPage) {
     let position = session.walk.position
     if let challenge = page.challenge(to: answer) {
@@ -142,10 +143,10 @@ struct TerminalWalk {
     session.walk.move(to: next)
   }
 
-  /// Reads a line that follows an answer's key; `nil` if it is empty.
+  /// Prompts for a line of text after the user has pressed an answer key; `nil` if it is empty.
   private mutating func ask(_ prompt: String, after answer: ChecklistAnswer) -> String? {
     switch LineEditor(prompt: prompt).edit("", keys, &session.screen) {
-    // The user has typed the whole word, and only its first letter was the key.
+    // Ask again if the line is only the rest of the answer, such as "es" after the key y.
     case .entered(String(answer.rawValue.dropFirst())): ask(prompt, after: answer)
     case .entered(let text): text.allSatisfy(\.isWhitespace) ? nil : text
     case .cancelled: nil
@@ -175,7 +176,7 @@ struct TerminalWalk {
     _ prompt: String, _ text: String?, _ step: (String) -> Walkthrough.Step
   ) {
     switch LineEditor(prompt: prompt).edit(text ?? "", keys, &session.screen) {
-    // Typing "yes" answers with y, opens the note with e, and adds an s.
+    // Discard the note if the user just typed "yes": y answered, e opened the note, and s went in.
     case .entered((text ?? "") + "s") where answered != nil && session.walk.current?.answer == .yes:
       answered = nil
     case .entered(let new): if new != text ?? "" { take(step(new)) }

@@ -63,7 +63,7 @@ struct FixCommand: ParsableCommand {
     if diff || isPiped {
       Terminal.printError((changed.isEmpty ? "" : "\n") + Terminal.formattedForTerminal(summary))
     } else {
-      // Once the spec is edited, no later run can repeat what to change in the real system.
+      // Print the summary before editing, since no later run could list the real changes to make.
       Terminal.printMarkdown(summary)
       Terminal.flush()
       for file in changed { try EditableFiles.backUp(file.old.name) { _ in false } }

@@ -89,7 +89,7 @@ struct Gate: ParsableArguments {
     countPresumed ? findings : findings.filter { analysis.findings[$0].countsForGate }
   }
 
-  /// - Parameter hasGaps: Whether a strict scan is incomplete.
+  /// Whether the run fails. `hasGaps` means that a strict scan is incomplete, which also fails it.
   func isFailed(_ analysis: Analysis, _ triage: Triage, hasGaps: Bool = false) -> Bool {
     !exitZero && (hasGaps || !failing(analysis, triage).isEmpty)
   }

@@ -15,7 +15,8 @@ extension Initialize {
     let text = String(String(decoding: file.bytes, as: UTF8.self).trimmingPrefix("\u{FEFF}"))
     let (root, problems) = YAMLComposer.compose(file)
     let rewritten = session.rewrite(file)
-    // Deployment files have no such key, so this is a draft that is too large or has a syntax error.
+    // An oversized or unparsable file is still a draft if it has `operations:`, a key that
+    // deployment files lack.
     let isTooLarge = file.bytes.count > Session.draftLimit
     guard rewritten != nil || (root == nil || isTooLarge) && text.contains(/(?m)^operations:/)
     else { return nil }

@@ -9,7 +9,8 @@ import SystemIO
 struct Interview {
   let session: Session
 
-  /// The end of the input leaves the remaining examples unconfirmed.
+  /// Asks the starter's questions. If the input ends, the remaining example values stay
+  /// unconfirmed.
   func ask(_ starter: inout StarterSpec) {
     Terminal.flush()
     say(
@@ -34,7 +35,7 @@ struct Interview {
     }
   }
 
-  /// The end of the input leaves the remaining questions open.
+  /// Asks the draft's open questions, until none is left or the input ends.
   func ask(_ draft: inout RewrittenDraft, isContinued: Bool = false) {
     Terminal.flush()
     if !isContinued {
@@ -52,7 +53,7 @@ struct Interview {
     }
   }
 
-  /// Asks for a draft, and then for what it leaves open.
+  /// Builds a draft from the opening questions, asks its follow-up questions, and returns the spec.
   func newSpec() throws(DiagnosticError) -> String {
     Terminal.flush()
     say("Type an answer, or press Return to accept the suggestion. '-' skips a question.")
@@ -70,7 +71,7 @@ struct Interview {
     return draft.text()
   }
 
-  /// Returns `nil` at the end of the input.
+  /// Asks a question and reads the answer; `nil` at the end of the input.
   private func answer(to question: String, prompt: String) -> String? {
     say("\n" + question)
     Terminal.printError(Terminal.sanitized("\(prompt): "))

@@ -27,7 +27,7 @@ struct ProductText {
     var text = "\(product.name) (\(product.id)): \(product.kind)\n"
     text += "\(inquiry.version.map { "version \($0)" } ?? "version not specified"), \(place)\n"
     if let base = product.base { text += "based on \(base.name) (\(base.id))\n" }
-    // A service has neither the voters nor the timers of its engine.
+    // Omit the engine's voter counts and timers for a hosted service, to which they do not apply.
     let isHosted = evaluation.settings.contains {
       $0.setting.names[0] == "service" && $0.value != "none"
     }
@@ -107,7 +107,7 @@ struct ProductText {
 
   private var capabilities: [String] {
     evaluation.capabilities.flatMap { name, value -> [String] in
-      // These three apply only to some kinds of product.
+      // Omit these capabilities when unknown, because they apply only to some kinds of product.
       if value.isOffered == nil, [.redelivery, .strongReads, .regionSurvival].contains(name) {
         return []
       }

@@ -97,7 +97,7 @@ struct ReviewCommand: ParsableCommand {
     let compared = try compare(result, options)
     var report = result.presented
     report.evidence = EvidenceSource(report).comparisons(evidence, timings: try timings.read())
-    // The comparison of the options already shows its benchmark.
+    // Drop the benchmarks that the comparison of the alternative specs already shows.
     report.evidence.comparisons.removeAll { own in
       compared?.evidence?.benchmarks.contains {
         $0.topics == own.topic.decisions && $0.subject == own.subject
@@ -119,7 +119,7 @@ struct ReviewCommand: ParsableCommand {
     }
   }
 
-  /// Returns `nil` if there are no alternatives.
+  /// Compares the chosen spec with the alternative specs; `nil` if there are none.
   private func compare(_ chosen: AnalysisResult, _ options: AnalysisOptions) throws
     -> ReportedOptions?
   {

@@ -37,7 +37,8 @@ struct Scan: ParsableCommand {
   func run() throws {
     let paths = paths.isEmpty ? ["."] : paths
     let run = try report.start(inputs: paths)
-    // No report is YAML, so such a file is a spec or a manifest even if the scan does not read it.
+    // Protect a YAML output path from being overwritten. No report is YAML, so the file must be a
+    // spec or a manifest.
     if let output = run.output, output.hasSuffix(".yaml") || output.hasSuffix(".yml") {
       InputFiles.register(path: output)
     }

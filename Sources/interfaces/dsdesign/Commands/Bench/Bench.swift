@@ -124,7 +124,8 @@ struct Bench: ParsableCommand {
 
   private var selectsAll: Bool { algorithms.isEmpty && only == nil }
 
-  /// Starts a step. A run without names is long, so a log also gets a line for each step.
+  /// Starts a progress line. A run of all benchmarks is long, so it also logs each step if standard
+  /// error is not a terminal.
   private func progress(_ label: String) -> ProgressLine {
     if algorithms.isEmpty, !Terminal.isTTY(2) { Terminal.printError("bench: \(label)\n") }
     return ProgressLine(label)
@@ -165,7 +166,7 @@ struct Bench: ParsableCommand {
       repeatability: Repeatability(measured, on: machine, before: before, after: after))
   }
 
-  /// - Returns: `nil` if no comparison applies to the spec.
+  /// Runs the benchmark comparisons that apply to a spec; `nil` if there are none.
   private func compare(_ source: EvidenceSource, _ settings: OperationHarness.Settings)
     throws(DiagnosticError) -> BenchComparisons?
   {
@@ -178,7 +179,7 @@ struct Bench: ParsableCommand {
       return nil
     }
     let names = report.comparisons.flatMap(\.rows).compactMap(\.work?.benchmark)
-    // JSON is reproducible, so it has CPU times only from a file.
+    // Measure no CPU times for JSON output, which must be reproducible. Saved timings still apply.
     let algorithms = OperationBenchmarks.all.filter { names.contains($0.id) && !writesJSON }
     report = report.adding(saved ?? (algorithms.isEmpty ? nil : measure(algorithms, settings)))
     let file = source.analysis.facts.file.name

@@ -12,7 +12,7 @@ struct BenchPrinter {
   private let width = max(40, Terminal.width(default: 100))
   private var hasPrinted = false
 
-  /// - Parameter format: With `json`, nothing is printed.
+  /// Creates a printer, which prints nothing if `format` is `json`.
   init(format: Bench.Format, earlier: BenchFile?) {
     (self.format, self.earlier) = (format, earlier)
   }
@@ -53,7 +53,7 @@ struct BenchPrinter {
     }
   }
 
-  /// Ends the protocol benchmarks, whose tables have been shown.
+  /// Prints how the protocol results differ from the baseline, if there is one.
   mutating func end(_ protocols: ProtocolReport) {
     guard let earlier else { return }
     let now = ProtocolJSON.value(protocols)
@@ -67,7 +67,7 @@ struct BenchPrinter {
     remark(sentences, under: changes == nil ? "Comparison with the baseline" : nil)
   }
 
-  /// - Parameter heading: A heading that only Markdown shows.
+  /// Prints sentences as a remark. The heading appears only in Markdown.
   private mutating func remark(_ sentences: [String], under heading: String?) {
     guard !sentences.isEmpty else { return }
     print(text: paragraph(sentences), markdown: (heading.map { ["## \($0)"] } ?? []) + sentences)
