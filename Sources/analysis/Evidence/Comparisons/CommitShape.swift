@@ -1,16 +1,16 @@
 import Benchmarks
 
-/// The replicas that have a write when it is acknowledged.
+/// How many replicas must acknowledge a write before it commits, and where those replicas are.
 struct CommitShape: Equatable {
   let kind: ProtocolKind
-  /// The nodes whose acknowledgment counts.
+  /// The number of nodes whose acknowledgment counts toward a commit.
   let nodes: Int
   let acknowledgments: Int
-  /// Whether every acknowledged write is outside the first node's zone, and outside its region.
+  /// Whether every acknowledged write has reached a replica outside the first node's zone.
   let leavesZone: Bool
   let leavesRegion: Bool
   let zones: Int
-  /// The nodes in the first node's zone.
+  /// The number of voting nodes in the first node's zone, including the first node.
   let neighbors: Int
 
   init(_ built: BuiltRun) {
@@ -34,7 +34,8 @@ struct CommitShape: Equatable {
 
   var hasPrimary: Bool { kind.hasPrimary }
 
-  /// Describes the commit, and says where its replicas are if that distinguishes it from `other`.
+  /// Returns a row title such as `2 of 3 replicas, across zones`. It mentions the placement only if
+  /// that differs from the placement of `other`.
   func title(beside other: CommitShape) -> String {
     if nodes == 1 { return "A single node" }
     if acknowledgments == 1 { return kind.isLeaderless ? "One replica" : "The leader alone" }

@@ -3,7 +3,7 @@ import Simulation
 import TextFormatting
 
 extension Comparison.MeasuredValue {
-  /// Returns `nil` if the trial has no value for the metric.
+  /// Reads a metric from a trial's results. Returns `nil` if the trial did not measure it.
   init?(_ metric: Metric, _ trial: Trial, _ results: TrialResults) {
     let measured = MetricValue(metric, trial, results)
     guard let value = measured.value else { return nil }
@@ -14,7 +14,7 @@ extension Comparison.MeasuredValue {
     }
   }
 
-  /// A count for each fault.
+  /// Creates an average count, such as the number of writes lost per fault.
   init(id: String, _ mean: SampleMean, isUpperBound: Bool = false) {
     self.init(
       id: id, value: mean.value, unit: "count",
@@ -28,7 +28,7 @@ extension Comparison.MeasuredValue {
       margin: share.margin)
   }
 
-  /// - Parameter otherwise: The text if there is no such time.
+  /// Creates a duration. If `time` is `nil`, the value is infinite and is shown as `otherwise`.
   init(id: String, milliseconds time: SampleMean?, otherwise: String = "none") {
     self.init(
       id: id, value: time?.value ?? .infinity, unit: "ms",
@@ -50,8 +50,8 @@ extension Comparison.MeasuredValue {
       let (size, name) = MetricValue.timeUnit(value)
       return "\(amount.dropLast(name.count))± \(Self.rounded(margin / size, digits: 1)) \(name)"
     case "share":
-      // An upper bound gets no margin, because the omitted input is far more uncertain than the
-      // sample.
+      // Show no margin for an upper bound. It assumes the worst case of an input that the spec
+      // omits, and that uncertainty far exceeds the sampling error.
       return isUpperBound || margin < 1e-5
         ? amount : "\(amount.dropLast()) ± \(Self.rounded(100 * margin, digits: 1))%"
     case _ where margin < 0.001: return amount
@@ -77,7 +77,7 @@ extension Comparison.MeasuredValue {
 }
 
 extension LatencyHistogram {
-  /// The median in milliseconds, with the confidence interval of its order statistic.
+  /// The median in milliseconds, with a distribution-free 95% confidence interval.
   var median: SampleMean? {
     let spread = 0.98 / Double(count).squareRoot()
     guard let middle = quantile(0.5), let low = quantile(0.5 - spread),

@@ -2,26 +2,29 @@ import Analysis
 import Benchmarks
 import TextFormatting
 
-/// The harm and the cost of a decision's options, measured on the spec's topology and load.
+/// A table that compares a decision's options on the spec's topology and load. It shows each
+/// option's harm under a fault, such as lost writes, and its cost, such as latency.
 ///
-/// Names in its sentences are delimited by `ValueText.nameMarks`.
+/// In its text, names from the spec are delimited by `ValueText.nameMarks`.
 package struct Comparison: Sendable {
   /// One measured value.
   package struct MeasuredValue: Sendable {
     /// The metric's ID in JSON.
     package var id: String
-    /// Infinite if the run has no value, as for an outage that lasts as long as its fault.
+    /// The number, or infinity if none could be measured, as for an outage that never ends by
+    /// itself.
     package var value: Double
     package var unit: String
     /// The formatted value for a sentence, without its confidence interval.
     var amount: String
-    /// The simulation that produced the value; `nil` unless it ran a protocol.
+    /// The protocol simulation that produced the value, or `nil` if it was measured by other means.
     var trial: Trial?
-    /// The total that a count is out of.
+    /// The denominator of a count, such as 100 in "3 of 100 writes lost".
     var total: Int?
     /// Half the width of the 95% confidence interval, if the value varies with the seed.
     var margin: Double?
-    /// Whether the value is the worst case of an input that the spec omits.
+    /// Whether the value assumes the worst case for an input that the spec omits, such as the
+    /// number of keys.
     var isUpperBound = false
 
     var finiteValue: Double? { value.isFinite ? value : nil }
@@ -39,16 +42,17 @@ package struct Comparison: Sendable {
     package var added: [String] = []
     /// One figure for each column, or `nil` where the option has none.
     package var figures: [MeasuredValue?]
-    /// The operation benchmark that times the algorithm.
+    /// The microbenchmark that measures the algorithm's CPU time.
     package var work: Work?
-    /// The figures that only JSON has, such as those under faults.
+    /// Extra measurements that appear only in the JSON report, such as results under other faults.
     var details: [MeasuredValue] = []
     package var timeline: RequestTimeline?
   }
 
   package struct Work: Sendable {
     package var benchmark: String
-    /// The names of the operations to look for, in order of preference.
+    /// The benchmark operations, such as `merge`, whose time can be shown. The first one that was
+    /// measured is used.
     var operations: [String]
     var size: Int
   }
@@ -56,7 +60,7 @@ package struct Comparison: Sendable {
   package var topic: ComparisonTopic
   /// The name of the store, operation or other element that the decision is about.
   package var subject: String
-  /// The lead, such as `Losing the leader of db`.
+  /// The simulated situation, such as `The leader of db crashes`.
   package var title: String
   /// What was run, as a sentence.
   package var setup: String
@@ -68,12 +72,13 @@ package struct Comparison: Sendable {
   /// What the figures mean for the stated requirement, as a sentence.
   package var conclusion: String
   package var parameters: [ParameterInUse] = []
-  /// The sides and the duration of the network partition, if a figure was measured in one.
+  /// The simulated network partition, such as `us-east and eu-west for 60 s`; empty if there is
+  /// none.
   var partition = ""
-  /// The run that shows the harm step by step.
+  /// The arguments with which `dsdesign simulate --replay` shows the failure step by step.
   var replay: (id: CounterexampleID, changes: [ParameterChange])?
 
-  /// The row of the report's table of decisions that the comparison justifies.
+  /// The name under which the report's decision table lists the compared decision.
   package var decision: String { topic.decision }
 
   /// The conclusion as plain text.
@@ -100,8 +105,8 @@ package struct Comparison: Sendable {
         + (assumed.isEmpty ? [] : ["Assumed: \(ValueText.joined(assumed))."]))
   }
 
-  /// Adds a column with each row's CPU time, at the smallest recorded size that is at least the row's
-  /// size. Nothing is added if no row has a time.
+  /// Adds a column with each option's CPU time, if `timings` has any. It uses the smallest
+  /// benchmarked size (such as a node count) that is at least the option's size.
   func adding(_ timings: OperationReport) -> Comparison {
     let times = rows.map { row -> MeasuredValue? in
       guard let work = row.work,

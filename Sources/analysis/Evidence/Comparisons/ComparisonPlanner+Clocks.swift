@@ -4,7 +4,8 @@ import SystemGraph
 import SystemModel
 
 extension ComparisonPlanner {
-  /// The clock that an operation or a data item declares, and the number of nodes that timestamp.
+  /// Returns the clock that an operation or a data item declares, and how many nodes issue
+  /// timestamps.
   private func clock(of name: String, isData: Bool, in inputs: SimulationInputs) -> (
     kind: ClockKind, nodes: Int
   )? {
@@ -68,12 +69,13 @@ extension ComparisonPlanner {
     PlannedComparison(subject: name, standing: standing) {
       let (skew, nodes) = (analysis.numbers.clockMilliseconds, min(max(2, nodes), 5_000))
       let gap = gap(of: name, isData: isData)
-      // A minute stands for an unbounded skew.
+      // If the clock skew is unbounded, simulate a skew of one minute.
       let trial = ClockTrial(
         nodes: nodes, uncertainty: nanoseconds(min(skew ?? 60_000, 3.6e6) / 2),
         gap: nanoseconds(gap), seed: seed)
       let usesIDs = !isData && inputs.operation(name)?.orderingSource == .timeOrderedID
-      // A vector clock must do better than the much smaller hybrid clock.
+      // Compare a vector clock with a hybrid clock too, to show what its much larger metadata
+      // gains.
       let isVector = logical == .vector
       let kinds: [ClockKind] = [.wall, logical] + (isVector ? [.hybrid] : [])
       let lag = inputs.lag.milliseconds
@@ -85,7 +87,8 @@ extension ComparisonPlanner {
         let (result, title) = (
           trial.run(kind), usesIDs && kind == .wall ? "time-ordered IDs" : kind.noun
         )
-        // Wall clocks order dependent writes if each commit waits out the skew, as in TrueTime.
+        // For wall clocks, show the commit wait that would order the writes correctly, as in
+        // TrueTime.
         let wait = kind == .wall ? skew.map { _ in trial.run(.interval).wait } : result.wait
         let others = [
           ("reversed_independent", result.reversedIndependent), ("concurrent", result.concurrent),

@@ -5,7 +5,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// One figure for each option of a comparison.
+/// A column of a comparison table, with one measured value per option.
 struct Column {
   var title: String
   var figures: [Comparison.MeasuredValue]
@@ -15,7 +15,7 @@ struct Column {
   }
 }
 
-/// What the comparisons of protocols share.
+/// Builds the rows and columns that several protocol comparisons have in common.
 extension ComparisonPlanner {
   func seeded(_ built: BuiltRun) -> ProtocolRun {
     var run = built.run
@@ -27,14 +27,15 @@ extension ComparisonPlanner {
     FaultTrial(seeded(built), rate: built.rate, faults: depth.faults)
   }
 
-  /// Roughly the events of each option's runs, with and without faults.
+  /// Estimates the total number of simulator events needed to run the options with and without a
+  /// fault.
   func events(of options: [ProtocolOption]) -> Int {
     options.map {
       $0.built.run.estimatedEvents + $0.built.injecting([.leaderCrash], seed: 1).estimatedEvents
     }.reduce(0, +) * depth.seeds
   }
 
-  /// - Parameter faults: The faults under which JSON has further figures.
+  /// Builds one table row per option. Results under `faults` are added only for the JSON report.
   func rows(
     _ options: [ProtocolOption], _ standing: Standing, _ columns: [Column],
     timelines: [RequestTimeline] = [], faults: [FaultKind]
@@ -53,7 +54,7 @@ extension ComparisonPlanner {
     }
   }
 
-  /// Each metric's figures without faults, under the same load and seeds for every option.
+  /// Measures each metric for every option in a fault-free run, with the same load and seeds.
   func steady(_ metrics: [Metric], of options: [ProtocolOption]) -> [[Comparison.MeasuredValue]] {
     let runs = options.map { option in
       let trial = Trial(option.target, seed: seed, seeds: depth.seeds)
@@ -90,7 +91,8 @@ extension ComparisonPlanner {
     return Column("Median \(unit)", figures[0])
   }
 
-  /// The latency target to judge by. Its column is 0 for the median and 1 for the p99.
+  /// Returns an operation's tightest latency target, and the percentile to compare with it:
+  /// `column` is 0 for the median and 1 for the p99.
   func latencyTarget(of operation: String) -> (milliseconds: Double, column: Int)? {
     let entries = graph.operation(operation)?.plan.requirements.latency?.value.entries ?? []
     let targets = entries.filter { $0.percent.fraction >= 0.5 }.map {
@@ -105,7 +107,7 @@ extension [ProtocolOption] {
     flatMap(\.built.parameters).filter { $0.field != "--set" }.uniqued(on: \.name)
   }
 
-  /// The client regions that all options have, with the one nearest to the first node first.
+  /// The client regions that the first two options share, sorted by distance from the first node.
   var clientRegions: [String] {
     self[1].built.clientRegionsByDistance.filter(self[0].built.clientRegions.contains)
   }

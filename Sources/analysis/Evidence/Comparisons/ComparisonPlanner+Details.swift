@@ -1,8 +1,9 @@
 import Benchmarks
 
-/// The figures that JSON has in addition to those of a comparison's table.
+/// Extra measurements that appear in the JSON report but not in a comparison's table.
 extension ComparisonPlanner {
-  /// The faults that the placement of one of a store's options allows.
+  /// Returns the faults that apply to at least one run. For example, a region outage applies only
+  /// if the nodes span several regions.
   static func faults(on runs: [BuiltRun]) -> [FaultKind] {
     let spansZones = runs.contains { Set($0.sites.map(\.zone)).count > 1 }
     let spansRegions = runs.contains { Set($0.sites.map(\.region)).count > 1 }
@@ -20,7 +21,8 @@ extension ComparisonPlanner {
     }
   }
 
-  /// An option's results under each fault, and the costs that its row omits.
+  /// Measures an option under each fault, and adds the latency and traffic metrics that `row`
+  /// lacks.
   func details(of option: ProtocolOption, under faults: [FaultKind], beside row: Comparison.Row)
     -> [Comparison.MeasuredValue]
   {
@@ -46,10 +48,10 @@ extension ComparisonPlanner {
       }
   }
 
-  /// Returns `nil` if the fault would take too long to simulate.
+  /// Returns a trial of the option under a fault, or `nil` if it would take too long to simulate.
   private func trial(of option: ProtocolOption, under fault: FaultKind) -> Trial? {
     var target = option.target
-    // Only tail latencies need the extra requests, so drop that override.
+    // Drop the raised request count, which is needed only to measure tail latency.
     target.changes.removeAll { $0.parameter == .calls }
     let deployment = option.built.run.deployment
     let (first, clients) = (option.built.sites[0], deployment.clients.map { deployment.places[$0] })

@@ -6,7 +6,8 @@ import SystemModel
 import TextFormatting
 
 extension ComparisonPlanner {
-  /// Compares two commit protocols, under the loss of the failure domain in which they differ.
+  /// Compares two commit policies by failing the node, zone or region whose loss they handle
+  /// differently.
   func failover(
     of store: String, _ writer: String, _ options: [ProtocolOption], _ standing: Standing,
     assuming: String
@@ -17,7 +18,8 @@ extension ComparisonPlanner {
     let lag = specified.lag
     let shapes = options.map { CommitShape($0.built) }
     let domain = LostDomain(shapes[0], shapes[1], at: options[0].built.sites[0])
-    // The fault decides nothing if the first option commits outside the domain, and keeps its quorum.
+    // Skip the comparison if the first option already survives this failure: its writes reach a
+    // node outside the failure domain, and a quorum remains.
     let inside = options[0].built.run.deployment.nodes(in: domain.target).count
     guard
       inside >= shapes[0].acknowledgments || shapes[0].nodes - inside < shapes[0].acknowledgments
@@ -44,7 +46,8 @@ extension ComparisonPlanner {
         tradeOff.benefits.append("keep every write")
       }
       if gaps.contains(where: \.value.isInfinite) {
-        // One run shows whether writes resume, but gives no interval for the time.
+        // The single run above shows only whether writes resume. Repeat the failover to get a
+        // confidence interval for its duration.
         for index in gaps.indices
         where gaps[index].value.isFinite && !shapes[index].kind.isLeaderless {
           let built = domain.configuring(options[index].built)
@@ -63,7 +66,7 @@ extension ComparisonPlanner {
       let median = latency(of: options, from: region, writer, unit: "write", &tradeOff)
       columns.append(median)
 
-      // Skip this column for a region outage, because the region's clients would move too.
+      // Omit the latency after failover for a region outage, because the clients would move too.
       let later = results[1].later
       if !domain.isRegion, later.value.isFinite, later.value > 2 * median.figures[1].value + 5 {
         columns.append(Column("Median after failover", results.map(\.later)))
@@ -103,7 +106,8 @@ extension ComparisonPlanner {
     var timeline: RequestTimeline
   }
 
-  /// The writes that a store loses with all of its simulated nodes.
+  /// Describes which writes are lost if every simulated node fails, such as `all since the last
+  /// backup`.
   private static func totalLoss(of store: StoreInputs, _ domain: LostDomain, _ built: BuiltRun)
     -> String
   {
@@ -128,7 +132,7 @@ extension ComparisonPlanner {
     let built = domain.configuring(built)
     let (trial, shape) = (faultTrial(built), CommitShape(built))
     let survivors = built.sites.count - built.run.deployment.nodes(in: domain.target).count
-    // Without a quorum, nothing decides which of the survivors' entries count.
+    // Lost writes can be counted only if enough nodes survive to decide which log entries to keep.
     let isCountable = survivors >= (shape.hasPrimary ? 1 : shape.acknowledgments)
     let mean =
       isCountable
@@ -152,11 +156,11 @@ extension ComparisonPlanner {
   }
 }
 
-/// The failure that sets two commit protocols apart.
+/// The node, zone or region to fail in order to show the difference between two commit policies.
 private struct LostDomain {
   let target: Fault.Target
   let name: String
-  /// What the second protocol does differently.
+  /// The name of the second policy in the conclusion, such as `synchronous replication`.
   let remedy: String
 
   var isRegion: Bool { if case .region = target { true } else { false } }

@@ -6,7 +6,7 @@ import SystemModel
 import TextFormatting
 
 extension ComparisonPlanner {
-  /// All-to-all heartbeats make a larger group slow to simulate.
+  /// The maximum group size to simulate. All-to-all heartbeats make larger groups too slow.
   private static let simulatedMembers = 12
 
   /// Compares all-to-all heartbeats with the gossip that a detector uses, at equal detection time.
@@ -37,12 +37,14 @@ extension ComparisonPlanner {
       let growth = [Double(members - 1) / Double(simulated - 1), 1]
       let (delay, limit) = (gossip.built.run.settings.interval / 2, gossip.built.recovery)
       let gossiped = MembershipTrial(seeded(gossip.built), delay: delay, within: limit)
-      // On average, a crash occurs half an interval after a heartbeat.
+      // Choose the missed-heartbeat limit that matches gossip's detection time. Add 0.5 because, on
+      // average, a crash occurs half an interval after a heartbeat.
       let missed = Int(
         (gossiped.detection.value / max(1, detector.interval.milliseconds) + 0.5).rounded())
       let tuned = RunTarget(.detection(name), .heartbeat, changes: [.init(.missed, missed)])
       options[0] = ProtocolOption(all.builder, tuned)?.titled(options[0].title) ?? options[0]
-      // Each member detects failures independently, so more members would only add events.
+      // Four members are enough for all-to-all heartbeats, because each detects failures
+      // independently.
       var few = seeded(options[0].built)
       few.deployment.nodes = Array(few.deployment.nodes.prefix(4))
       let trials = [MembershipTrial(few, delay: delay, within: limit), gossiped]

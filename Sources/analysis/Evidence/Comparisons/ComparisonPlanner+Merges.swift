@@ -4,7 +4,8 @@ import SystemGraph
 import SystemModel
 
 extension ComparisonPlanner {
-  /// The merge that an item uses, or `nil` if it has none or no reference algorithm models it.
+  /// Returns how an item merges concurrent writes, or `nil` if it does not or no reference
+  /// algorithm models its method.
   private static func mergeKind(of item: DataInputs) -> MergeKind? {
     if item.isEscrowed { return .boundedCounter }
     switch (item.conflict, item.type) {
@@ -39,7 +40,7 @@ extension ComparisonPlanner {
 
   func keptMerge(_ item: DataInputs) -> PlannedComparison? {
     guard let kind = Self.mergeKind(of: item), keeps(.conflicts, of: item.name) else { return nil }
-    // A proposal stamps each field of a map.
+    // In a proposed design, each field of a map has its own timestamp, so simulate an LWW-Map.
     let isPerField = recommendations.isProposal && item.type == .map
     guard kind != .register || isPerField else {
       return merges(of: item, .map, .sufficient(for: nil))
@@ -92,7 +93,8 @@ extension ComparisonPlanner {
         option: merge == .map ? "merging updates of different fields" : "merging")
       let lost = rows.compactMap { $0.figures[0] }
       if let stated {
-        // Without a hot key, every record has the same rate.
+        // Count the updates of the hot key. Without one, all records are equally busy, so count
+        // them all.
         let daily = 86_400 * (node.value.hottestKey == nil ? total : stated)
         tradeOff.weigh(
           harm: lost.map { .init(id: "", SampleMean($0.value * daily)) }, "lost updates a day")

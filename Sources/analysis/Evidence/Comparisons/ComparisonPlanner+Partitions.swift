@@ -6,8 +6,8 @@ import SystemModel
 import TextFormatting
 
 extension ComparisonPlanner {
-  /// Compares a fix that gives an item one home region, or makes an operation reject requests
-  /// during a partition.
+  /// Compares AP with CP for a fix that gives an item one home region, or that makes an operation
+  /// reject requests during a partition.
   func changedStance(at path: [String], in fixed: RunBuilder) -> PlannedComparison? {
     guard path[0] == "operations" else {
       return graph.item(path[1])?.writers.lazy.compactMap { stance(of: $0.name, isFix: true) }.first
@@ -34,7 +34,8 @@ extension ComparisonPlanner {
     let (shape, hasLeaders) = (CommitShape(today.built), today.kind == .multiLeader)
     let needed = today.built.run.settings.minimumWriteQuorum ?? shape.acknowledgments
     let isAvailable = 2 * needed <= shape.nodes
-    // The protocols cannot model a store whose behavior does not follow from its quorum.
+    // Skip a store whose behavior in a partition contradicts its quorum size, because the
+    // simulation derives that behavior from the quorum.
     if let behavior = operation.own(store).access.write.partitionBehavior,
       isAvailable == (behavior == .refuses)
     {
@@ -63,7 +64,7 @@ extension ComparisonPlanner {
       (option.built.statedRate, option.built.run.settings.failover) = (
         builder.rate(of: name), .none
       )
-      // An insert replaces no other write.
+      // Inserts never overwrite each other, so model them by keeping all concurrent versions.
       if !isFix, onlyInserts { option.built.run.settings.keepsSiblings = true }
       if !option.built.hasStatedKeys, !option.built.run.settings.keepsSiblings,
         !store.isOnlyAppended

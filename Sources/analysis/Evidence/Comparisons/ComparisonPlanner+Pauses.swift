@@ -16,8 +16,8 @@ extension ComparisonPlanner {
       let fenced = ProtocolOption(
         builder, RunTarget(.coordination(name), .fencedLease), isSpecified: lock.isFenced)
     else { return nil }
-    // The simulated holder renews its lease, so it cannot model work that outlasts an unrenewed
-    // lease.
+    // Skip a lease that has no stated renewal and can expire during the work. The simulated holder
+    // always renews, so it cannot show that failure.
     let durations = graph.operations.map(\.value).filter { $0.holds?.value == name }
       .compactMap { $0.duration?.value.longest?.inMilliseconds }
     guard lock.renewal.assumption == nil || durations.allSatisfy({ $0 < lock.term.milliseconds })
@@ -65,7 +65,7 @@ extension ComparisonPlanner {
     }
   }
 
-  /// Compares a detector's timers before and after their fix.
+  /// Compares a failure detector's interval and timeout before and after a fix.
   func changedDetector(_ name: String, in fixed: RunBuilder) -> PlannedComparison? {
     guard let today = heartbeats(name, builder, isSpecified: true),
       let chosen = heartbeats(name, fixed), today.title != chosen.title
@@ -97,7 +97,8 @@ extension ComparisonPlanner {
   private func detectors(_ name: String, _ given: [ProtocolOption], _ standing: Standing)
     -> PlannedComparison?
   {
-    // A store's failover manager comes with its own kind of detector.
+    // Offer φ accrual only as an alternative to heartbeats, and not for a store, whose failover
+    // manager has a built-in detector.
     let hasChoice =
       inputs.detection(name)?.watched.flatMap(inputs.store) == nil
       && inputs.detection(name)?.method == .heartbeat
@@ -132,7 +133,8 @@ extension ComparisonPlanner {
         " (\(marked("recovery_time")): \(BuiltRun.text($0)))"
       }
       tradeOff.weigh(columns[1].figures, "the detection time", remark: limit ?? "")
-      // No command reproduces a run of the tuned detector, so it has no details.
+      // Add no results under faults for the tuned φ detector, because no command can reproduce
+      // them.
       let all =
         rows(given, standing, columns, faults: [.leaderPause, .leaderCrash])
         + rows(options, standing, columns, faults: []).dropFirst(given.count)
@@ -157,7 +159,8 @@ extension ComparisonPlanner {
       ? " The spec reports pauses of up to \(BuiltRun.text(inputs.pause.milliseconds))." : ""
   }
 
-  /// The shortest recovery time of the operations that need the watched component.
+  /// Returns the tightest `recovery_time` among the operations that use the component that a
+  /// detector monitors.
   private func recoveryMilliseconds(watchedBy name: String) -> Double? {
     guard let watched = inputs.detection(name)?.watched else { return nil }
     return inputs.operations.filter {

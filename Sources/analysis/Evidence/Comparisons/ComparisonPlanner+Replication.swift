@@ -22,9 +22,11 @@ extension ComparisonPlanner {
     return ProtocolOption(builder, RunTarget(today.target.subject, kind, changes: changes))
   }
 
-  /// The store's writers whose commit the protocols model in full, by latency target and then by rate.
+  /// Returns up to four operations that write to the store, ordered by latency target and then by
+  /// rate. Operations that wait for something that the simulation omits are excluded.
   func writers(of name: String) -> [OperationInputs] {
-    // The protocols have no witnesses, so they would count the votes wrongly.
+    // Skip a store whose elections involve a witness (a voter without data). The simulation has no
+    // witnesses, so it would miscount the votes.
     guard let store = inputs.store(name), !store.replicatesInternally,
       graph.store(name)?.nodes.nodes.contains(where: { $0.votes && !$0.holdsData }) == false
         || !store.isElected
@@ -39,7 +41,8 @@ extension ComparisonPlanner {
     return timed.sorted { $0.limit < $1.limit }.prefix(4).map(\.writer)
   }
 
-  /// Compares the first writer for which `alternative` changes the commit.
+  /// Compares a store's commit policy with `alternative`, using the first writing operation for
+  /// which the two wait for different replicas.
   private func commits(
     of store: String, assuming: String = "",
     alternative: (ProtocolOption, OperationInputs) -> (option: ProtocolOption?, standing: Standing)?
@@ -87,7 +90,8 @@ extension ComparisonPlanner {
         change?.places.count { $0.region == leader.region }
         ?? (isRing ? max(1, shape.nodes / 2) : 2)
       let all = change?.places.count ?? (isRing ? 3 * near : 5)
-      // The third region is as far from the leader as the second, so its replicas run there.
+      // Simulate the third region's replicas in the second region, assuming that both are equally
+      // far from the leader.
       let places = builder.extended([leader], to: near) + builder.extended([remote], to: all - near)
       let option =
         isRing
@@ -99,7 +103,8 @@ extension ComparisonPlanner {
     }
   }
 
-  /// The advice to count only acknowledgments from another region, which has no patch.
+  /// Compares a store's commit policy with waiting for a standby in another region. The finding
+  /// recommends that change but has no patch, so the alternative is built here.
   func remoteStandby(_ finding: Finding) -> PlannedComparison? {
     guard finding.rule.id == "acknowledged-inside-one-region", finding.choice == nil,
       finding.advice.isEmpty,
@@ -109,7 +114,7 @@ extension ComparisonPlanner {
       let places = today.built.places
       let local = places.count { $0.region == places[0].region }
       guard today.built.run.kind == .synchronous, local < places.count else { return nil }
-      // Local standbys respond first, so waiting for one more includes the nearest remote standby.
+      // Wait for one more standby than the local region has, so that a remote standby must respond.
       return (variant(of: today, nil, .init(.standbys, local)), .fix)
     }
   }
@@ -131,7 +136,8 @@ extension ComparisonPlanner {
       : keptReplication(store) ?? succession(in: store.name)
   }
 
-  /// Compares a commit policy that the report keeps with the alternative that the product offers.
+  /// Compares a commit policy that the report leaves unchanged with a safer or cheaper alternative,
+  /// such as synchronous versus asynchronous replication.
   func keptReplication(_ store: StoreInputs) -> PlannedComparison? {
     guard keeps(.replication, of: store.name), let node = graph.store(store.name) else {
       return nil

@@ -17,7 +17,8 @@ extension ComparisonPlanner {
     let elects = [.raft, .multiPaxos].contains(today.kind)
     let places = today.built.places
     let local = places.filter { $0.region == places[0].region }
-    // The replicas of other regions follow asynchronously, and take no part in either protocol.
+    // Unless commits cross regions, leave out the remote replicas, which only follow
+    // asynchronously.
     let group = CommitShape(today.built).leavesRegion ? places : local
     var consensus = builder
     (consensus.placement, consensus.electionTime) = (group, inputs.store(name)?.failover)
@@ -52,7 +53,7 @@ extension ComparisonPlanner {
       .fix, TradeOff(option: "the new timeout"), topic: .detection)
   }
 
-  /// The outage during the longest pause of the leader, which only JSON has.
+  /// Measures the outage that the leader's longest pause causes. Only the JSON report shows it.
   private func outageInPause(_ option: ProtocolOption) -> Comparison.MeasuredValue {
     let outage = faultTrial(option.built).outage(
       .leaderPause, lasting: nanoseconds(inputs.pause.milliseconds),

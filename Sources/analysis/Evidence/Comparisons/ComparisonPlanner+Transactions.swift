@@ -51,7 +51,8 @@ extension ComparisonPlanner {
       subject: name, standing: standing, estimatedEvents: events(of: options)
     ) {
       let trials = options.map { option in
-        // An operation is also at risk while it waits for an external service.
+        // Include the latency of external services here, because a crash can also occur during
+        // those calls.
         var builder = option.builder
         builder.omitsExternalTime = false
         var built = (try? builder.run(option.target)) ?? option.built
@@ -126,14 +127,15 @@ extension ComparisonPlanner {
   }
 
   func changedTransaction(of name: String, in fixed: RunBuilder) -> PlannedComparison? {
-    // Without a declaration, the spec does not say what today's option is.
+    // Mark the baseline as in use only if the spec declares `progress` or `coordinated_by`.
     let operation = inputs.operation(name)
     let isStated = operation?.progress != nil || operation?.coordination != nil
     return coordination(
       of: name, steps(builder, name, isSpecified: isStated), steps(fixed, name), .fix)
   }
 
-  /// Compares an operation's transaction pattern with the pattern that it improves on.
+  /// Compares an operation's chosen transaction pattern with a baseline, such as two-phase commit
+  /// with and without a coordinator log.
   func pattern(_ option: String, of operation: OperationInputs) -> PlannedComparison? {
     let name = operation.name
     let standing = Standing.kept(for: met([.atomicity], by: name))

@@ -5,9 +5,10 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// What a report recommends. A comparison only measures these options, and chooses none itself.
+/// The fixes and decisions that a report recommends. Comparisons measure them but never change
+/// them.
 package struct Recommendations: Sendable {
-  /// A finding that the report lists as a step, with the patches that it prints.
+  /// A step of the report's plan: a finding and the patches that fix it.
   package struct Step: Sendable {
     let finding: Finding
     let fixes: [SpecFix]
@@ -17,7 +18,7 @@ package struct Recommendations: Sendable {
     }
   }
 
-  /// An option that the design uses.
+  /// A decision topic, the option chosen for it, and the subjects to which it applies.
   package struct Decision: Sendable {
     let topic: String
     let option: String
@@ -36,10 +37,11 @@ package struct Recommendations: Sendable {
   package let analysis: Analysis
   /// The steps, with the most important first.
   let steps: [Step]
-  /// The decisions of the approach, with the leading one first.
+  /// The decisions of the approach, with the most important first.
   let decisions: [Decision]
   let isProposal: Bool
-  /// The operations whose protocol is only outlined, so that their steps do not describe it.
+  /// The operations that follow an outline. Their steps in the spec do not show which protocol they
+  /// use.
   let outlined: Set<String>
 
   package init(existing analysis: Analysis, steps: [Step] = [], decisions: [Decision] = []) {
@@ -63,7 +65,7 @@ struct PlannedComparison {
 
 /// Chooses and runs the benchmarks for the decisions that matter most.
 package struct ComparisonPlanner: Sendable {
-  /// The most comparisons in a report.
+  /// The maximum number of comparisons in a report.
   package static let limit = 2
 
   let recommendations: Recommendations
@@ -72,7 +74,8 @@ package struct ComparisonPlanner: Sendable {
   package var seed: UInt64
   /// Whether to run the simulations for `Comparison.Row.details` too.
   var measuresDetails = false
-  /// Whether to add the comparisons that a report leaves out, including those on an assumed zone.
+  /// Whether to run every applicable comparison instead of only those that a report shows. If so,
+  /// stores without a location are assumed to be in one zone.
   var runsAll = false {
     didSet {
       builder.assumedPlace =
@@ -120,7 +123,7 @@ package struct ComparisonPlanner: Sendable {
     return report
   }
 
-  /// Runs the most important comparison of a topic, even if no step changes its decision.
+  /// Runs the most important comparison of a topic, even if the plan does not change that decision.
   package func comparison(of topic: ComparisonTopic, subject: String? = nil) -> Comparison? {
     var planner = self
     planner.runsAll = true
@@ -143,10 +146,11 @@ package struct ComparisonPlanner: Sendable {
 
   private typealias Candidate = (topic: ComparisonTopic, plan: () -> PlannedComparison?)
 
-  /// The most subjects of one kind that are considered.
+  /// The maximum number of stores, operations or other subjects to consider per kind of comparison.
   private static let subjectLimit = 8
 
-  /// The possible comparisons, in order: conflict resolutions, steps and unchanged mechanisms.
+  /// The possible comparisons in priority order: fixes for conflicting requirements, then the
+  /// plan's steps, then decisions that the report leaves unchanged.
   private var candidates: [Candidate] {
     var all: [Candidate] = []
     func add<Subject>(
@@ -160,7 +164,8 @@ package struct ComparisonPlanner: Sendable {
     for step in recommendations.steps.prefix(3 * Self.subjectLimit) {
       if step.fixes.isEmpty { add(.replication, [step.finding], remoteStandby) }
       let (rule, name) = (step.finding.rule, step.finding.subject.name)
-      // These fixes take several forms, or have no patch.
+      // Recognize Byzantine and fencing fixes by their rule, because their patches vary or are
+      // absent.
       if rule.category == "byzantine-outside-model", step.finding.subject.kind == .store {
         add(.consensus, [name]) { consensus(in: $0, isFix: true) }
       }
@@ -176,10 +181,11 @@ package struct ComparisonPlanner: Sendable {
         add(topic, [Array(edit.keys.prefix(2))]) { changed(topic, at: $0) }
       }
     }
-    // A report with steps benchmarks only what they change.
+    // If the plan has steps, compare only the decisions that those steps change.
     guard runsAll || recommendations.steps.isEmpty else { return all }
     for (index, decision) in recommendations.decisions.enumerated() {
-      // Any other decision is worth a table only if a stated requirement depends on it.
+      // Always compare the first decision and those about merging. Compare any other decision only
+      // if a stated requirement depends on it.
       let isLeading = recommendations.steps.isEmpty && (index == 0 || decision.isAboutMerging)
       for (topic, plan) in comparisons(of: decision) {
         all.append((topic, { plan().flatMap { isLeading || $0.standing.decides ? $0 : nil } }))
@@ -205,7 +211,7 @@ package struct ComparisonPlanner: Sendable {
     return all
   }
 
-  /// The comparisons of a decision of the approach with its main alternative.
+  /// Returns the candidates that compare a decision's chosen option with its main alternative.
   private func comparisons(of decision: Recommendations.Decision) -> [Candidate] {
     decision.subjects.prefix(Self.subjectLimit).flatMap { name -> [Candidate] in
       switch ComparisonTopic(rawValue: decision.topic) {

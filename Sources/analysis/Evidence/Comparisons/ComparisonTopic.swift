@@ -21,7 +21,7 @@ package enum ComparisonTopic: String, Sendable, CaseIterable {
     }
   }
 
-  /// The categories of the findings that advise against the option in use.
+  /// The rule categories whose findings indicate that the spec's current option should change.
   var categories: [String] {
     switch self {
     case .replication:

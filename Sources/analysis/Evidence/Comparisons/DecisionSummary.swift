@@ -27,7 +27,8 @@ package enum DecisionSummary {
       ])
   }
 
-  /// A topic's two labels, and the IDs of the figures for its harm and its cost.
+  /// Returns the two lines that label a topic, and the metric ID prefixes for its harm and cost
+  /// columns.
   private static func layout(_ topic: ComparisonTopic) -> ([String], harm: String, cost: String) {
     switch topic {
     case .replication: (["Replication", " lost writes; p50"], "lost_per_fault", "p50@")

@@ -49,6 +49,6 @@ package enum EvidenceDepth: String, Sendable, Hashable, CaseIterable {
   case full
 
   var seeds: Int { self == .quick ? 2 : 25 }
-  /// The number of faults over which a harm is averaged.
+  /// The number of times that a fault is injected to average its effect, such as the writes lost.
   var faults: Int { self == .quick ? 32 : 256 }
 }

@@ -9,13 +9,14 @@ struct ProtocolOption {
   let target: RunTarget
   var built: BuiltRun
   var title = ""
-  /// Whether the option is the spec as it is written.
+  /// Whether this option simulates the spec unchanged, rather than an alternative.
   var isSpecified = false
 
-  /// Returns `nil` if the protocol cannot run on the spec.
+  /// Builds the option's run. Returns `nil` if the protocol cannot be simulated for this spec.
   init?(_ builder: RunBuilder, _ target: RunTarget, isSpecified: Bool = false) {
     var target = target
-    // A p99 needs about a thousand requests.
+    // Raise the request count for stores and transactions, because a p99 needs about a thousand
+    // samples.
     if target.subject.fits(.raft) || target.subject.fits(.saga) {
       target.changes.append(ParameterChange(.calls, 750))
     }
@@ -34,10 +35,11 @@ struct ProtocolOption {
 
   var kind: ProtocolKind { built.run.kind }
 
-  /// The silence after which the leader is replaced, in milliseconds.
+  /// How long the leader can be unresponsive before it is replaced, in milliseconds.
   var timeout: Double {
     let settings = built.run.settings
-    // A stated election time is the middle of a narrow range.
+    // A narrow range is a specified election time ± 10%, so report its midpoint. Otherwise, report
+    // the minimum timeout.
     let (low, high) = (settings.electionTimeout.lowerBound, settings.electionTimeout.upperBound)
     let election = 2 * high < 3 * low ? (low + high) / 2 : low
     return Double(kind.hasPrimary ? settings.failoverTimeout : election) / 1e6

@@ -2,13 +2,15 @@ import Analysis
 import SystemModel
 import TextFormatting
 
-/// Which of two options the analysis recommends, and why. No figure changes this.
+/// Which of a comparison's first two options the analysis recommends, and why. Measurements never
+/// change the recommendation.
 enum Standing {
-  /// A finding calls for the second option.
+  /// The second option is recommended because it fixes a finding.
   case fix
-  /// The spec keeps the second option. The value is the requirement that justifies it, if any.
+  /// The spec already uses the second option. The value is the requirement that justifies it, if
+  /// any.
   case kept(for: RequirementResult?)
-  /// The spec keeps the first, simpler option, and no finding about the requirement opposes it.
+  /// The spec uses the first, simpler option, and no finding shows that the requirement needs more.
   case sufficient(for: RequirementResult?)
 
   var chosen: Int { if case .sufficient = self { 0 } else { 1 } }
@@ -24,21 +26,23 @@ enum Standing {
 
 /// Derives a comparison's conclusion from the figures of its first two options.
 struct TradeOff {
-  /// The second option, as a noun in a sentence.
+  /// The name of the second option as the conclusion uses it, such as `an outbox`.
   let option: String
-  /// Phrases that begin with a regular verb, such as `avoid 11 lost writes`.
+  /// The second option's advantages, such as `avoid 11 lost writes`. Each must begin with a verb
+  /// that can be conjugated by adding "s".
   var benefits: [String] = []
   var costs: [String] = []
 
-  /// Records a harm as a benefit or a cost, if the two confidence intervals do not overlap.
+  /// Compares a count such as lost writes. Records a benefit if the second option has clearly
+  /// fewer, and a cost if it has clearly more.
   ///
-  /// - Parameter faults: The plural name of the fault, if the harm is counted per fault.
+  /// - Parameter faults: The fault's plural name, such as `crashes`, if the count is per fault.
   mutating func weigh(
     harm figures: [Comparison.MeasuredValue], _ noun: String, per faults: String? = nil
   ) {
     let (before, after) = (figures[0], figures[1])
     func phrase(_ figure: Comparison.MeasuredValue) -> String {
-      // A fraction of an event is hard to picture.
+      // Write "about one in 5 crashes", which is easier to picture than 0.2 per crash.
       if let faults, figure.value < 0.5 {
         return
           "\(noun) (about one in \(Comparison.MeasuredValue.rounded((1 / figure.value).rounded())) \(faults))"
@@ -73,7 +77,7 @@ struct TradeOff {
 
   func conclusion(_ standing: Standing) -> String {
     if case .sufficient(let result) = standing {
-      // A reason has its names in backticks.
+      // Convert the backticks around names in the reason to `ValueText.nameMarks`.
       let parts = (result?.conclusion.reason ?? "").split(
         separator: "`", omittingEmptySubsequences: false)
       let reason = parts.enumerated().map { $0.isMultiple(of: 2) ? String($1) : marked(String($1)) }

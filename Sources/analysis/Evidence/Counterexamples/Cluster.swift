@@ -51,8 +51,8 @@ struct Cluster<P: ReplicatedStore> {
   private(set) var takeover: (node: NodeID, time: Nanoseconds)?
   private static var start: Nanoseconds { 4 * ScenarioContext.second }
 
-  /// - Returns: `nil` if no write is acknowledged even without faults, because such a run would
-  ///   prove nothing.
+  /// Starts the cluster. Returns `nil` if no write is acknowledged even without faults, because
+  /// such a run would prove nothing.
   init?(
     _ places: [Place], _ context: ScenarioContext, faults: [FaultSchedule.Entry], disk: P.Disk,
     make: @escaping Simulator<P>.ProcessFactory
@@ -77,7 +77,8 @@ struct Cluster<P: ReplicatedStore> {
 
   var nodes: [P] { simulator.processes }
 
-  /// - Parameter key: The item to write. By default, each write goes to a different item.
+  /// Sends a write to a node at the given time. Without a `key`, each write goes to a different
+  /// item.
   mutating func write(_ number: Int, to node: NodeID, at time: Nanoseconds, key: Int? = nil) {
     run(until: time)
     let request = P.request(writing: number, to: key ?? number)

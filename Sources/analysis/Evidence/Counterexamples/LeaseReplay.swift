@@ -12,7 +12,8 @@ struct LeaseReplay {
   let fix: String
   private let isFenced: Bool
 
-  /// Returns `nil` if the subject holds neither a lease nor an equivalent of a lease.
+  /// Reads the subject's lease settings. Returns `nil` unless it is a lock, an automation, a
+  /// service or a service's failure detector.
   init?(
     _ subject: String, _ run: CounterexampleRun, changes: [ParameterChange], in analysis: Analysis
   ) {

@@ -41,7 +41,7 @@ struct ReplicaSet {
     case .leaderlessQuorum: minAcks = quorum ?? 1
     default:
       minAcks = max(quorum ?? 0, places.count / 2 + 1)
-      // If all voters are in one region, a replica elsewhere is only a follower.
+      // If the store has non-voting replicas, simulate the voters plus one of those replicas.
       let voters = store?.voters ?? []
       let voting = Set(voters)
       if !voters.isEmpty, let far = store?.nodes.first(where: { !voting.contains($0) }) {

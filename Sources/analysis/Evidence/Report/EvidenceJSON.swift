@@ -7,7 +7,7 @@ import Knowledge
 package struct EvidenceJSON {
   private let file: String
 
-  /// - Parameter file: The path of the spec.
+  /// Creates an encoder for the spec at the path `file`.
   package init(file: String) { self.file = file }
 
   /// Encodes a comparison. Each result includes its run and the command that reproduces it.

@@ -13,7 +13,7 @@ package struct EvidencePlanner: Sendable {
   /// is enforced with this estimate instead of a clock, so that reports are deterministic.
   private static let eventsPerSecond = 600_000.0
 
-  /// - Parameter seconds: The budget for comparisons, if there is one.
+  /// Creates a planner. `seconds`, if given, limits the estimated time spent on comparisons.
   package init(_ recommendations: Recommendations, depth: EvidenceDepth, seconds: Double? = nil) {
     (self.recommendations, self.depth, self.seconds) = (recommendations, depth, seconds)
   }
@@ -28,8 +28,8 @@ package struct EvidencePlanner: Sendable {
   /// Produces only the comparisons. A system that was read from deployment files gets none, because
   /// no command could reproduce them.
   ///
-  /// - Parameter withDetails: Whether to add the figures that only JSON has, unless there is a budget.
-  /// - Parameter all: Whether to run every comparison that applies, and not only those of a report.
+  /// `withDetails` adds the JSON report's extra measurements, unless there is a time budget. `all`
+  /// runs every applicable comparison instead of only those that a report shows.
   package func comparisons(withDetails: Bool = false, all: Bool = false) -> EvidenceReport {
     guard recommendations.analysis.options.depth == .full else { return EvidenceReport() }
     let budget = seconds.map { Int(min(max(0, $0), 1e6) * Self.eventsPerSecond) }

@@ -21,10 +21,10 @@ package struct ReportRecheck: Sendable {
   /// Every result, in report order.
   package var entries: [Entry] = []
 
-  /// - Parameters:
-  ///   - report: The JSON report.
-  ///   - design: The analysis of the recommended design. A report without the key `decision` ran its
-  ///     trials on that design.
+  /// Reruns the simulations of a JSON report.
+  ///
+  /// - Parameter design: The analysis of the recommended design. Comparisons without a `decision`
+  ///   key in the JSON were measured on that design, so they are rerun on it.
   package init(
     _ report: JSONValue, of recommendations: Recommendations, design: Analysis, file: String
   ) {

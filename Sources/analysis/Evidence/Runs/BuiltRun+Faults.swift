@@ -16,12 +16,13 @@ extension BuiltRun {
     var built = self
     if kinds.contains(.regionLoss) { built.run.settings = settingsAcrossRegions }
     var run = built.scheduling(kinds, seed: seed)
-    // The failover policy must not change how long a partition lasts.
+    // Apply the cross-region settings only now, so that their failover timeout does not change the
+    // partition's duration.
     if kinds == [.partition] { run.settings = settingsAcrossRegions }
     return run
   }
 
-  /// The settings for a fault in which only another region can replace the primary.
+  /// The protocol settings to use when only a standby in another region can replace the primary.
   var settingsAcrossRegions: ProtocolSettings {
     var settings = run.settings
     switch regionFailover {
@@ -49,7 +50,7 @@ extension BuiltRun {
     return stretched(run, lasting: lasting)
   }
 
-  /// The duration of a fault that the protocol is expected to recover from.
+  /// A fault duration that is long enough for the protocol to recover before the fault ends.
   private var recoverableFaultDuration: Nanoseconds { recovery + recovery / 5 }
 
   /// The duration of a partition. It is the same for every protocol on a store, so that their

@@ -5,13 +5,13 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// Gives a run the spec's rate and keys.
+/// Derives a run's request rate and key distribution from the spec.
 extension RunBuilder {
   /// The display name of the load before a fault.
   static let load = "writes per second before the leader fails"
 
-  /// An operation's stated rate, or else the one that the budgets derive from its callers and events.
-  /// A scheduled job has none, because its requests are not spread over its period.
+  /// Returns an operation's stated rate, or else the rate derived from its callers and events. No
+  /// rate is derived for a scheduled job, because its requests are not spread over its period.
   func rate(of name: String) -> Double? {
     guard let operation = graph.operation(name) else { return nil }
     if let stated = operation.value.rate { return stated.value.perSecond }
@@ -25,7 +25,8 @@ extension RunBuilder {
     return derived.isEmpty ? store.writesPerSecond : derived.reduce(store.writesPerSecond ?? 0, +)
   }
 
-  /// Uses the keys of the most contended item that an operation writes, if the spec gives them.
+  /// Sets the run's key count and hot-key share from the most contended item that an operation
+  /// writes, if the spec states them.
   func setKeys(of operation: String?, in store: String? = nil, _ built: inout BuiltRun) {
     let items = (operation.flatMap(graph.operation)?.writes ?? []).filter { item in
       store == nil || item.stores.contains { $0.name == store }
@@ -56,7 +57,8 @@ extension BuiltRun {
   /// Operations per second from all sites.
   var rate: Double { statedRate.flatMap { $0 > 0 ? $0 : nil } ?? 50 }
 
-  /// Applies the rate for long enough before a fault to fill the replication lag.
+  /// Applies the spec's rate before the first fault, for long enough that the backlog of
+  /// unreplicated writes reaches its steady state.
   mutating func setLoadBeforeFault() {
     if Parameter.lag.applies(to: run.kind) {
       let lag = run.kind == .asynchronous ? run.settings.lag : run.settings.replicationInterval

@@ -155,7 +155,8 @@ extension RunBuilder {
       run: ProtocolRun(
         wanted ?? (lock.isFenced ? .fencedLease : .lease), on: plan.site, settings: settings),
       pauseMilliseconds: inputs.pause.milliseconds)
-    // Only a pause during a job does harm, so simulate short jobs with the same duty cycle.
+    // A pause causes a stale write only during a job, so keep the holder busy for the same fraction
+    // of time as in the spec, but with short jobs.
     let busy = busyShare(of: name)
     built.run.load.perSecondBeforeFault =
       (busy ?? 0.4) * 1e9 / Double(settings.work) / Double(lock.holders)

@@ -31,7 +31,8 @@ extension RunBuilder {
     if members.count < least { target.changes.append(ParameterChange(.nodes, least)) }
     let local = members.count { $0.region == members[0].region }
     if !isOwn, kind == .synchronous, writer?.survives == .region, local < members.count {
-      // Waiting for more standbys than the primary's region has puts each write in another region.
+      // Wait for more standbys than the primary's region has, so that each write reaches another
+      // region.
       let added = max(0, least - members.count)
       target.changes.append(ParameterChange(.standbys, local + added))
     }

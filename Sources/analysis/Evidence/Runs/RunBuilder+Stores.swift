@@ -9,9 +9,8 @@ import SystemGraph
 import SystemModel
 
 extension RunBuilder {
-  /// - Parameters:
-  ///   - copies: The number of replicas of each item, which overrides the spec.
-  ///   - least: The minimum number of nodes. If it is given, the store needs no location.
+  /// Builds the run that simulates a store. `copies` overrides the spec's replication factor.
+  /// `least` is the minimum number of nodes; if it is given, the store needs no location.
   func storeRun(
     _ name: String, _ operationName: String?, _ wanted: ProtocolKind?, copies: Int?,
     nodes least: Int?
@@ -66,7 +65,7 @@ extension RunBuilder {
     if [.leaderlessQuorum, .multiLeader].contains(kind), store.isOnlyAppended, isWrite {
       (built.run.load.keys, built.run.load.hottestShare) = (1_000_000, 0)
     }
-    // The workload never resolves siblings, so they would pile up on a few keys.
+    // Use many keys, because the workload never resolves siblings and they would pile up on a few.
     if settings.keepsSiblings { built.run.load.keys = max(built.run.load.keys, 200) }
     built.statedRate = writeRate(of: store) ?? operation?.ratePerSecond
     if let deadline = operation?.deadlineMilliseconds {
@@ -212,8 +211,8 @@ extension RunBuilder {
     guard Parameter.electionTimeout.applies(to: kind) else { return nil }
     if let electionTime { return electionTime }
     guard store.electionTimeout.assumption != nil else { return nil }
-    // The election time of a small coordination store does not apply to a database that replaces
-    // it, which would take longer.
+    // For a store without elections, use the typical failover time of a consensus database. Exclude
+    // coordination stores, which are small and elect a leader faster.
     guard store.isElected || Self.protocolKind(of: store).isByzantine else {
       return store.role == .coordination ? nil : store.consensusFailover
     }

@@ -18,17 +18,18 @@ package struct RunBuilder: Sendable {
   let inputs: SimulationInputs
   let graph: Graph
   let rates: [String: OperationRate]
-  /// The replicas of a store or the members of a group, in place of those in the spec.
+  /// Overrides the spec's locations for a store's replicas or a failure detector's members.
   var placement: [Place]?
-  /// The time after which a consensus group replaces its leader, in place of the store's own.
+  /// Overrides the time after which a consensus group replaces its leader.
   var electionTime: InputDuration?
-  /// Where the stores of a transaction or an event run if the spec does not say.
+  /// The location to assume for stores that have none, when simulating a transaction or an event.
   var assumedPlace: Place?
   /// Whether external services respond at once. Their variance would hide the cost of coordination.
   var omitsExternalTime = false
   /// Whether the coordinator of a two-phase commit keeps no log, whatever the spec says.
   var forgetsDecisions = false
-  /// Whether a ledger runs as specified even if it tolerates no fault.
+  /// Whether a Byzantine protocol may run on the spec's validators even if they are too few to
+  /// tolerate a fault.
   var allowsTooFewValidators = false
 
   package init(_ analysis: Analysis) {
@@ -104,9 +105,9 @@ package struct BuiltRun: Sendable {
   var calls: Double?
   /// The operations per second that the spec gives.
   var statedRate: Double?
-  /// Whether the keys of the load are those of the spec.
+  /// Whether the workload's key distribution comes from the spec instead of a default.
   var hasStatedKeys = false
-  /// Whether a store runs in a location that the spec does not give.
+  /// Whether a store's location was assumed because the spec gives none.
   var assumesPlace = false
   /// How a standby in another region replaces the primary.
   var regionFailover = RegionFailover.ordinary

@@ -23,7 +23,8 @@ struct DataLossScenario: FailureScenario {
     let store = context.unchanged(running)
     var replicas = ReplicaSet(store, context)
     var count = 1
-    // An election rolls back writes that reached too few nodes, just as losing those nodes would.
+    // Fail all nodes that acknowledge a write. This also models an election that rolls back writes
+    // that a minority acknowledged.
     if context.fault == .replicasLost || store.answersEarly { count = replicas.minAcks }
     if context.fault == .regionLoss {
       let mostCommon =
@@ -76,7 +77,7 @@ struct DataLossScenario: FailureScenario {
       )
       .map { trace($0, replicas) }
     }
-    // Without a quorum or an in-sync replica, the survivors cannot elect a leader.
+    // Simulate no failover if the survivors may lack a quorum or an in-sync replica to elect.
     let isReplaced = failed.count == 1 && !(store.waitsForInSyncSet && alone > 0)
     return Cluster<PrimaryBackup>(
       replicas, fencing: isReplaced ? PrimaryBackup.Fencing.none : nil, context, faults: faults

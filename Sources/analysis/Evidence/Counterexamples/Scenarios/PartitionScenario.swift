@@ -24,7 +24,8 @@ struct PartitionScenario: FailureScenario {
       let silence = detection.interval.milliseconds * Double(detection.missed)
       replicas.failover = max(100_000_000, nanoseconds(detection.timeoutMilliseconds ?? silence))
     }
-    // In a pair with automatic failover, each node must be able to continue without the other.
+    // If writes wait for every replica, as in a pair, make that wait time out. Automatic failover
+    // implies that a node can continue alone.
     if replicas.minAcks == replicas.places.count {
       (replicas.minAcks, replicas.ackTimeout) = (1, replicas.failover / 2)
     }
@@ -47,8 +48,8 @@ struct PartitionScenario: FailureScenario {
 
   var specified: Set<Protection> {
     var found: Set<Protection> = []
-    // If the link between the nodes fails, a power-off command cannot be sent over that link
-    // either.
+    // STONITH does not prevent split brain after a link failure, because the power-off command
+    // would need the same link.
     if let fencing = store.fencing, fencing != .unfenced,
       fencing != .stonith || context.fault != .linkFailure || context.kind != .splitBrain
     {
@@ -132,7 +133,8 @@ struct PartitionScenario: FailureScenario {
   /// The specified failover timeout.
   private var timeout: Nanoseconds { replicas.failover }
 
-  /// - Parameter noFailoverReason: The reason to show if there is no failover.
+  /// Summarizes the cluster's run as a trace, which shows `noFailoverReason` if no failover
+  /// occurred.
   private func trace(_ cluster: Cluster<PrimaryBackup>, isLeased: Bool, noFailoverReason: String)
     -> SimulatedTrace
   {
@@ -204,8 +206,8 @@ struct PartitionScenario: FailureScenario {
         " before the failover, and more if clients keep writing to the old leader")
   }
 
-  /// A description of the side of the partition without the leader. Observers that vote promote a
-  /// replica only if a majority of them are on that side.
+  /// A description of the side of the partition without the leader. If failover needs a quorum of
+  /// observers, the text places most observers on that side.
   private var beyond: String {
     let others = far.count == 1 ? "the other replica" : "the other replicas"
     let isVoted = watchers.contains { $0.quorumOfObservers?.value == true }
@@ -230,8 +232,8 @@ struct PartitionScenario: FailureScenario {
     }
   }
 
-  /// Simulates the loss of the leader. A partition cannot mislead observers that are co-located
-  /// with the leader, but they fail together with it.
+  /// Simulates the failure of the leader's location instead of a partition. Failure detectors that
+  /// run beside the leader are never cut off from it, but they fail with it.
   private func leaderLost(isWatched: Bool) -> SimulatedTrace? {
     let failed = isWatched ? [0] : [0, replicas.places.count]
     guard var cluster = Cluster<PrimaryBackup>(replicas, context, faults: [.crash(failed, at: 0)])
