@@ -56,7 +56,7 @@ package struct BenchmarkSubject: Sendable {
     states = nil
   }
 
-  /// - Parameter state: Creates the state of one node.
+  /// Creates a subject whose memory use is measured. `state` builds the state of one node.
   init<State>(
     _ operations: [OperationBenchmark], metadataBytes: Int? = nil,
     state: @escaping @Sendable () -> State

@@ -44,9 +44,8 @@ package struct OperationHarness {
   private let clock: () -> Nanoseconds
   private let heapBytes: () -> Int?
 
-  /// - Parameters:
-  ///   - clock: A monotonic clock.
-  ///   - heapBytes: The number of bytes currently allocated; `nil` if unknown.
+  /// Creates a harness. `clock` must be monotonic, and `heapBytes` returns the number of bytes
+  /// currently allocated, or `nil` if that is unknown.
   package init(
     settings: Settings = Settings(), clock: @escaping () -> Nanoseconds,
     heapBytes: @escaping () -> Int? = { nil }

@@ -1,7 +1,7 @@
 package struct AlgorithmResult: Sendable, Hashable {
   package var id: String
   package var summary: String
-  /// The unit of size.
+  /// The unit of the input size, such as `nodes` or `elements`.
   package var parameter: String
   /// The results for each size, in ascending order of size.
   package var sizes: [SizeResult]

@@ -8,7 +8,8 @@ import Simulation
 package struct ProtocolBenchmarks: Sendable {
   package struct Plan: Sendable {
     package var sizes = [3, 4, 5, 7, 9]
-    /// If it is `false`, a protocol runs only at the smallest size that it supports.
+    /// Whether each protocol runs at every group size, instead of only the smallest that it
+    /// supports.
     package var runsEverySize = true
     /// Builds the deployment for a group size. Partitions isolate the first site's zone or region.
     package var site: @Sendable (_ nodes: Int) -> ProtocolDeployment
@@ -70,7 +71,8 @@ package struct ProtocolBenchmarks: Sendable {
 
   package init(_ plan: Plan) { self.plan = plan }
 
-  /// Runs each protocol on its store's nodes, or else at the sizes in the plan that it supports.
+  /// Benchmarks each protocol at the planned group sizes that it supports. A protocol that is
+  /// configured from a store in the spec runs on that store's nodes instead.
   ///
   /// - Parameter report: Receives each result in order, as soon as it is ready.
   package func run(_ kinds: [ProtocolKind], report: (ProtocolResult) -> Void = { _ in })
@@ -89,7 +91,7 @@ package struct ProtocolBenchmarks: Sendable {
   func sizes(of kind: ProtocolKind) -> [Int] {
     let wanted = plan.described[kind].map { [$0.deployment.nodes.count] } ?? plan.sizes
     let supported = wanted.filter { plain(kind, $0).validationError == nil }
-    // Fencing matters only with a second holder.
+    // For a lock, skip the minimum size, because fencing has no effect with only one holder.
     let contended = supported.filter { kind.family != .lock || $0 > kind.minNodes }
     return plan.runsEverySize ? supported : Array(contended.prefix(1))
   }

@@ -26,7 +26,7 @@ extension ProtocolBenchmarks {
   private func throughput(_ run: ProtocolRun, clients: Int) -> Double {
     var run = run
     run.deployment.processing = plan.processing
-    // Raft, Paxos and PBFT propose each command separately, so the others must not batch either.
+    // Disable batching in HotStuff and Tendermint, because Raft, Paxos and PBFT do not batch here.
     run.settings.blockSize = 1
     run.deployment.clients = Array(repeating: run.deployment.clients, count: max(1, clients))
       .flatMap { $0 }

@@ -137,7 +137,7 @@ package struct ProtocolReport: Sendable {
     return saturation.isLowerBound ? "> \(text)" : text
   }
 
-  /// Rounds to two significant digits, which is the precision of the search.
+  /// Rounds a throughput to two significant digits, which is the precision of the saturation test.
   static func roundedToTwo(_ rate: Double) -> Double {
     var scale = 1.0
     while rate / scale >= 100 { scale *= 10 }

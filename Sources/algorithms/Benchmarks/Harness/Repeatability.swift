@@ -37,9 +37,7 @@ package struct Repeatability: Sendable, Hashable {
 
   private var drifts: Bool { abs(drift ?? 0) > Self.noticeableDrift }
 
-  /// - Parameters:
-  ///   - before: The system counters at the start of the run.
-  ///   - after: The system counters at its end.
+  /// Assesses a run. `before` and `after` are the system counters at its start and end.
   package init(
     _ results: [AlgorithmResult], on machine: Machine, before: MachineReading, after: MachineReading
   ) {

@@ -63,7 +63,7 @@ extension SwimNode: DetectorProcess {
   static func disk() -> UInt64? { nil }
 
   static func make(_ run: ProtocolRun, id: NodeID, disk: UInt64?, seed: UInt64) -> SwimNode {
-    // A suspicion lasts its periods once for each round in which gossip reaches the group.
+    // SWIM multiplies `suspicionPeriods` by about log₂(n), so divide the timeout by that factor.
     let rounds = Nanoseconds(Int.bitWidth - run.deployment.nodes.count.leadingZeroBitCount)
     let periods = run.settings.gossipTimeout.map { Int($0 / run.settings.interval / rounds) }
     return SwimNode(

@@ -3,7 +3,7 @@ import Simulation
 
 /// A protocol whose operations have several effects, so that a crash can fall between them.
 protocol InterruptibleBench: ClientBench {
-  /// The operations that have had some of their effects, but not all.
+  /// Counts the operations that have had some of their effects, but not all.
   func unfinished(in simulator: borrowing Simulator<W.P>) -> Int
   /// Whether it is certain that no further operation will finish.
   func isFinal(_ simulator: borrowing Simulator<W.P>) -> Bool
@@ -11,18 +11,19 @@ protocol InterruptibleBench: ClientBench {
 
 /// What one crash does to the operations in flight.
 struct Interruption: Sendable {
-  /// The operations that are unfinished when the node restarts.
+  /// The number of operations that are unfinished when the node restarts.
   var stuck = 0
-  /// The operations that never finish.
+  /// The number of operations that never finish.
   var abandoned = 0
-  /// The time from the restart until the last operation that finishes has done so.
+  /// The time from the restart until the last recoverable operation finishes.
   var recovery: Nanoseconds = 0
 }
 
 extension InterruptibleBench {
   func isFinal(_ simulator: borrowing Simulator<W.P>) -> Bool { false }
 
-  /// Runs until the crashed node restarts, and then checks at doubling intervals for over a minute.
+  /// Counts the unfinished operations when the crashed node restarts, and again at doubling
+  /// intervals for over a minute to see which ones recover.
   func interruption() -> Interruption {
     var (scenario, events) = (scenario, 0)
     scenario.environment.faults = schedule(&events)

@@ -40,7 +40,7 @@ struct OutboxBench: InterruptibleBench {
 
   func leader(in simulator: borrowing Simulator<OutboxNode>) -> NodeID? { 0 }
 
-  /// The committed rows whose event the broker lacks.
+  /// Counts the committed rows whose event has not reached the broker.
   func unfinished(in simulator: borrowing Simulator<OutboxNode>) -> Int {
     Set(simulator.disk(of: 0).rows.map(\.event)).subtracting(simulator.disk(of: 1).events).count
   }

@@ -46,7 +46,7 @@ struct PrimaryBackupBench: ClientBench {
     // Subtract one heartbeat interval, because the first standby starts an election one interval
     // after the timeout.
     if failover == .election { settings.timeout -= settings.heartbeat }
-    // If the manager stops the old primary, that primary serves until the failover timeout.
+    // Model a manager that stops the old primary as a lease that lasts the whole failover timeout.
     settings.leaseTerm =
       run.settings.failover == .stopped ? settings.timeout : settings.timeout / 5 * 4
     if run.kind == .asynchronous { settings.lag = max(0, run.settings.lag) }

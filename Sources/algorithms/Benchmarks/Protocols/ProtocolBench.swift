@@ -64,7 +64,7 @@ extension ClientBench {
         ?? .open(perSecond: run.load.perSecond),
       timeout: retries ? responseTimeout : run.load.deadline, retries: retries,
       retryDelay: 50_000_000, nodes: Array(nodes), deadline: run.load.deadline)
-    // Tendermint waits between its blocks itself.
+    // Model the block interval by batching requests, except in Tendermint, which implements it.
     if run.kind != .tendermint { clients.batchInterval = run.settings.blockInterval }
     if let first = run.faults.map(\.at).min(), run.load.perSecondBeforeFault > 0 {
       let at = run.load.warmUp + first
@@ -85,8 +85,9 @@ extension ClientBench {
     return run.deployment.nodes.indices.filter { !isPermanent || result.simulator.isUp($0) }
   }
 
-  /// The replicas that must have applied every committed entry: the survivors, once one of them
-  /// leads. Until then, they may hold entries that only a lost node has applied.
+  /// Returns the replicas to search for committed writes: the survivors, if one of them is the
+  /// leader. Otherwise failed nodes count too, because survivors may hold entries that they have
+  /// not applied yet.
   func replicasToCheck(in result: RunResult<W>) -> [W.P] {
     let left = survivors(of: result)
     let hasLeader = leader(in: result.simulator).map(left.contains) ?? false

@@ -76,7 +76,7 @@ package struct ProtocolRun: Sendable, Hashable {
     let quiet: Double
     switch kind {
     case .raft, .multiPaxos, .flexiblePaxos:
-      // Nodes that time out before a heartbeat arrives start elections continuously.
+      // Use the election timeout if it is shorter, because nodes then start elections continuously.
       let period = min(settings.heartbeat, settings.electionTimeout.lowerBound)
       quiet = 3 * nodes / max(0.001, Double(period) / 1e9)
     case .asynchronous, .semiSynchronous, .synchronous:
@@ -105,8 +105,8 @@ package struct ProtocolRun: Sendable, Hashable {
       ?? Nanoseconds(settings.missed + 3 * logarithm) * settings.interval
   }
 
-  /// An offset for faults that consecutive seeds spread evenly over a period, because the harm of a
-  /// fault depends on the time since the last timer.
+  /// Returns an offset within `period` for the start of a fault. A fault's effect depends on when a
+  /// timer last fired, so consecutive seeds give evenly spread offsets.
   func phase(within period: Nanoseconds) -> Nanoseconds {
     let share = Double(seed % 1_000_000) * 0.6180339887498949
     return Nanoseconds((share - share.rounded(.down)) * Double(period))
@@ -165,10 +165,11 @@ package struct ProtocolLoad: Sendable, Hashable {
   package var settling: Nanoseconds
   /// How long a client waits before it gives up.
   package var deadline: Nanoseconds
-  /// Operations per second from each site during `lead`, if higher than `perSecond`. The harm of a
-  /// fault depends on the operations in flight, so only this period needs the real rate.
+  /// The rate per site just before the first fault, if higher than `perSecond`. A fault affects
+  /// only the operations in flight, so the rest of the run does not need the real rate.
   package var perSecondBeforeFault: Double = 0
-  /// The period before the first fault. It must be several times as long as an operation is at risk.
+  /// How long `perSecondBeforeFault` applies before the first fault. It must be several times the
+  /// period in which a fault can affect an operation, such as the replication lag.
   package var lead: Nanoseconds = 500_000_000
   /// If set, each site has one closed-loop client with this think time instead of random arrivals.
   package var thinking: Nanoseconds?

@@ -35,7 +35,7 @@ package struct ProtocolSettings: Sendable, Hashable {
   package var nonVoters: [NodeID] = []
   /// The interval between a ledger's blocks.
   package var blockInterval: Nanoseconds = 0
-  /// The most commands in a block of HotStuff or Tendermint.
+  /// The maximum number of commands in a HotStuff or Tendermint block.
   package var blockSize = Int.max
   /// Whether clients read from the nearest replica.
   package var readsAtReplicas = false
@@ -109,8 +109,9 @@ package struct ProtocolSettings: Sendable, Hashable {
   package var interval: Nanoseconds = 1_000_000_000
   /// The number of consecutive missed heartbeats that triggers a suspicion.
   package var missed = 3
-  /// How long a gossiped heartbeat counter may stall, or a SWIM member may stay suspected. If `nil`, this is
-  /// `missed` intervals plus the time that gossip needs to reach every member, or three periods.
+  /// How long a gossiped heartbeat counter may stall, or a SWIM member may stay suspected. If
+  /// `nil`, gossip waits `missed` intervals plus the time to reach every member, and SWIM uses
+  /// three `suspicionPeriods`.
   package var gossipTimeout: Nanoseconds?
   /// The φ threshold.
   package var phi = 8.0

@@ -66,7 +66,7 @@ struct TwoPhaseCommitBench: InterruptibleBench {
 
   func leader(in simulator: borrowing Simulator<TwoPhaseCommitNode>) -> NodeID? { 0 }
 
-  /// The transactions that hold a lock, or that only some participants have committed.
+  /// Counts the transactions that hold a lock, or that only some participants have committed.
   func unfinished(in simulator: borrowing Simulator<TwoPhaseCommitNode>) -> Int {
     let nodes = simulator.processes
     let logs = participants.map { nodes[$0].log }
@@ -104,7 +104,7 @@ struct TwoPhaseCommitBench: InterruptibleBench {
   }
 }
 
-/// Starts the same saga again and again.
+/// A workload in which every request starts a saga with the same plan.
 struct Sagas<P: Process>: Workload where P.Request == SagaPlan, P.Response == SagaOutcome {
   let plan: SagaPlan
   private var count = 0

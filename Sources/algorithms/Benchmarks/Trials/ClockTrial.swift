@@ -11,10 +11,10 @@ package enum ClockKind: String, Sendable, CaseIterable {
   case interval = "interval-clock"
 }
 
-/// Timestamps pairs of writes on nodes whose clocks disagree, in virtual time.
+/// Measures how often a kind of clock misorders two writes on nodes with clock skew.
 ///
-/// The second write of a pair runs on another node, shortly after the first was acknowledged. In a
-/// dependent pair it has read the first write, and in an independent pair it has not.
+/// The second write of a pair runs on another node, shortly after the first was acknowledged. A
+/// pair is dependent if the second writer has read the first write, and independent otherwise.
 package struct ClockTrial: Sendable {
   package struct Result: Sendable, Hashable {
     package var metadataBytes = 0
@@ -32,7 +32,7 @@ package struct ClockTrial: Sendable {
     }
   }
 
-  /// The number of pairs of each kind.
+  /// The number of dependent pairs to simulate, and also the number of independent pairs.
   package static let pairs = 1_000
 
   private let nodes: Int
@@ -40,9 +40,8 @@ package struct ClockTrial: Sendable {
   private let gap: Nanoseconds
   private let seed: UInt64
 
-  /// - Parameters:
-  ///   - uncertainty: The bound ε on each clock's error. Two clocks differ by at most 2ε.
-  ///   - gap: The time from the first write's acknowledgment to the second write.
+  /// Creates a trial. `uncertainty` is the bound ε on each clock's error, so two clocks differ by
+  /// at most 2ε. `gap` is the time from the first write's acknowledgment to the second write.
   package init(nodes: Int, uncertainty: Nanoseconds, gap: Nanoseconds, seed: UInt64) {
     (self.nodes, self.uncertainty) = (max(2, nodes), max(0, uncertainty))
     (self.gap, self.seed) = (max(1, gap), seed)
@@ -115,8 +114,8 @@ package struct ClockTrial: Sendable {
     first < second ? .before : .after
   }
 
-  /// - Parameter stamp: Timestamps a write at a node's local time, given the write that it has
-  ///   read, and returns how long to delay the acknowledgment.
+  /// Simulates all pairs with one kind of clock. Given a node's local time and any timestamp that
+  /// it has read, `stamp` returns the write's timestamp and how long to delay its acknowledgment.
   private func run<Clock, Stamp>(
     bytes: Int, clock: (NodeID) -> Clock, order: (Stamp, Stamp) -> CausalOrder,
     stamp: (inout Clock, NodeID, Nanoseconds, Stamp?) -> (Stamp, Nanoseconds)

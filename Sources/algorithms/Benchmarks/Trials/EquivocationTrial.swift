@@ -1,7 +1,8 @@
 import ReferenceAlgorithms
 import Simulation
 
-/// Runs writes 1 and 2 under a leader that proposes different writes to the two halves of its group.
+/// Tests whether replicas diverge if the leader proposes different writes to the two halves of its
+/// group.
 package struct EquivocationTrial: Sendable {
   /// The writes that each honest replica has executed, in order.
   package let logs: [[Int]]
@@ -11,7 +12,7 @@ package struct EquivocationTrial: Sendable {
     return !logs.allSatisfy(longest.starts)
   }
 
-  /// - Parameter run: PBFT stands for any Byzantine protocol, and Raft for any other.
+  /// Runs the trial with PBFT if the protocol of `run` is Byzantine, and with Raft otherwise.
   package init(_ run: ProtocolRun) {
     let count = run.deployment.nodes.count
     if run.kind.isByzantine {
@@ -22,7 +23,7 @@ package struct EquivocationTrial: Sendable {
           id: id, configuration: bench.configuration, behaviour: id == 0 ? .equivocating : nil,
           disk: disk)
       }
-      // A request that is ordered twice takes effect once.
+      // Remove duplicates, because a request that appears twice in the log takes effect only once.
       logs = Self.nodes(after: [1, 2], to: count, in: scenario, run).compactMap {
         $0.honest?.service.history.map(\.operation).uniqued(on: \.self)
       }

@@ -1,13 +1,14 @@
 import ReferenceAlgorithms
 import Simulation
 
-/// What happens to requests around a fault, by the time at which they are sent.
+/// The success rate of requests before, during and after a fault, grouped by send time.
 package struct RequestTimeline: Sendable, Hashable {
-  /// The share that is answered in each interval; `nil` if it has no requests.
+  /// The fraction of requests that got a response in each interval; `nil` if none were sent.
   package var answered: [Double?]
   package var interval: Nanoseconds
   package var fault: ClosedRange<Nanoseconds>
-  /// The period in which requests are accepted and later lost, and their share in it.
+  /// The period in which accepted requests are later lost. `lostShare` is the fraction that is
+  /// lost.
   package var lostSpan: ClosedRange<Nanoseconds>?
   package var lostShare = 1.0
 
@@ -21,7 +22,7 @@ package struct RequestTimeline: Sendable, Hashable {
   }
 }
 
-/// The trials that follow a fault until the protocol has recovered.
+/// Measures availability from the start of a fault until the protocol has recovered.
 extension FaultTrial {
   package struct Outage: Sendable {
     /// The time without a response; `nil` if responses do not resume.
@@ -33,14 +34,14 @@ extension FaultTrial {
 
   package struct Partition: Sendable {
     package var refused: SampleMean
-    /// The acknowledged writes that the other side's writes replace.
+    /// The number of acknowledged writes that are overwritten from the other side of the partition.
     package var overwritten: SampleMean
     package var timeline: RequestTimeline
   }
 
-  /// - Parameters:
-  ///   - recovery: The time within which responses resume, if they do.
-  ///   - lost: The requests that the fault loses, which the timeline marks.
+  /// Injects a fault once and measures how long clients get no response. `recovery` is the longest
+  /// time that recovery can take. `lost` is a separately measured count of lost requests to mark on
+  /// the timeline.
   package func outage(
     _ fault: ProtocolFault.FaultAction, lasting: Nanoseconds? = nil, recovery: Nanoseconds,
     lost: SampleMean
@@ -68,7 +69,7 @@ extension FaultTrial {
       var run = run
       let period = max(run.settings.heartbeat, run.settings.blockInterval)
       run.faults = [.init(at: recovery / 6 + run.phase(within: period), fault)]
-      // The gap starts with the first request after the crash, so one must follow at once.
+      // Raise the rate at the crash, because the outage is timed from the first request after it.
       (run.load.lead, run.load.perSecondBeforeFault) = (
         0, 50 / Double(run.deployment.clients.count)
       )
@@ -77,7 +78,8 @@ extension FaultTrial {
     return (SampleMean(of: runs.map { Double($0.unavailable ?? 0) / 1e6 }), RequestTimeline(runs))
   }
 
-  /// Partitions the network, with the same rate from each client region.
+  /// Counts the writes rejected or overwritten in a partition, with equal load from each client
+  /// region.
   package func partition(_ sides: [[Fault.Target]], lasting: Nanoseconds) -> Partition {
     var run = run
     let places = run.deployment.places
@@ -86,11 +88,11 @@ extension FaultTrial {
     }
     let (simulated, real) = (80.0, rate * Double(lasting) / 1e9)
     run = Self.spreading(1.5 * simulated, over: lasting / 2 * 3, in: run)
-    // Nothing crosses the partition, so frequent replication would only add events.
+    // Replicate less often to save simulator events. No message can cross the partition anyway.
     run.settings.replicationInterval = max(run.settings.replicationInterval, lasting / 30)
     run.faults = [.init(at: lasting / 4, lasting: lasting, .fault(.partition(sides)))]
-    // Fewer keys give each its real number of writes. If that makes conflicts too rare to count,
-    // the keys are fewer still, and the result is scaled.
+    // Scale the key count with the request count, so that each key gets as many writes as in
+    // reality. If conflicts are then too rare to count, use fewer keys and scale the result down.
     let keys = max(1, min(1e15, Double(run.load.keys) * simulated / max(real, 1e-9)))
     let used = run.load.hottestShare > 0 ? keys : min(keys, 4 * simulated)
     run.load.keys = Int(used.rounded())

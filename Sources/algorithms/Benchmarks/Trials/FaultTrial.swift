@@ -2,11 +2,11 @@ import Parallel
 import ReferenceAlgorithms
 import Simulation
 
-/// Measures the harm of a fault, as the mean over many short runs.
+/// Measures the damage that a fault causes, such as lost writes, as the mean of many short runs.
 ///
-/// The harm is proportional to the operations that are at risk when the fault occurs. If the real
-/// rate puts too few at risk to count, or too many to simulate, the runs use the nearest rate that
-/// does not, and their result is scaled.
+/// The damage is proportional to the number of operations in flight or unreplicated at the fault.
+/// If the real request rate gives too few of them to count or too many to simulate, the runs use
+/// the nearest practical rate, and the result is scaled to the real rate.
 package struct FaultTrial: Sendable {
   package struct InterruptedWork: Sendable {
     /// The operations that stay unfinished while the node is down.
@@ -21,12 +21,12 @@ package struct FaultTrial: Sendable {
   let rate: Double
   let faults: Int
 
-  /// The numbers of operations at risk that a run can have.
+  /// How many operations a simulated fault should affect. The request rate is adjusted to achieve
+  /// this.
   private static let atRisk = 4.0...12.0
 
-  /// - Parameters:
-  ///   - run: The protocol without faults. Its seed is the first one.
-  ///   - rate: The operations per second from all sites together.
+  /// Creates a trial that injects a fault into `faults` copies of the fault-free `run`, with seeds
+  /// derived from its seed. `rate` is the total number of operations per second from all sites.
   package init(_ run: ProtocolRun, rate: Double, faults: Int) {
     var run = run
     (run.load.reads, run.load.judged, run.load.perSecondBeforeFault) = (0, .all, 0)
@@ -34,17 +34,16 @@ package struct FaultTrial: Sendable {
     (self.run, self.rate, self.faults) = (run, rate, faults)
   }
 
-  /// The acknowledged writes that are lost with some nodes.
+  /// Counts the acknowledged writes that are lost when the nodes in `target` fail permanently.
   ///
-  /// - Parameters:
-  ///   - lag: The replication lag. An asynchronous protocol has it all the time. In any other, the
-  ///     lost nodes are cut off for this long before they fail.
-  ///   - recovery: The time that an election can take.
+  /// An asynchronous protocol always lags by `lag`. In any other protocol, the nodes are
+  /// partitioned for `lag` before they fail. `recovery` is the time that an election can take.
   package func lostWrites(with target: Fault.Target, lag: Nanoseconds, recovery: Nanoseconds)
     -> SampleMean
   {
     var run = withDistinctKeys
-    // A write waits for half an interval on average.
+    // Make the replication interval twice the lag, because a write waits half an interval on
+    // average.
     (run.settings.lag, run.settings.replicationInterval) = (lag, 2 * lag)
     let elects = [.raft, .multiPaxos, .flexiblePaxos].contains(run.kind)
     run.load.deadline = 4 * (lag + run.longestRoundTrip + run.settings.blockInterval) + 50_000_000
@@ -58,18 +57,18 @@ package struct FaultTrial: Sendable {
     return SampleMean(of: counts).scaled(by: scale)
   }
 
-  /// What a crash of the coordinator or the publishing service does to its operations.
+  /// Crashes the coordinator or the publishing service, and counts the operations left unfinished.
   ///
-  /// - Parameter isolation: How long before the crash it has been unable to reach the other nodes.
+  /// - Parameter isolation: How long that node is partitioned from the others before it crashes.
   package func interruptedWork(downtime: Nanoseconds, isolation: Nanoseconds = 0) -> InterruptedWork
   {
     var steady = withDistinctKeys
     (steady.load.perSecond, steady.load.duration) = (20, 1_000_000_000)
     let latency = steady.figures()?.overall.latency.quantile(0.5) ?? run.load.deadline
     let polling = run.kind == .outbox ? run.settings.pollingInterval : 0
-    // The initiator of a choreography has no part in it after the first event.
+    // In a choreography, crash a participant, because the initiator only sends the first event.
     let node = Fault.Target.node(run.kind == .choreography ? 1 : 0)
-    // A store completes the commits that it has received from a crashed service.
+    // Keep a publishing service's unsynced writes, because its store stays up and commits them.
     let crash = Fault.crash([node], unsynced: run.kind.family == .publication ? .kept : .lost)
     let (results, scale) = repeating(
       withDistinctKeys, window: max(latency, polling, isolation), isolating: node, for: isolation,
@@ -85,8 +84,9 @@ package struct FaultTrial: Sendable {
       duration: downtime + (results.map(\.recovery).max() ?? 0))
   }
 
-  /// The requests of other coordinators that find a row locked by a stuck transaction. Only one
-  /// transaction can hold a row, so the chance that it is held follows Erlang's loss formula.
+  /// Estimates how many requests from other coordinators find their row locked by a stuck
+  /// transaction. A row has at most one holder, so Erlang's loss formula gives the chance that it
+  /// is locked.
   package func blockedRequests(by work: InterruptedWork) -> SampleMean {
     func blockedShare(_ stuck: Double) -> Double {
       let hot = run.load.hottestShare
@@ -99,8 +99,9 @@ package struct FaultTrial: Sendable {
     ).scaled(by: rate * Double(work.duration) / 1e9)
   }
 
-  /// The run in which no write masks or blocks another. If one node takes all the writes, they come
-  /// from the nearest site, because the way to that node adds time but no risk.
+  /// The run with a separate key for each write, so that no write overwrites or blocks another.
+  /// With a leader, only the nearest clients remain, because distance adds latency but no data
+  /// loss.
   private var withDistinctKeys: ProtocolRun {
     var run = run
     (run.load.keys, run.load.hottestShare) = (.max, 0)
@@ -112,8 +113,10 @@ package struct FaultTrial: Sendable {
     return run
   }
 
-  /// - Parameter window: Roughly how long an operation is at risk.
-  /// - Returns: A result for each fault, and the ratio of the real rate to the simulated one.
+  /// Injects `fault` once per seed and measures each run.
+  ///
+  /// - Parameter window: Roughly how long an operation is vulnerable to the fault.
+  /// - Returns: The result of each run, and the ratio of the real rate to the simulated one.
   private func repeating<Result: Sendable>(
     _ run: ProtocolRun, window: Nanoseconds, isolating target: Fault.Target,
     for isolation: Nanoseconds, then fault: ProtocolFault,

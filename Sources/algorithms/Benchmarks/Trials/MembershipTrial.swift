@@ -2,16 +2,16 @@ import Quantities
 import ReferenceAlgorithms
 import Simulation
 
-/// Crashes a member of a group in which some links are congested, as in ``SuspicionTrial``.
+/// Measures a group's failure detection time and false suspicions when one member crashes and some
+/// links are congested, as in ``SuspicionTrial``.
 package struct MembershipTrial: Sendable {
   /// The time until most members suspect the crashed one, in milliseconds.
   package let detection: SampleMean
-  /// The share of the pairs of members in which one has suspected the other wrongly during a run.
+  /// The fraction of (observer, peer) pairs in which the observer suspected a healthy peer.
   package let falseSuspicions: SampleMean
 
-  /// - Parameters:
-  ///   - delay: The mean of the exponentially distributed delay on a congested link.
-  ///   - limit: The time for which each run continues after the crash.
+  /// Runs the trial until `limit` after the crash. `delay` is the mean of the exponentially
+  /// distributed delay on a congested link.
   package init(_ run: ProtocolRun, delay: Nanoseconds, within limit: Nanoseconds) {
     var run = run
     run.deployment = Self.congested(run.deployment, delay: delay)
@@ -34,7 +34,8 @@ package struct MembershipTrial: Sendable {
     -> ProtocolDeployment
   {
     var paths = site.nodes.map { from in site.nodes.map { site.path(from, $0) } }
-    // In this order, any prefix is spread evenly over the members.
+    // Order the links so that the first ones, which get congested, are spread evenly over the
+    // members.
     let links = paths.indices.dropFirst().flatMap { distance in
       paths.indices.map { ($0, ($0 + distance) % paths.count) }
     }

@@ -14,8 +14,8 @@ package enum MergeKind: String, Sendable, CaseIterable {
   case sequence = "fugue-sequence"
 }
 
-/// Updates one item at several replicas, merges their states, and counts the updates
-/// that have no effect on the result. Each update adds a unit, an element, a field or a character.
+/// Counts the updates that are lost when several replicas update one item and merge their states.
+/// Each update changes a counter by one, or adds a set element, a map field or a character.
 package struct MergeTrial: Sendable {
   package struct Result: Sendable, Hashable {
     package var lost: Int
@@ -30,7 +30,7 @@ package struct MergeTrial: Sendable {
 
   /// The updates, in order of time.
   private var schedule: [(time: Double, replica: NodeID)]
-  /// The time after which the other replicas have an update.
+  /// The replication delay, in the time unit of `schedule`.
   private var delay = Double.infinity
 
   /// A trial in which the replicas are disconnected until the end.
@@ -43,10 +43,10 @@ package struct MergeTrial: Sendable {
 
   package var updates: Int { schedule.count }
 
-  /// The share of updates that is lost while the replicas are connected.
+  /// Measures the fraction of updates that are lost while the replicas are connected.
   ///
-  /// - Parameter overlap: The item's update rate times the replication delay. If it makes conflicts
-  ///   too rare to count, a higher one is simulated, and the result is scaled.
+  /// - Parameter overlap: The item's update rate times the replication delay. If conflicts would be
+  ///   too rare to count, a higher overlap is simulated and the result is scaled down.
   package func lostShare(_ kind: MergeKind, overlap: Double, runs: Int, seed: UInt64) -> SampleMean
   {
     var random = SeededGenerator(seed: seed)
@@ -65,7 +65,7 @@ package struct MergeTrial: Sendable {
     return SampleMean(of: shares).scaled(by: overlap / trial.delay)
   }
 
-  /// A bounded counter starts with enough for half of the updates, which each take a unit.
+  /// The initial value of a bounded counter. Each update subtracts one, so only half can succeed.
   private var stock: Int { updates / 2 / replicas * replicas }
 
   private func stamp(_ update: Int, _ replica: NodeID) -> WriteTimestamp {
@@ -94,7 +94,7 @@ package struct MergeTrial: Sendable {
   package func run(_ kind: MergeKind) -> Result {
     switch kind {
     case .register:
-      // The value is the number of updates that it reflects.
+      // Each update increments the register, so its final value counts the updates that survived.
       let state = merged(LastWriterWinsRegister<Int>()) {
         $0.write(($0.value ?? 0) + 1, stamp: stamp($1, $2))
       }

@@ -2,13 +2,13 @@ import Checkers
 import ReferenceAlgorithms
 import Simulation
 
-/// Finds the shortest process pause that does harm.
+/// Finds the shortest process pause that causes a failover or a stale write.
 ///
-/// Until a pause ends, the other nodes cannot tell it from a crash. The shortest harmful pause is
-/// therefore their fastest reaction to a crash, over all phases of the timers.
+/// Other nodes cannot distinguish a pause from a crash until it ends. The result is therefore their
+/// fastest reaction to a crash, wherever in the heartbeat or renewal cycle the pause starts.
 package struct PauseTrial: Sendable {
   package struct Result: Sendable {
-    /// In milliseconds; `nil` if no pause did harm.
+    /// The shortest pause that causes a stale write, in milliseconds; `nil` if no pause does.
     package var harmfulPause: SampleMean?
     /// The time to take over a lease, in milliseconds.
     package var reaction: SampleMean
@@ -18,9 +18,8 @@ package struct PauseTrial: Sendable {
 
   package init(_ run: ProtocolRun) { self.run = run }
 
-  /// The pause after which a store replaces its leader, in milliseconds.
-  ///
-  /// - Parameter limit: The time within which it replaces a crashed leader, if it does.
+  /// Returns the shortest leader pause that causes a failover, in milliseconds, or `nil` if no
+  /// failover occurs within `limit`.
   package func failover(within limit: Nanoseconds) -> SampleMean? {
     let times = (0..<8).compactMap { number -> Double? in
       var run = run
@@ -32,7 +31,7 @@ package struct PauseTrial: Sendable {
     return times.min().map { SampleMean($0, margin: SampleMean(of: times).margin) }
   }
 
-  /// The pause after which the resource accepts a write from the former holder of a lease.
+  /// Finds the shortest pause after which the resource accepts a write from a former lease holder.
   package func lease() -> Result {
     let renewal = min(run.settings.renewal, run.settings.term)
     let count = max(2, 96 * renewal / run.settings.term)
@@ -53,10 +52,11 @@ package struct PauseTrial: Sendable {
     return result
   }
 
-  /// Pauses the holder during a job, and gives its rival a job as soon as that has the lease.
+  /// Pauses the lease holder during a job. A rival node writes as soon as it acquires the lease.
   ///
-  /// - Parameter phase: The time of the pause, and of the rival's attempts, after a renewal.
-  /// - Returns: The time from the pause to the rival's write, and the writes that then violate mutual exclusion.
+  /// - Parameter phase: How long after a renewal the holder pauses and the rival requests the
+  ///   lease.
+  /// - Returns: The time from the pause to the rival's write, and the number of stale writes.
   func pausing(for pause: Nanoseconds, _ phase: (holder: Nanoseconds, rival: Nanoseconds)) -> (
     takeover: Nanoseconds?, staleWrites: Int
   ) {

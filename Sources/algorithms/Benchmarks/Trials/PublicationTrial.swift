@@ -1,12 +1,13 @@
 import ReferenceAlgorithms
 import Simulation
 
-/// Times single events from their commit to the broker, over all phases of the relay's polling.
+/// Measures how long an event takes to reach the broker after its commit, averaged over commit
+/// times throughout the relay's polling interval.
 package struct PublicationTrial: Sendable {
   /// The time until the broker receives an event, in milliseconds.
   package let delay: SampleMean
-  /// The time for which a crash would make the relay publish an event again, in milliseconds. It is
-  /// too short for a few random crashes to hit.
+  /// The window in which a crash makes the relay publish an event twice, in milliseconds. It is
+  /// measured directly, because a few random crashes would miss such a short window.
   package let duplicateWindow: SampleMean
 
   package init(_ run: ProtocolRun) {

@@ -10,7 +10,7 @@ package struct SampleMean: Sendable, Hashable {
     let count = Double(max(1, samples.count))
     let mean = samples.reduce(0, +) / count
     let variance = samples.reduce(0) { $0 + ($1 - mean) * ($1 - mean) } / max(1, count - 1)
-    // This approximates Student's t to within 3%, from eight samples on.
+    // `1.96 + 3 / count` is within 3% of Student's t critical value for eight or more samples.
     self.init(mean, margin: (1.96 + 3 / count) * (variance / count).squareRoot())
   }
 

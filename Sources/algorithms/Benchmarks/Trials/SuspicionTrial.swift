@@ -4,30 +4,32 @@ import Simulation
 
 /// Measures a heartbeat monitor on a network in which some links delay and lose heartbeats.
 ///
-/// Every monitor sees the same losses and delays. Only such a network sets an adaptive detector
-/// apart from a fixed timeout.
+/// Every monitor sees the same losses and delays. If all links were alike, an adaptive detector
+/// would do no better than a fixed timeout.
 package struct SuspicionTrial: Sendable {
   package struct Result: Sendable {
-    /// The shortest pause that is taken for a crash on a healthy link, in milliseconds.
+    /// The shortest pause that is mistaken for a crash on a healthy link, in milliseconds.
     package var harmfulPause: SampleMean
     /// The time to detect a crash, over all links, in milliseconds.
     package var detection: SampleMean
-    /// The suspicions of a healthy member in an hour, on one congested link.
+    /// How many times per hour a healthy member is suspected over one congested link.
     package var falseSuspicions: SampleMean
   }
 
-  /// The share of the links that are congested, and the share of the heartbeats that those lose.
+  /// The fraction of links that are congested, and the heartbeat loss rate on those links.
   package static let (congestedShare, loss) = (0.25, 0.2)
 
-  /// The monitors run at this heartbeat interval, and their times are scaled, so that none overflows.
+  /// The simulated heartbeat interval. It is fixed to avoid overflow, and results are scaled to the
+  /// real interval.
   private static let interval: Nanoseconds = 1_000_000_000
-  /// The heartbeats on each link.
+  /// The number of heartbeats per link before and during the measurement.
   private static let (warmUp, measured): (Int64, Int64) = (100, 1_000)
 
   private let delay: Nanoseconds
   private let seed: UInt64
 
-  /// - Parameter delay: The mean of the exponentially distributed delay on a congested link.
+  /// Creates a trial in which congested links have exponentially distributed delays with mean
+  /// `delay`.
   package init(delay: Nanoseconds, seed: UInt64) { (self.delay, self.seed) = (delay, seed) }
 
   package func run(_ kind: ProtocolKind, _ settings: ProtocolSettings) -> Result {
@@ -35,12 +37,12 @@ package struct SuspicionTrial: Sendable {
       ? run(PhiAccrualMonitor.self, settings) : run(MissedHeartbeats.self, settings)
   }
 
-  /// The settings with which φ accrual detects a crash as soon as the heartbeat detector does.
+  /// Tunes φ accrual to have the same detection time as a heartbeat detector with `settings`.
   package func accrual(equalTo settings: ProtocolSettings) -> ProtocolSettings {
     let target = run(.heartbeat, settings).detection.value
     var tuned = settings
     (tuned.phiFit, tuned.acceptablePause) = (.akka, 0)
-    // The usual threshold alone can take longer than a short timeout.
+    // Try lower thresholds too, because the usual 8 can be too slow even with no acceptable pause.
     for threshold in [8, 2, 0.5, 0.1] {
       tuned.phi = threshold
       let spare = target - run(.phiAccrual, tuned).detection.value
@@ -71,9 +73,10 @@ package struct SuspicionTrial: Sendable {
       Self.congestedShare * $0.detection + (1 - Self.congestedShare) * healthy.detection
     }
     var mistakes = SampleMean(of: congested.map(\.mistakes))
-    // The rule of three bounds a rate of which no instance was observed.
+    // If no false suspicion occurred in n heartbeats, use 3/n as the 95% bound (the rule of three).
     if mistakes.value == 0 { mistakes.margin = 3 / Double(congested.count) / Double(Self.measured) }
-    // The worst pause begins just before a heartbeat is due.
+    // Subtract half an interval: an average crash occurs midway between heartbeats, but the
+    // worst-case pause begins just before one is due.
     let pause = max(0, healthy.detection - Double(Self.interval / 2))
     return Result(
       harmfulPause: SampleMean(pause * scale / 1e6),
