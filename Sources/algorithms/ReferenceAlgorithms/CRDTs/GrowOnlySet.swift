@@ -6,7 +6,7 @@ package struct GrowOnlySet<Element: Hashable & Sendable>: Hashable, Sendable {
 
   package init() {}
 
-  /// - Returns: The delta.
+  /// Adds an element and returns the delta to send to other replicas.
   @discardableResult
   package mutating func add(_ element: Element) -> GrowOnlySet {
     elements.insert(element)

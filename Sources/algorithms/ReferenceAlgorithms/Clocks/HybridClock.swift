@@ -12,8 +12,8 @@ package struct HybridClock: Hashable, Sendable {
   package struct Rules: Hashable, Sendable {
     /// What to do when 65,535 events have shared one tick.
     package enum Overflow: Hashable, Sendable {
-      /// Run one tick ahead of the wall clock. Order is preserved, but each carry may push `l - pt`
-      /// further past ε.
+      /// Run one tick ahead of the wall clock. Order is preserved, but each carry may push
+      /// timestamps further beyond the clock skew bound.
       case carry
       /// Reject the event until the wall clock advances.
       case refuse

@@ -11,7 +11,7 @@ package struct ClockInterval: Hashable, Sendable {
   /// Whether `moment` has certainly passed.
   package func isAfter(_ moment: Nanoseconds) -> Bool { earliest > moment }
 
-  /// Overlapping intervals are concurrent.
+  /// Orders two clock readings. They are concurrent if their intervals overlap.
   package func order(to other: ClockInterval) -> CausalOrder {
     if latest < other.earliest { return .before }
     return other.latest < earliest ? .after : .concurrent
@@ -39,7 +39,7 @@ package struct IntervalClock: Hashable, Sendable {
     syncedTo = reference
   }
 
-  /// The bound ε at a local time.
+  /// The clock's error bound ε at a local time.
   package func bound(at time: LocalTime) -> Nanoseconds {
     let elapsed = max(0, time - syncedAt)
     // Divide first to avoid overflow, and round up.
@@ -61,14 +61,14 @@ package struct IntervalClock: Hashable, Sendable {
 package struct CommitWait: Hashable, Sendable {
   package let timestamp: Nanoseconds
 
-  /// - Parameter floor: The last timestamp that this node assigned.
+  /// Chooses a commit timestamp above `floor`, the last timestamp that this node assigned.
   package init(at now: ClockInterval, above floor: Nanoseconds = .min) {
     timestamp = floor == .max ? floor : max(now.latest, floor + 1)
   }
 
   package func isOver(at now: ClockInterval) -> Bool { now.isAfter(timestamp) }
 
-  /// The rest of the wait, if the bound does not grow.
+  /// The remaining commit wait, assuming that the clock's error bound does not grow.
   package func remaining(at now: ClockInterval) -> Nanoseconds {
     max(0, timestamp - now.earliest + 1)
   }

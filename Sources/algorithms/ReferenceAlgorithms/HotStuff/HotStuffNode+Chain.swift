@@ -13,7 +13,8 @@ extension HotStuffNode {
 
   private func follows(_ rule: HotStuffRule) -> Bool { configuration.omission != rule }
 
-  /// A replica votes at most once per view, and never in a view that it has left.
+  /// Whether the block's view is still open for voting. A replica votes at most once per view, and
+  /// never in a view that it has left.
   private func isDue(_ block: HotStuffBlock) -> Bool {
     block.view == votedView ? !follows(.oneVotePerView) : block.view >= view
   }

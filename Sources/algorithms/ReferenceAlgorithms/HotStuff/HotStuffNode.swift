@@ -19,9 +19,10 @@ package struct HotStuffNode: Process {
     /// How many replicas may be Byzantine, f.
     package var faults: Int
     package var quorum: Int
-    /// The length of the chain that commits its first block. Fewer than three is unsafe.
+    /// The number of consecutive certified blocks needed to commit the first. Fewer than three is
+    /// unsafe.
     package var commitChain = 3
-    /// The most commands in one block.
+    /// The maximum number of commands in one block.
     package var blockSize = Int.max
     /// A rule that a test disables.
     package var omission: HotStuffRule?
@@ -89,7 +90,8 @@ package struct HotStuffNode: Process {
   /// Proposals whose parent is missing.
   var orphans: [HotStuffBlock] = []
   private var proposedView = 0
-  /// Whether only this replica has a certificate that may commit a block.
+  /// Whether this replica must propose even without pending commands, because only it has a
+  /// certificate that other replicas may need to commit a block.
   var owesProposal = false
   var attempts = 0
   private var requestedView = 0
@@ -198,8 +200,8 @@ package struct HotStuffNode: Process {
     }
   }
 
-  /// The next leader's first view. A replica first waits for a quorum to reach its current view,
-  /// because it could otherwise stay ahead of the others forever.
+  /// The view to request after a timeout, normally the next leader's first. A replica repeats its
+  /// current request until a quorum has caught up, or it could stay ahead of the others forever.
   private var viewAfterTimeout: Int {
     let arrived = Set(newViews.values.joined()).count
     if requestedView == view, arrived < configuration.quorum { return view }

@@ -7,6 +7,6 @@ package enum HotStuffRule: Sendable, Hashable, CaseIterable {
   case keepLock
   /// A vote and its lock are durable before the vote is sent.
   case syncBeforeVote
-  /// The three blocks that commit the first of them have consecutive views.
+  /// A chain of three certified blocks commits its first block only if their views are consecutive.
   case consecutiveViews
 }

@@ -8,7 +8,8 @@ package struct OutboxService: Sendable {
   /// Dual writes that the broker has not acknowledged. A crash loses them, as it would in
   /// production.
   private var unacknowledged: [OutboxNode.EventID] = []
-  /// The events that were published directly after the last round, which are not overdue yet.
+  /// The dual-write events first sent since the last retry round. The next round does not resend
+  /// them.
   private var recent: Set<OutboxNode.EventID> = []
   private var isTicking = false
 
@@ -108,7 +109,7 @@ package struct OutboxService: Sendable {
     case .logTailing:
       guard nextRow?.event == event else { return }
       record(.relayed(log.relayed + 1), &effects)
-      // A relay that is behind the log does not wait for its next round.
+      // If more rows are pending, publish them now instead of waiting for the timer.
       if nextRow != nil { relay(&effects) }
     case .pollingByNumber:
       if let row = nextRow, row.event == event { record(.relayed(row.number), &effects) }

@@ -100,7 +100,8 @@ package struct SingleDecreePaxos: Process {
 
   private func follows(_ rule: PaxosRule) -> Bool { !omissions.contains(rule) }
 
-  /// Whether a ballot may be promised again, because the proposer has promised it to itself.
+  /// Whether a prepare is this node's own. It is accepted even though its ballot is already
+  /// promised, because a proposer promises each ballot before sending it.
   private func isOwn(_ ballot: Ballot, _ from: NodeID) -> Bool {
     from == id || !follows(.ownBallots)
   }

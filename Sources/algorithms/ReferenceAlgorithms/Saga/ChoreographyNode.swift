@@ -67,7 +67,7 @@ package struct ChoreographyNode: Process {
   private var log: Disk
   private let id: NodeID
   private let policy: Policy
-  /// The events that were first sent after the last resend, which are not overdue yet.
+  /// The events first sent since the resend timer last fired. It is too early to resend them.
   private var recent: Set<Event> = []
   private var failures: [Event: Int] = [:]
 

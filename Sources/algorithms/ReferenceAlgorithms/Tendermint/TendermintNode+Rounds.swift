@@ -1,9 +1,10 @@
 /// The rules of algorithm 1 in the paper.
 extension TendermintNode {
-  /// The last precommit for a block. It is durable, so the lock survives a restart.
+  /// This validator's lock: its last precommit for a block. It is durable, so it survives a
+  /// restart.
   private var lock: Statement? { log.signed.last { $0.step == .precommit && $0.block != nil } }
 
-  /// The statements that a quorum has made at this height.
+  /// Returns the votes of the given step that a quorum has signed at the current height.
   private func agreed(_ step: Step) -> [Statement] {
     received.filter {
       $0.statement.step == step && $0.statement.height == height
@@ -56,7 +57,8 @@ extension TendermintNode {
     return false
   }
 
-  /// The round's proposal. A block from an earlier round counts only with that round's prevotes.
+  /// Returns the round's proposal. A block that is proposed again from an earlier round is valid
+  /// only if a quorum prevoted for it in that round.
   private func proposal(in round: Int) -> Statement? {
     received.map(\.statement).first { proposal in
       guard proposal.step == .propose, proposal.height == height, proposal.round == round else {

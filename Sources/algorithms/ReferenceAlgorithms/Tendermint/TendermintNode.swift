@@ -20,7 +20,7 @@ package struct TendermintNode: Process {
     /// that disagree. Both timeouts grow with each round.
     package var proposeTimeout: Nanoseconds = 200_000_000
     package var blockInterval: Nanoseconds = 0
-    /// The most commands in one block.
+    /// The maximum number of commands in one block.
     package var blockSize = Int.max
     /// Whether a locked validator rejects other blocks. Without locks, two rounds can decide
     /// different blocks.
@@ -94,7 +94,8 @@ package struct TendermintNode: Process {
     var blocks: [Block] = []
     /// The validator's own statements at the current height, in order.
     var signed: [Statement] = []
-    /// The statements that justify the validator's round and lock. It may have the only copy.
+    /// The proposals and votes that justify the validator's round and lock. They are persisted
+    /// because no other validator may have them.
     var received: [SignedStatement] = []
 
     package init() {}
