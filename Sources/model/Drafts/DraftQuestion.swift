@@ -3,12 +3,12 @@ import YAMLDocument
 
 /// A key of a draft, with its value.
 struct DraftFact {
-  /// The operation, store or other named entry that it is written under.
+  /// The name of the operation, store or other entry that contains the fact.
   var owner: String?
-  /// The keys from that entry, or from the section, to the value.
+  /// The path of keys from `owner`, or from the section, to the value.
   var keys: [String]
   var node: YAMLNode
-  /// The first of the keys.
+  /// The source span of the first key in `keys`.
   let span: SourceSpan
 
   var value: YAMLValue { YAMLValue(node) }
@@ -20,7 +20,7 @@ struct DraftFact {
     return ([owner].compactMap(\.self) + keys).joined(separator: ".") + ": " + line
   }
 
-  /// The facts under it, if its value is a map.
+  /// One fact for each nested key, if the value is a map.
   var children: [DraftFact] {
     (node.pairs ?? []).map {
       DraftFact(owner: owner, keys: keys + [$0.key.scalarText ?? ""], node: $0.value, span: span)
@@ -32,7 +32,7 @@ struct DraftFact {
 struct DraftEdit {
   let path: [String]
   let value: YAMLValue
-  /// Whether it only declares a name that another edit uses.
+  /// Whether the edit only declares a name, such as a region, that another edit refers to.
   var isDeclaration = false
 
   init(_ path: [String], _ value: YAMLValue, isDeclaration: Bool = false) {
@@ -40,18 +40,20 @@ struct DraftEdit {
   }
 }
 
-/// Something that a draft leaves open, or says in a way that has several meanings.
+/// A question to the user about information that is missing or ambiguous in a draft.
 package struct DraftQuestion {
-  /// Builds a question from the spec with the earlier answers. Returns `nil` if those have settled it.
+  /// Builds a question from the spec, after the earlier answers have been applied. Returns `nil` if
+  /// the question is no longer needed.
   typealias Pending = (YAMLValue) -> DraftQuestion?
 
   package let text: String
   package let suggestion: String
-  /// The keys of the draft that it is about.
+  /// The facts of the draft that the question is about.
   var facts: [DraftFact] = []
-  /// Whether an answer can leave a part of those facts out.
+  /// Whether an answer may capture only part of `facts`, so that the rest is listed as omitted.
   var isPartial = false
-  /// Returns `nil` if an answer makes no sense, and no edits if it leaves the facts out.
+  /// Converts an answer to spec edits. Returns `nil` for an invalid answer, and an empty array if
+  /// the user chooses to omit `facts`.
   let edits: (String) -> [DraftEdit]?
 
   /// The answer that leaves a fact out of the spec.
@@ -67,6 +69,6 @@ extension YAMLValue {
     edits.reduce(into: self) { $0[at: $1.path] = $1.value }
   }
 
-  /// The texts of a list, or of one text with commas.
+  /// The strings in a list, or the parts of a comma-separated string.
   var names: [String] { text?.listed ?? items.compactMap(\.text) }
 }

@@ -34,7 +34,8 @@ extension DraftReader {
         ]
       }
       for fact in facts {
-        // The keys under `requirements` are read one by one, so that a wrong one does not spoil the others.
+        // Read each key under `requirements` separately, so that an invalid key does not cause the
+        // valid ones to be rejected.
         let isNested =
           SpecFormat.key(fact.keys[0], under: path) == "requirements" && fact.node.pairs != nil
         for fact in isNested ? Self.facts(of: fact.node, owner: name) : [fact] {
@@ -45,7 +46,8 @@ extension DraftReader {
     }
   }
 
-  /// Returns `false` if the value does not fit.
+  /// Reads a key of the operation `name`, such as its kind or its data. `handler` is the
+  /// vocabulary's name for the key's meaning. Returns `false` if the value is invalid for the key.
   func readUse(_ fact: DraftFact, as handler: String, of name: String) -> Bool {
     let path = ["operations", name]
     switch handler {
@@ -87,7 +89,8 @@ extension DraftReader {
       uses[name]?.kind = earlier == nil || earlier == own ? own : "read-write"
       uses[name]?.stores += isStore ? names : []
     case "idempotent":
-      // In a system that has no stores yet, it may be a wish and not a property of the code.
+      // If the system has no stores yet, `idempotent: true` may be a requirement rather than a
+      // property of existing code, so ask the user.
       guard fact.node.scalarText == "true", spec["stores"] == nil else {
         return carry(fact, to: path + ["idempotent"])
       }
@@ -112,7 +115,8 @@ extension DraftReader {
     return true
   }
 
-  /// Declares the names that an operation uses, and sets its data if the draft says enough.
+  /// Sets an operation's `reads` and `writes` if the draft determines them, and declares the data
+  /// items and the service that the operation refers to.
   private func finishOperation(_ name: String) {
     guard let use = uses[name] else { return }
     if let kind = use.kind, !use.items.isEmpty, Self.items(of: spec["operations", name]).isEmpty {
@@ -152,7 +156,8 @@ extension DraftReader {
     }
   }
 
-  /// A question for each operation that does nothing yet. The writers come first, because they name the data.
+  /// The questions that ask which data an operation uses, if the draft gives it no work. Writers
+  /// come first, so that the items they introduce can be suggested for the readers.
   var dataQuestions: [DraftQuestion.Pending] {
     let idle = (spec["operations"]?.entries ?? []).filter { operation in
       !["reads", "writes", "steps", "calls", "publishes", "consumes"].contains {
@@ -176,7 +181,7 @@ extension DraftReader {
     let (use, likely) = (uses[name] ?? DataUse(), likelyKind(of: name))
     let known = spec["data"]?.keys ?? []
     let words = DraftVocabulary.words(in: name)
-    // A name has one verb, so `post` is the noun of `create_post`.
+    // Treat only the first known verb as the verb, so that `post` is the noun in `create_post`.
     let verb = words.firstIndex { vocabulary.lookUp($0, in: "verbs") != nil } ?? 0
     let noun = words.indices.last { $0 != verb && Int(words[$0]) == nil }.map { words[$0] }
     let fresh = likely == "read" && !known.isEmpty ? nil : noun
@@ -220,7 +225,8 @@ extension DraftReader {
     }
   }
 
-  /// A store such as `users` is named after its data, and one such as `main-db` or `redis` is not.
+  /// Whether a store's name can also name its data: true for `users`, false for `main-db` or
+  /// `redis`.
   private func isNamedAfterData(_ store: String) -> Bool {
     !isProduct(store)
       && DraftVocabulary.words(in: store).allSatisfy {

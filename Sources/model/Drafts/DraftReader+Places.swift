@@ -13,11 +13,12 @@ extension DraftReader {
     var writers: DraftFact?
     var clients: [DraftFact] = []
     var links: [(ends: [String], time: String, isRoundTrip: Bool, fact: DraftFact)] = []
-    /// The counts of nodes and replicas, and the kinds of replication, each with its store if it has one.
+    /// The draft's node counts, replica counts and replication modes, each with the store or region
+    /// that it is listed under.
     var layout: [(store: String?, region: String?, fact: DraftFact)] = []
     var hasPlaceholders = false
 
-    /// The keys that every data item gets.
+    /// The keys to add to every data item: `written_in`, if the draft names a primary region.
     var dataKeys: YAMLValue { ["written_in": primary.map { .texts([$0.name]) }] }
   }
 
@@ -26,7 +27,8 @@ extension DraftReader {
     (spec["topology", "regions"]?.entries ?? []).filter { $0.value["kind"] != "device" }.map(\.key)
   }
 
-  /// Returns `false` if the value does not fit.
+  /// Reads a key about the deployment, such as regions, zones or links. `handler` is the
+  /// vocabulary's name for the key's meaning. Returns `false` if the value is invalid for the key.
   func readPlace(
     _ fact: DraftFact, as handler: String, _ meaning: DraftVocabulary.Meaning,
     _ term: DraftVocabulary.Term,
@@ -82,7 +84,7 @@ extension DraftReader {
       return (1...count).forEach { addRegion("region-\($0)", from: fact) }
     }
     for (name, body) in entries(of: fact) {
-      // In `regions: {primary: eu, secondary: us}`, the keys are roles.
+      // In `regions: {primary: eu, secondary: us}`, the values name the regions, not the keys.
       if vocabulary.meaning(of: [name], in: .topology)?.0.handler.map(
         ["primary", "regions"].contains) == true
         || name == "count", body.node.pairs == nil, !body.node.isNull
@@ -116,7 +118,7 @@ extension DraftReader {
     return true
   }
 
-  /// Reads a list of nodes, of which only the regions have one meaning.
+  /// Declares the regions in a list of nodes. The rest is ambiguous, and is saved for a question.
   private func readNodes(_ fact: DraftFact, of store: String?) {
     for node in fact.value.items + fact.value.entries.map(\.value) {
       let place = node.entries.first {
@@ -162,7 +164,7 @@ extension DraftReader {
     return true
   }
 
-  /// Applies the facts that are about all regions.
+  /// Applies the facts collected in `places`, once all regions are known.
   func finishPlaces() {
     if regions.isEmpty, let fact = places.zones {
       addRegion("main", from: fact)
@@ -257,7 +259,7 @@ extension DraftReader {
       leftovers += [places.writers].compactMap(\.self)
       return []
     }
-    /// A question whose answer is some of the regions, for a key of each entry of a section.
+    /// Asks for a list of regions, and sets it as `key` on the entries of `section` that need it.
     func question(_ text: String, _ section: String, _ key: String, _ fact: DraftFact?)
       -> DraftQuestion.Pending
     {

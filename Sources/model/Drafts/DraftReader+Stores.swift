@@ -28,7 +28,7 @@ extension DraftReader {
     ])
   }
 
-  /// Returns `false` if the value is neither a product nor a role.
+  /// Sets a store's product or role from the fact's value. Returns `false` if the value is neither.
   func readProduct(_ fact: DraftFact, of store: String) -> Bool {
     guard let text = fact.node.scalarText else { return false }
     if isProduct(text) {
@@ -42,7 +42,8 @@ extension DraftReader {
     return true
   }
 
-  /// Reads a product under a key such as `central_db`, or under `database` of a service.
+  /// Declares a store that the draft names outside its list of stores, as in `central_db: postgres`
+  /// or a service's `database` key. Returns `false` if the fact names no such store.
   func readUnlistedStore(_ fact: DraftFact) -> Bool {
     let words = DraftVocabulary.words(in: fact.keys.last ?? "")
     guard let product = fact.node.scalarText, isProduct(product),
@@ -51,7 +52,8 @@ extension DraftReader {
     return readProduct(fact, of: ([fact.owner].compactMap(\.self) + words).joined(separator: "-"))
   }
 
-  /// Reads services. A list of components can have stores among them.
+  /// Reads a section of services. An entry whose type is a product or a kind of store becomes a
+  /// store.
   func readServices(_ section: DraftFact) {
     for (name, body) in entries(of: section) {
       let kinds = Self.facts(of: body.node).filter {
@@ -100,7 +102,7 @@ extension DraftReader {
         isPartial: true
       ) { answer in
         guard answer != DraftQuestion.nothing else { return [] }
-        // The draft may name a region only here.
+        // Declare any region that the draft names only in its list of replicas.
         let new = answer.listed.filter { name in
           spec["topology", "regions", name] == nil
             && facts.contains { $0.value.names.contains(name) }
@@ -111,7 +113,8 @@ extension DraftReader {
     }
   }
 
-  /// The replicas that some counts suggest, spread over the regions and their zones.
+  /// Suggests replica locations by spreading the smallest count in `facts` over the regions and
+  /// zones.
   private func replicas(for facts: [DraftFact], in spec: YAMLValue) -> [String] {
     let counts = facts.compactMap { fact in
       let count =
@@ -147,7 +150,7 @@ extension DraftReader {
     let items = (spec["data"]?.entries ?? []).filter {
       $0.value["store"] == nil && $0.value["stores"] == nil
     }.map(\.key)
-    // Without a database, dsdesign proposes one.
+    // Ask nothing if the draft has no database, because the designer will propose one.
     guard !items.isEmpty, let usual = databases.first else { return nil }
     let operations = spec["operations"]?.entries ?? []
     let homes = items.map { item in

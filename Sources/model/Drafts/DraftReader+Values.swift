@@ -5,14 +5,14 @@ import YAMLDocument
 
 /// Requirements and other single values.
 extension DraftReader {
-  /// A value whose key is known, but that needs the user's word.
+  /// A fact with a recognized key, whose value the user must clarify or confirm.
   struct Ambiguity {
     let fact: DraftFact
     let meaning: DraftVocabulary.Meaning
     let term: DraftVocabulary.Term
     let paths: [[String]]
 
-    /// The time, if it is a latency that lacks only its percentile.
+    /// The duration, if the fact is a latency target that lacks only its percentile.
     var time: String? {
       guard paths[0].last == "latency", let text = fact.node.scalarText else { return nil }
       return DraftReader.spellings(of: text, unit: term.unit).first {
@@ -21,7 +21,8 @@ extension DraftReader {
     }
   }
 
-  /// The ways to read a typed value, such as `< 200` under a key that ends in `ms`.
+  /// Returns candidate spec notations for informal text. For example, `< 200` with the unit `ms`
+  /// yields `200ms` and `200`.
   static func spellings(of text: String, unit: String?) -> [String] {
     let qualifiers = [
       "under", "below", "within", "max", "at", "most", "least", "less", "than", "about",
@@ -33,7 +34,8 @@ extension DraftReader {
     return (unit.map { isNumber ? [plain + $0] : [] } ?? []) + [plain]
   }
 
-  /// The value for a path, if the text has only one meaning there.
+  /// Converts informal text to a valid value for the spec path; `nil` if it is invalid or
+  /// ambiguous.
   private static func value(_ text: String, _ term: DraftVocabulary.Term, at path: [String])
     -> YAMLValue?
   {
@@ -42,7 +44,8 @@ extension DraftReader {
       let percent = number < 1 ? (number * 1e10).rounded() / 1e8 : number
       texts = [(Int(exactly: percent).map(String.init) ?? "\(percent)") + "%"]
     }
-    // People repeat the key in its value, as in `eventual consistency`.
+    // Also try the text without words that repeat the key, as in `consistency: eventual
+    // consistency`.
     let own =
       path.suffix(1).flatMap(DraftVocabulary.words) + ["node", "nodes", "failure", "failures"]
     texts.append(
@@ -58,7 +61,8 @@ extension DraftReader {
     return values.first { SpecFormat.accepts($0, at: path) }
   }
 
-  /// Returns `false` if the value does not fit the meaning, and no question would help.
+  /// Sets the spec key that `meaning` maps the fact to, or queues a question if the value is
+  /// ambiguous. Returns `false` if neither is possible.
   func readValue(
     _ fact: DraftFact, as meaning: DraftVocabulary.Meaning, _ term: DraftVocabulary.Term,
     under owner: [String]
@@ -91,14 +95,15 @@ extension DraftReader {
     return true
   }
 
-  /// The entries that a key is about; `nil` if it is for the reads or the writes, and those are unclear.
+  /// The paths of the spec entries that a key applies to. A key such as `read_latency` applies to
+  /// every read operation; the result is `nil` if those operations cannot be identified.
   private func owners(under owner: [String], _ term: DraftVocabulary.Term, _ target: [String])
     -> [[String]]?
   {
     guard let side = term.side else { return [owner] }
     guard owner.isEmpty, target.first == "requirements" || target == ["rate"] else { return nil }
     let names = (spec["operations"]?.keys ?? []).filter { uses[$0]?.side == side }
-    // A rate is a sum, which the draft does not divide.
+    // A read or write rate is a total, so it can be assigned only if one operation matches.
     let isClear =
       uses.values.allSatisfy { $0.side != nil } && (names.count == 1 || target != ["rate"])
     return isClear && !names.isEmpty ? names.map { ["operations", $0] } : nil
@@ -169,7 +174,7 @@ extension DraftReader {
     }
   }
 
-  /// Asks which items get a key that the draft gives for the whole system.
+  /// Asks which data items a value applies to, if the draft states it for the whole system.
   private func askForData(
     _ fact: DraftFact, key: String, _ term: DraftVocabulary.Term, _ meaning: DraftVocabulary.Meaning
   ) -> Bool {
@@ -193,7 +198,7 @@ extension DraftReader {
     return true
   }
 
-  /// The invariant that the words of a statement suggest.
+  /// The kind of invariant, such as `non-negative`, that a free-text statement appears to describe.
   func invariant(in fact: DraftFact) -> String? {
     let words = Self.words(of: fact)
     let pairs = zip(words, words.dropFirst()).map { "\($0)-\($1)" }

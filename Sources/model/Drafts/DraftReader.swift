@@ -2,7 +2,8 @@ import SystemGraph
 import SystemModel
 import YAMLDocument
 
-/// Sorts the keys of a draft into a spec, questions and leftovers.
+/// Converts a draft to a spec. Ambiguous keys become questions, and unusable keys become
+/// `leftovers`.
 final class DraftReader {
   typealias Scope = DraftVocabulary.Scope
 
@@ -10,13 +11,14 @@ final class DraftReader {
   let isProduct: (String) -> Bool
 
   var spec: YAMLValue = ["dsdesign": "1"]
-  /// The edits that each key of the draft has become.
+  /// The facts that were carried over to the spec, each with the resulting edit.
   private(set) var carried: [(fact: DraftFact, edit: DraftEdit)] = []
   var questions: [DraftQuestion.Pending] = []
-  /// The facts that change no result, and those that the format has no key for.
+  /// The facts that are left out of the spec: `descriptive` ones do not affect the analysis, and
+  /// `leftovers` could not be mapped to a spec key.
   var descriptive: [DraftFact] = []
   var leftovers: [DraftFact] = []
-  /// What the spec has that the draft does not, as sentences.
+  /// Sentences that tell the user what the conversion added, such as placeholder region names.
   var remarks: [String] = []
 
   var uses: [String: DataUse] = [:]
@@ -30,7 +32,8 @@ final class DraftReader {
   init(_ root: YAMLNode, vocabulary: DraftVocabulary, isProduct: @escaping (String) -> Bool) {
     (self.vocabulary, self.isProduct) = (vocabulary, isProduct)
     let facts = Self.sections(of: root, vocabulary)
-    // Requirements can name operations, and operations can name stores.
+    // Read the sections in dependency order: requirements refer to operations, and operations to
+    // stores.
     let order = ["stores", "caches", "brokers", "services", "data", "operations", "topology", nil]
     for section in order {
       let start = leftovers.count
@@ -41,14 +44,15 @@ final class DraftReader {
       leftovers[start...].removeAll { !isAside($0) }
     }
     finishPlaces()
-    // Later questions can depend on the data that the operations use.
+    // Ask first which data the operations use, because later questions depend on the answers.
     questions =
       dataQuestions + ambiguityQuestions + questions + invariantQuestions + placeQuestions
       + storeQuestions
     keepAsConstraints(statements.filter { invariant(in: $0) == nil })
   }
 
-  /// A report lists each constraint in words as not verified, so these cannot be approved unseen.
+  /// Adds free-text statements to `constraints`. Reports list those as not verified, so a reviewer
+  /// cannot overlook them.
   private func keepAsConstraints(_ facts: [DraftFact]) {
     guard !facts.isEmpty else { return }
     guard spec["constraints"]?.entries.isEmpty != false else { return leftovers += facts }
@@ -89,7 +93,7 @@ final class DraftReader {
     if let pairs = fact.node.pairs { return pairs.map { entry($0.key.scalarText ?? "", $0.value) } }
     return (fact.node.items ?? [fact.node]).flatMap { item -> [(String, DraftFact)] in
       guard let pairs = item.pairs else {
-        // A number counts entries, and does not name one.
+        // A number, as in `services: 3`, is a count and cannot be used as a name.
         if item.items != nil || item.scalarText.flatMap({ Double($0) }) != nil {
           leftovers.append(DraftFact(keys: fact.keys, node: item, span: fact.span))
           return []
@@ -161,7 +165,7 @@ final class DraftReader {
     }
   }
 
-  /// Reads one key of the entry at a path of the spec.
+  /// Reads one key of the draft into the spec entry at `path`.
   func read(_ fact: DraftFact, in scope: Scope, under path: [String]) {
     guard !fact.node.isNull, fact.node.pairs?.isEmpty != true else { return }
     let key = fact.keys[fact.keys.count - 1]
@@ -205,7 +209,7 @@ final class DraftReader {
     if own.keys.isEmpty, own.node.pairs == nil { leftovers.append(fact) }
   }
 
-  /// Returns `false` if the value does not fit the meaning.
+  /// Reads a fact whose key the vocabulary recognizes. Returns `false` if the value is unusable.
   private func read(
     _ fact: DraftFact, as meaning: DraftVocabulary.Meaning, _ term: DraftVocabulary.Term,
     in scope: Scope, under path: [String]
@@ -234,14 +238,14 @@ final class DraftReader {
     return true
   }
 
-  /// Copies a value that is valid as it stands.
+  /// Copies the fact's value unchanged to `path`. Returns `false` if it is not valid there.
   func carry(_ fact: DraftFact, to path: [String]) -> Bool {
     guard SpecFormat.accepts(fact.value, at: path) else { return false }
     set(path, to: fact.value, from: fact)
     return true
   }
 
-  /// Sets a value. A fact that contradicts an earlier one is a leftover.
+  /// Sets a value in the spec, or adds the fact to `leftovers` if it contradicts an earlier value.
   func set(_ path: [String], to value: YAMLValue, from fact: DraftFact) {
     let merged = spec[at: path]?.filled(value) ?? value
     let replacesText = path.indices.contains { spec[at: Array(path[..<$0])]?.text != nil }

@@ -1,14 +1,15 @@
 import Diagnostics
 import YAMLDocument
 
-/// The words that people use in a spec before they have read the format.
+/// Maps the informal keys and values that people write in drafts to those of the spec format.
 package struct DraftVocabulary: Sendable {
   /// The part of a draft that a key is written in.
   enum Scope: String {
     case general, operation, topology, region, store, service, data
   }
 
-  /// What some keys stand for. `templates/drafts/vocabulary.yaml` describes the fields.
+  /// How to read a group of synonymous keys. `templates/drafts/vocabulary.yaml` describes the
+  /// fields.
   struct Meaning: Sendable {
     let entry: YAMLValue
 
@@ -18,19 +19,21 @@ package struct DraftVocabulary: Sendable {
     var suggestion: String? { entry["suggest"]?.text }
     var needsConfirmation: Bool { entry["confirm"] != nil }
 
-    /// What a written value stands for: a value of the target, or a map of other keys.
+    /// Translates a draft's value to a value for the `target` key, or to a map of other keys to
+    /// set.
     func value(for written: String) -> YAMLValue? {
       let word = DraftVocabulary.words(in: written).joined(separator: "-")
       return entry["values"]?.entries.first { $0.key.hasWord(word) }?.value
     }
   }
 
-  /// A key without its qualifiers, as `latency` in `maxReadLatencyP99Ms`.
+  /// A key split into its base name and qualifiers. The base name of `maxReadLatencyP99Ms` is
+  /// `latency`.
   struct Term {
     var name = ""
     var unit: String?
     var percentile: String?
-    /// `reads` or `writes`, if it is about only those operations.
+    /// `reads` or `writes`, if the key applies only to read operations or only to write operations.
     var side: String?
   }
 
@@ -40,14 +43,15 @@ package struct DraftVocabulary: Sendable {
     root = YAMLComposer.compose(SourceFile(name: "", text: text)).root.map(YAMLValue.init) ?? [:]
   }
 
-  /// The questions that start a spec from nothing, each with the key of a draft that takes its answer.
+  /// The first questions for a user who has no draft, each with the draft key that stores its
+  /// answer.
   package var opening: [(key: String, question: String, suggestion: String)] {
     (root["opening"]?.entries ?? []).map {
       ($0.key, $0.value["ask"]?.text ?? "", $0.value["suggest"]?.text ?? "")
     }
   }
 
-  /// The entry of a table whose list of words has a text.
+  /// Returns the canonical term for which the named vocabulary table lists `text` as a synonym.
   func lookUp(_ text: String, in table: String) -> String? {
     let word = Self.words(in: text).joined(separator: "-")
     return root[table]?.entries.first { $0.value.text?.hasWord(word) == true }?.key
@@ -57,7 +61,7 @@ package struct DraftVocabulary: Sendable {
     root[list]?.text?.hasWord(Self.words(in: text).joined(separator: "-")) == true
   }
 
-  /// The meaning of a path of keys, as written or else without its qualifiers.
+  /// Looks up a path of keys, first as written and then without qualifiers such as `max` or `p99`.
   func meaning(of keys: [String], in scope: Scope) -> (Meaning, Term)? {
     let words = keys.filter { !isListed($0, in: "groups") || $0 == keys.last }.flatMap(Self.words)
     var term = term(of: words)
@@ -70,7 +74,7 @@ package struct DraftVocabulary: Sendable {
     return meaning(named: term.name, in: scope).map { ($0, term) }
   }
 
-  /// The unit at the end of a path of keys.
+  /// The unit that a path of keys ends in, such as `ms` in `latency_ms`.
   func unit(of keys: [String]) -> String? { term(of: keys.flatMap(Self.words)).unit }
 
   private func meaning(named name: String, in scope: Scope) -> Meaning? {
@@ -113,7 +117,7 @@ package struct DraftVocabulary: Sendable {
     return known ?? (isPlain ? word : nil)
   }
 
-  /// The lowercase words of `readP99_ms` or `Read latency`.
+  /// Splits text such as `readP99_ms` or `Read latency` into lowercase words.
   static func words(in text: String) -> [String] {
     var spaced = ""
     for character in text {
@@ -131,7 +135,7 @@ extension String {
     split(whereSeparator: \.isWhitespace).contains(word[...])
   }
 
-  /// The entries of a typed list, with or without brackets.
+  /// The entries of a list that is written as text, such as `a, b` or `[a; b]`.
   var listed: [String] {
     split { ",;[]".contains($0) }.map {
       $0.split(whereSeparator: \.isWhitespace).joined(separator: " ")

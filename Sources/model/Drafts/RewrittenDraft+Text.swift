@@ -5,12 +5,11 @@ import YAMLDocument
 
 extension RewrittenDraft {
   private static let width = 100
-  /// The start of a line that an open question suggests.
+  /// The prefix that comments out a suggested answer to an open question.
   private static let mark = "#? "
 
-  /// The spec with its open questions, and with comments on what it lacks.
-  ///
-  /// - Parameter comments: The comments of the draft.
+  /// The spec as YAML, with its open questions. A header repeats the draft's `comments` and lists
+  /// the facts that were not carried over.
   package func text(comments: [String] = []) -> String {
     let open = openQuestions
     let notes = [
@@ -25,7 +24,7 @@ extension RewrittenDraft {
       + "\n"
   }
 
-  /// The spec without its questions, in few lines.
+  /// The spec as lines of compact YAML, without questions or comments.
   package func outline(width: Int) -> [String] {
     Self.lines(of: spec, suggesting: [], width: width)
   }
@@ -42,7 +41,8 @@ extension RewrittenDraft {
     return [""] + comment(help) + ["questions:"]
       + open.enumerated().flatMap { index, open -> [String] in
         let keys = open.edits.filter { !$0.isDeclaration }.map { $0.path.joined(separator: ".") }
-        // A question quotes the draft, and a text in a spec has a limit.
+        // Truncate the question, because its quotes from the draft can exceed the spec's string
+        // limit.
         let start = String(String.UnicodeScalarView(open.question.text.unicodeScalars.prefix(4000)))
         let text = start == open.question.text ? start : start + "... (see the draft for the rest)"
         return ["  \(index + 1):", "    ask: \(YAMLText.scalar(text))"]

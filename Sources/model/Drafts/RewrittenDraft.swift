@@ -15,20 +15,20 @@ package struct RewrittenDraft {
   private(set) var spec: YAMLValue
   private var pending: [DraftQuestion.Pending]
   private var skipped: [DraftQuestion.Pending] = []
-  /// The facts that the spec does not have, as written.
+  /// The text of the draft's facts that were not carried over to the spec.
   private(set) var omitted: [String]
   let remarks: [String]
   private let carried: [(fact: DraftFact, edit: DraftEdit)]
   private let uses: UseReading
 
-  /// Whether a document has something that stands for operations.
+  /// Whether a document has an `operations` section, under that name or a synonym.
   package static func hasOperations(_ root: YAMLNode, _ vocabulary: DraftVocabulary) -> Bool {
     DraftReader.sections(of: root, vocabulary).contains {
       $0.kind == "operations" && !$0.fact.node.isNull
     }
   }
 
-  /// - Parameter name: The name of the system if the draft has none.
+  /// Converts a draft to a spec. `name` is the system's name if the draft gives none.
   package init(
     _ root: YAMLNode, name: String, vocabulary: DraftVocabulary, uses: UseReading,
     isProduct: @escaping (String) -> Bool
@@ -42,7 +42,7 @@ package struct RewrittenDraft {
     let corrections = removeInvalid()
     pending += corrections
     let unknown = reader.leftovers.groups(by: \.text).map { $0[0] }
-    // A fact that another one has made redundant needs no question, but is still listed.
+    // An ambiguous fact needs no question if another fact has set its keys, so list it as omitted.
     omitted += reader.ambiguities.filter {
       $0.paths.allSatisfy { reader.spec[at: $0] != nil }
     }.map(\.fact.text)
@@ -105,7 +105,7 @@ package struct RewrittenDraft {
   package mutating func nextQuestion() -> DraftQuestion? {
     while let first = pending.first {
       if let question = first(spec) { return question }
-      // The data of a skipped question can raise it after all.
+      // Keep this question, because the answer to a skipped question may make it necessary.
       if !skipped.isEmpty { skipped.append(first) }
       pending.removeFirst()
     }
@@ -143,7 +143,8 @@ package struct RewrittenDraft {
 
   // MARK: Hints
 
-  /// What to write in place of each key of the draft, by the start of that key.
+  /// Help text that says what to write in place of each draft key, indexed by the key's source
+  /// offset.
   package var hints: [UInt32: String] {
     func lines(_ edits: [DraftEdit]) -> String {
       English.list(
