@@ -7,7 +7,7 @@ package struct FlowDiagram: Sendable {
     package let title: String
     /// The lines below the title.
     package var details: [String]
-    /// The numbers of the steps of medium or higher severity that concern it.
+    /// The numbers of the plan steps of medium or higher severity that concern this box.
     package var steps: [Int] = []
 
     package init(shape: Shape, title: String, details: [String]) {
@@ -29,7 +29,7 @@ package struct FlowDiagram: Sendable {
     }
   }
 
-  /// One of the things that an edge stands for, in full.
+  /// The unabridged description of the traffic in one direction of an edge.
   package struct Flow: Sendable {
     package let from: Int
     package let to: Int

@@ -16,7 +16,7 @@ package struct LifecycleDiagram: Sendable {
     }
   }
 
-  /// Its position among the lifecycles of the spec.
+  /// The index of this lifecycle among those in the spec.
   package var index = 0
   package let item: String
   package let states: [(name: String, isTransient: Bool)]

@@ -15,11 +15,11 @@ package struct ReportResult: Sendable {
     case folded
     /// The short report, plus the minor steps, the reasoning and the figures.
     case full
-    /// For programs: every serious step, however many there are, without the text of its patch.
+    /// Output for programs, with no limit on the number of steps and without the text of patches.
     case data
   }
 
-  /// The most rows of one kind in a document. The JSON report has no limit.
+  /// The maximum number of rows in a table or list. The JSON report has no limit.
   package static let rowLimit = 40
 
   package let system: ReportedSystem
@@ -29,14 +29,14 @@ package struct ReportResult: Sendable {
   package let isCompared: Bool
   package let counts: FindingCounts
   package let verdict: Once<ReportedVerdict>
-  /// The worst results come first.
+  /// The requirements, worst result first.
   package let requirements: Once<[ReportedRequirement]>
   package let conflicts: Once<[ReportedConflict]>
   package let context: Once<ReportedContext>
   package let approach: Once<ReportedApproach>
   package let recommendation: Once<ReportedRecommendation>
   package let plan: Once<ReportedPlan>
-  /// The value is `nil` if there is no spec, or it is too large for a design.
+  /// The target design; `nil` if there is no spec, or the spec is too large.
   package let target: Once<ReportedTarget?>
   package let tradeOffs: Once<ReportedTradeOffs>
   package let failures: Once<ReportedFailures>
@@ -44,9 +44,10 @@ package struct ReportResult: Sendable {
   package let charts: Once<ReportedCharts>
   package let evidence: ReportedEvidence
   package let followUp: Once<ReportedFollowUp>
-  /// The most important come first, and the accepted risks last.
+  /// All findings, most important first and accepted risks last.
   package let findings: Once<[ReportedFinding]>
-  /// Each cause of open findings with the step that closes it, including the minor ones and those of a proposal.
+  /// One step per cause of open findings. Unlike `plan`, this always includes minor findings and a
+  /// proposal's findings.
   package let problems: Once<[ReportedStep]>
   /// `problems` without explanations and alternatives.
   package let briefProblems: Once<[ReportedStep]>
@@ -96,12 +97,12 @@ package struct ReportResult: Sendable {
 }
 
 package struct ReportedSystem: Sendable {
-  /// Plain text.
+  /// The system's name, as plain text.
   package let name: String
   /// The analyzed spec, which for a proposal exists only in memory, and the name of the user's spec.
   package let file: SourceFile
   package let sourceName: String
-  /// The value is `false` if the system was read from deployment files.
+  /// Whether the system was read from a spec rather than from deployment files.
   package let hasSpec: Bool
   /// Whether the result describes a proposed architecture for a system that has none.
   package let isProposal: Bool

@@ -1,6 +1,6 @@
 import Knowledge
 
-/// The facts that decide the design.
+/// The facts and assumptions that shape the design, for the Context Assessment section.
 package struct ReportedContext: Sendable {
   /// Paragraphs on the system and its blueprints.
   package var summary: [String] = []
@@ -10,9 +10,9 @@ package struct ReportedContext: Sendable {
   package var implausibleSizes: [String] = []
   /// The omitted values for which the analysis assumes the worse case.
   package var cautiousAssumptions: [String] = []
-  /// Where the clients are assumed to be, if that matters.
+  /// A sentence on the assumed client locations; `nil` if they affect no result.
   package var clients: String?
-  /// The open problems of a proposal, besides its requirements.
+  /// The open problems of a proposal, other than unmet requirements.
   package var shortfalls: [String] = []
 
   package init() {}
@@ -27,18 +27,18 @@ package struct ReportedApproach: Sendable {
     package let option: String
     package let title: String
     package let subjects: [String]
-    /// Whether the spec lacks the steps of the pattern, so that nothing about it is checked.
+    /// Whether the pattern is unchecked, because the spec does not list its steps yet.
     package let isToImplement: Bool
     package let summary: String
     /// The option's configuration for the spec's topology.
     package let parameters: [String]
-    /// The strongest reason comes first.
+    /// The reasons for the option, strongest first.
     package let reasons: [(kind: Reason, text: String)]
     package let alternative: String?
     package let costs: [String]
-    /// The conditions under which to decide again.
+    /// The conditions for revisiting the decision.
     package let revisit: [String]
-    /// The handbook page that explains it.
+    /// The handbook page that explains the option.
     package let page: String?
 
     package init(
@@ -79,7 +79,7 @@ package struct ReportedApproach: Sendable {
   package var stores: [Store] = []
   /// Whether some product in the catalog implements the approach.
   package var hasProducts = true
-  /// The mechanisms that a reader may expect, and that a proposal does without.
+  /// The common mechanisms, such as consensus, that a proposal does not need.
   package var unneeded: [String] = []
 
   package init(decisions: [Decision]) {
@@ -91,7 +91,7 @@ package struct ReportedApproach: Sendable {
 package struct ReportedRecommendation: Sendable {
   /// A row of the table of decisions.
   package struct Change: Sendable {
-    /// The value is `nil` for a topic of the user's own.
+    /// The built-in topic; `nil` for a user-defined one.
     package let topic: DesignTopic?
     package let title: String
     package let today: String
@@ -106,14 +106,15 @@ package struct ReportedRecommendation: Sendable {
     }
   }
 
-  /// The main recommendation, which can have several blocks.
+  /// The main recommendation, as one or more Markdown blocks.
   package let summary: String?
   package let changes: [Change]
   /// The decisions that no step changes.
   package let kept: [ReportedApproach.Decision]
-  /// Whether the kept decisions get paragraphs. With a serious problem, the changes matter more.
+  /// Whether each decision in `kept` gets a paragraph. A short report with serious problems omits
+  /// them.
   package let explainsDecisions: Bool
-  /// How the user's operations work, if the design that is described keeps them as they are.
+  /// Each operation's mechanisms and guarantees; `nil` if the plan changes an existing system.
   package let operations: OperationTable?
   package let dataFlow: FlowDiagram
 
@@ -128,7 +129,7 @@ package struct ReportedRecommendation: Sendable {
 }
 
 package struct OperationTable: Sendable {
-  /// Operations that work alike.
+  /// A group of operations with the same mechanisms and guarantees.
   package struct Row: Sendable {
     package let operations: [String]
     package let mechanisms: [String]
@@ -174,16 +175,17 @@ package struct ReportedTarget: Sendable {
 }
 
 package struct ReportedTradeOffs: Sendable {
-  /// What the design cannot guarantee, which designs lost, and when to design again.
+  /// The design's limitations, the rejected designs, and the conditions for revisiting the design.
   package var limits: [String] = []
   /// Blocks of Markdown for each blueprint.
   package var blueprints: [String] = []
-  /// The chosen design and its alternatives: the design, its requirements, its price, its parts and the verdict.
+  /// The table rows for the chosen design and its alternatives. The columns are the name, the
+  /// requirement status, the price, the component count and the verdict.
   package var candidates: [[String]] = []
-  /// The parts of the price: the part, its quantities and its price.
+  /// The rows of the cost breakdown. The columns are the component, its sizing and its price.
   package var costs: [[String]] = []
   package var costMethod = ""
-  /// The products that the price is for, if the approach names none.
+  /// The example products on which the price of a vendor-free approach is based.
   package var exampleDeployment: String?
   package var hasStores = true
 
@@ -195,7 +197,7 @@ package struct ReportedFollowUp: Sendable {
   /// The requirements that are still not verified after the plan.
   package struct Unverified: Sendable {
     package let names: [String]
-    /// A sentence for each reason that only the patched spec has.
+    /// The reasons for the requirements that become unverified only after the patches.
     package let reasons: [String]
     /// The ID under which the first requirement can be accepted as a risk.
     package let riskID: String
@@ -213,12 +215,12 @@ package struct ReportedFollowUp: Sendable {
   /// The subjects whose outlines leave something to decide.
   package var outlined: [String] = []
   package var unsettled: Unverified?
-  /// What the analysis leaves open, as clauses.
+  /// A clause for each thing that the analysis did not check.
   package var unchecked: [String] = []
   /// What the model checker has shown.
   package var coverage: String?
   package var questions: [String] = []
-  /// The exercises that test the first steps, or the largest failure, as clauses.
+  /// The failure drills that test the first steps or the largest failure to survive, as clauses.
   package var drills: [String] = []
   /// How to get the patched or the proposed spec.
   package var command: String?

@@ -8,7 +8,7 @@ package struct ReportedCharts: Sendable {
     package let p50, p99, p999: Double
     package let p99Text: String
     package let limit: Double?
-    /// The value is `nil` if there is no limit, or the estimate does not decide.
+    /// Whether the latency SLO is met; `nil` if there is none, or the estimate is inconclusive.
     package let isMet: Bool?
 
     package init(
@@ -39,7 +39,7 @@ package struct ReportedCharts: Sendable {
   }
 
   package struct Candidate: Sendable {
-    /// Markdown.
+    /// The design's name, as Markdown.
     package let title: String
     package let dollars: Double
     package let costText: String
@@ -60,7 +60,7 @@ package struct ReportedCharts: Sendable {
   package let lifecycles: [LifecycleDiagram]
   package let latencies: [Latency]
   package let staleness: [Staleness]
-  /// The chosen design comes first.
+  /// The chosen design, followed by its alternatives.
   package let candidates: Once<[Candidate]>
   /// The operations that the table of guarantees shows.
   package let operations: [String]

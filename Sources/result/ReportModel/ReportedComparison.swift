@@ -3,15 +3,15 @@ import JSONDocument
 /// Two designs side by side.
 package struct ReportedComparison: Sendable {
   package struct Design: Sendable {
-    /// The heading of its column.
+    /// The heading of the design's column.
     package let title: String
     package let isProposal: Bool
-    /// Plain text.
+    /// Each store and its product, as plain text.
     package let stores: [(name: String, product: String)]
-    /// The subject is empty for the whole system.
+    /// The result of each requirement. `subject` is empty for a system-wide requirement.
     package let requirements: [(subject: String, key: String, status: ReportedRequirement.Status)]
     package let problems: [String]
-    /// The p99 of each request; `nil` if the spec says too little.
+    /// The p99 latency of each request; `nil` if the spec lacks the inputs for an estimate.
     package let latencies: [(operation: String, milliseconds: Double?)]
     package let score: JSONValue
 
@@ -33,7 +33,7 @@ package struct ReportedComparison: Sendable {
   /// The differences and the verdict. The old design is the first option.
   package let options: ReportedOptions
 
-  /// `old` or `new`; `nil` if neither is better.
+  /// The better design, `old` or `new`; `nil` if neither is better.
   package var preferred: String? { options.preferred.map { ["old", "new"][$0] } }
 
   package init(old: Design, new: Design, options: ReportedOptions) {

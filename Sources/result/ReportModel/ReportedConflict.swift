@@ -4,7 +4,8 @@ package struct ReportedConflict: Sendable {
   package enum Treatment: Sendable {
     /// The steps follow the recommended option.
     case followed
-    /// Like `followed`, but the option changes a flow or a store, and the patches omit that change.
+    /// Like `followed`, but the option changes a business flow or a store, which the patches do not
+    /// cover.
     case followedWithNewFlow
     /// The proposal is designed for the recommended option.
     case taken
@@ -26,15 +27,15 @@ package struct ReportedConflict: Sendable {
 
   /// The conflict's ID in the JSON report.
   package let letter: String
-  /// A sentence without its period.
+  /// The conflict in one sentence, without a final period.
   package let title: String
   package let reason: String
-  /// The subjects, and the keys that conflict for each.
+  /// The affected subjects, and the spec keys of the conflicting requirements.
   package let subjects: [String]
   package let keys: [String]
-  /// The recommended option comes first.
+  /// The possible resolutions, starting with the recommended one.
   package var options: [Option] = []
-  /// The priority of the user that selects the recommended option.
+  /// The entry of the spec's `priorities` that determined the recommendation, if any.
   package var priority: String?
   package var treatment = Treatment.followed
   /// The number of the step in which the user decides.

@@ -1,18 +1,18 @@
 /// The benchmarks behind the decisions.
 package struct ReportedEvidence: Sendable {
-  /// The harm and the cost of a decision's options.
+  /// A simulation that compares a decision's options by their failures and their overhead.
   package struct Benchmark: Sendable {
-    /// The IDs of the topics that it justifies, and the subject of those decisions.
+    /// The topic IDs and the subject of the decisions that the benchmark supports.
     package let topics: [String]
     package let subject: String
     package let title: String
     package let setup: String
-    /// The heading of the options, and those of the figures, as plain text.
+    /// The headings of the option column and of the measurement columns, as plain text.
     package let heading: String
     package let columns: [String]
     package let options: [Option]
     package let conclusion: String
-    /// The command that shows the harm step by step, as plain text.
+    /// The command that replays the failure step by step, as plain text.
     package let replay: String?
 
     package init(
@@ -45,7 +45,8 @@ package struct ReportedEvidence: Sendable {
     package var cells: [String] { figures.map { $0?.text ?? "–" } }
   }
 
-  /// What happens to requests around a fault, by the time in nanoseconds at which they are sent.
+  /// The outcomes of requests before, during and after a fault. Times are send times in
+  /// nanoseconds.
   package struct Timeline: Sendable {
     /// The fraction of requests answered in each interval; `nil` for an interval without requests.
     package let answered: [Double?]

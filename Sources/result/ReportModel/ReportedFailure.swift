@@ -1,4 +1,4 @@
-/// A failure, what the operations then do, and what is lost.
+/// A row of the failure table: a failure, its effect on operations, and the data that it loses.
 package struct ReportedFailure: Sendable {
   package enum Scope: Sendable { case dependency, node, zone, network, site }
 
@@ -10,12 +10,13 @@ package struct ReportedFailure: Sendable {
   package let effects: [String]
   /// The acknowledged writes that are lost.
   package let losses: [String]
-  /// The value is `false` for a row that only shows how a fault spreads.
+  /// Whether data loss was assessed. It is not assessed for a row that only shows how a fault
+  /// spreads.
   package var coversLoss = true
   package var scope = Scope.dependency
   package var impact = Impact.down
-  /// The paths of the stated requirements that cover this failure and belong to an operation that
-  /// stops or loses writes.
+  /// The paths of the stated requirements that this failure threatens by stopping their operation
+  /// or losing its writes.
   package var requirements: [[String]] = []
 
   package init(failure: String, effects: [String], losses: [String] = []) {
@@ -31,7 +32,7 @@ package struct ReportedFailure: Sendable {
 }
 
 package struct ReportedFailures: Sendable {
-  /// Failures with the same consequences share a row.
+  /// The rows of the failure table. Failures with the same consequences share a row.
   package let rows: [ReportedFailure]
   /// What the rows leave out.
   package let notes: [String]

@@ -1,8 +1,8 @@
 import Markup
 
-/// The estimates and sums of a full report.
+/// The tables of guarantees, estimates, capacity and faults in a full report.
 package struct ReportedFigures: Sendable {
-  /// Formatted figures by column.
+  /// A table whose rows map column names to formatted values.
   package struct Table: Sendable {
     package let rows: [[String: String]]
     /// The number of rows that only the JSON report has.
@@ -19,7 +19,7 @@ package struct ReportedFigures: Sendable {
     package struct Effect: Sendable, Equatable {
       package let text: String
       package let heat: HeatCell
-      /// A higher rank is worse.
+      /// The severity of the effect, for sorting. A higher rank is worse.
       package let rank: Int
       /// The components through which the fault reaches the operation.
       package var path: [String]
@@ -40,7 +40,7 @@ package struct ReportedFigures: Sendable {
   package var guarantees: [OperationRow] = []
   package var omittedGuarantees = 0
   package var estimates: Table?
-  /// The note names the budgets that could not be checked.
+  /// The capacity table. Its note names the budgets that could not be checked.
   package var budgets: Table?
   package var bottleneck: String?
   package var assumptions: [String] = []
@@ -49,7 +49,7 @@ package struct ReportedFigures: Sendable {
   package var faultCount: Int?
   /// The names of all operations, in the order of the spec.
   package var operations: [String] = []
-  /// The cells for each lease and failure detector.
+  /// The rows of the timing margins table, one for each lease and failure detector.
   package var margins: [[String]] = []
 
   package init() {}

@@ -53,7 +53,7 @@ package struct ReportedFinding: Sendable {
     /// The edits of the spec that `fix` does not mention.
     package var edits: [String] = []
     package var cost: String?
-    /// What the check of the fix found, and how to verify the finding.
+    /// Notes from checking the fix, and instructions for verifying a presumed finding.
     package var notes: [String] = []
     /// Code blocks for the product in use.
     package var snippets: [String] = []
@@ -75,10 +75,10 @@ package struct ReportedFinding: Sendable {
   package let location: SourceLocation
   package let status: FindingStatus
   package let isPresumed: Bool
-  /// Whether it can fail a run without `--count-presumed`.
+  /// Whether the finding can trigger `--fail-on` without `--count-presumed`.
   package let countsForGate: Bool
   package let acceptance: Acceptance?
-  /// The problem's name and a sentence on its cause. Computing them does not check the fix.
+  /// The problem's name and cause. Unlike `explanation`, this does not require checking the fix.
   package let summary: Once<(name: String, text: String)>
   package let explanation: Once<Explanation>
   package let premises: Once<[Premise]>

@@ -3,14 +3,14 @@ import Markup
 /// Several designs for one problem, compared in each respect in which they differ.
 package struct ReportedOptions: Sendable {
   package struct Option: Sendable {
-    /// Its name within a sentence.
+    /// The option's name, for use within a sentence.
     package let name: String
-    /// The name of its spec, as plain text.
+    /// The file name of the option's spec, as plain text.
     package let file: String
-    /// The author's description, and the author's reasons for or against it. Neither is checked.
+    /// The author's description of the option, and reasons for or against it. Neither is checked.
     package var summary: String?
     package var rationale: [String] = []
-    /// Sentences, with the most important first.
+    /// The advantages and disadvantages as sentences, most important first.
     package var advantages: [String] = []
     package var disadvantages: [String] = []
 
@@ -22,7 +22,8 @@ package struct ReportedOptions: Sendable {
   package var rows: [(title: String, cells: [String])] = []
   /// The index of the best option; `nil` if the choice is a trade-off.
   package var preferred: Int?
-  /// The best option and the reason, or else the trade-off, which can end in a list.
+  /// Markdown that names the best option and why, or else describes the trade-off. It can end in a
+  /// list.
   package var verdict = ""
   /// Sentences on the requirements and priorities that decide between the options.
   package var drivers: [String] = []
@@ -49,7 +50,8 @@ package struct ReportedOptions: Sendable {
   }
 }
 
-/// The author's own statements about a design. They are escaped, and change no result.
+/// The author's free-text statements about a design, escaped as Markdown. The analysis ignores
+/// them.
 package struct AuthorStatement: Sendable {
   package let problem: String?
   package let nonGoals: [String]

@@ -4,13 +4,13 @@ package struct ReportedPlan: Sendable {
   package let steps: [ReportedStep]
   /// Whether the steps leave out explanations and alternatives, because there are many.
   package var isBrief = false
-  /// The causes that have no step at this level of detail.
+  /// The number of causes that get no step at this level of detail.
   package var omittedCount = 0
   /// The names of the omitted causes, if all of them are minor.
   package var omittedMinor: String?
   /// The definitions of the footnotes in the steps.
   package var footnotes: [String] = []
-  /// The result of each requirement once the steps are done, by its path; `nil` without a serious step.
+  /// The result of each requirement after the plan, by path; `nil` if all steps are minor.
   package var outcomes: Once<[[String]: String]>?
 
   package init(steps: [ReportedStep]) {

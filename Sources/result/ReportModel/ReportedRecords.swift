@@ -1,4 +1,4 @@
-/// The decisions in the form that a folder of decision records needs.
+/// The data from which architecture decision records are written.
 package struct ReportedRecords {
   package struct Choice {
     package let topic: String
@@ -7,9 +7,9 @@ package struct ReportedRecords {
     /// Whether the decision deserves a record. Other decisions get a record only to supersede an
     /// existing record.
     package let isKey: Bool
-    /// Whether it is the user's own guidance, which the design does not follow.
+    /// Whether the option is advice from a user-defined topic, which the design does not apply.
     package var isOptional = false
-    /// The contents of a record for some of the subjects.
+    /// Returns the contents of a record for the given subset of `subjects`.
     package let content: ([String]) -> Content
 
     package init(
@@ -41,9 +41,9 @@ package struct ReportedRecords {
     }
   }
 
-  /// The choices. Those with `isKey` are in the order of their records.
+  /// The decisions. Those with `isKey` are in the order in which their records are numbered.
   package let choices: [Choice]
-  /// The questions that still arise, whether or not one of the choices answers them.
+  /// The topics that still apply to each subject, decided or not. Their records are not deprecated.
   package let questions: [(topic: String, subject: String)]
 
   package init(choices: [Choice], questions: [(topic: String, subject: String)]) {

@@ -2,7 +2,7 @@ import Grouping
 import Markup
 
 package struct ReportedRequirement: Sendable {
-  /// The cases are ordered from best to worst. The raw values are those of the JSON report.
+  /// A requirement's result, ordered from best to worst. The JSON report uses the raw values.
   package enum Status: String, Sendable, CaseIterable {
     case met
     case metIf = "met-if"
@@ -26,9 +26,9 @@ package struct ReportedRequirement: Sendable {
   /// How the analysis reached a result.
   package struct Support: Sendable {
     package let basis: String
-    /// The operations or items that have the result.
+    /// The operations or data items that determine the result.
     package let subjects: [String]
-    /// The fingerprint of the finding that explains it.
+    /// The fingerprint of the finding that explains the result.
     package let finding: String?
 
     package init(basis: String, subjects: [String], finding: String?) {
@@ -37,23 +37,23 @@ package struct ReportedRequirement: Sendable {
   }
 
   package let path: [String]
-  /// The key with its value.
+  /// The requirement's spec key and value, as a code span.
   package let text: String
   package let reason: String
-  /// The reasons of the operations that have the same result for another reason.
+  /// Further reasons, from operations that have the same status but not the same `reason`.
   package var otherReasons: [String] = []
   package let status: Status
   package var isAccepted = false
-  /// Whether it follows from the data or the team, instead of being stated.
+  /// Whether the requirement was inferred from the spec's data or team instead of being stated.
   package var isImplied = false
-  /// The value is `nil` if a proposal or a blueprint answers the requirement.
+  /// The basis of the result; `nil` if the result comes from a proposal's verdict or a blueprint.
   package var support: Support?
 
   package init(path: [String], text: String, reason: String, status: Status) {
     (self.path, self.text, self.reason, self.status) = (path, text, reason, status)
   }
 
-  /// The operation or item that states it; `nil` for the whole system.
+  /// The operation or data item that has the requirement; `nil` for a system-wide requirement.
   package var owner: String? { path.count > 2 ? path[1] : nil }
 }
 

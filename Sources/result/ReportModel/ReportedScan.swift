@@ -1,4 +1,5 @@
-/// The result for deployment files, without the findings that a report only summarizes.
+/// The result of scanning deployment files. Findings that the report only counts are kept
+/// separately.
 package struct ReportedScan: Sendable {
   package let result: ReportResult
   /// The findings in development, test and example files.

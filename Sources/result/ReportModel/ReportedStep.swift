@@ -7,14 +7,14 @@ import TextFormatting
 
 /// One change to make. It closes the findings of one cause, or builds a part of a proposal.
 package struct ReportedStep: Sendable {
-  /// Its position in the plan, from 1.
+  /// The step's 1-based position in the plan.
   package var number = 0
-  /// The title of its main rule, or what it builds.
+  /// The title of the main finding's rule or, in a proposal, of the part to build.
   package let title: String
 
   // MARK: The problem
 
-  /// The findings that it closes, starting with the main one. A step that builds a proposal has none.
+  /// The findings that the step resolves, main finding first; empty for a proposal's steps.
   package var findings: [Member] = []
   /// The severity of the worst consequence.
   package var severity = Severity.note
@@ -32,19 +32,19 @@ package struct ReportedStep: Sendable {
   package var grounds: Grounds?
   package var evidence: Demonstration?
   package var consequences: Consequences?
-  /// The keys of the requirements that its findings break.
+  /// The kinds of requirement that the step's findings break, such as `latency`.
   package var broken: [String] = []
-  /// The paths of the requirements that its findings keep from being met.
+  /// The spec paths of the stated requirements that the step's findings keep from being met.
   package var requirements: [[String]] = []
-  /// The operations that it affects; `nil` for all.
+  /// The affected operations; `nil` if the whole system is affected.
   package var operations: [String]?
-  /// The letter of the conflict whose recommended option the step applies.
+  /// The letter that identifies the requirement conflict that this step resolves, if any.
   package var choice: String?
-  /// Whether that conflict already explains the problem.
+  /// Whether the conflict named by `choice` already explains the problem.
   package var restatesConflict = false
   /// A sentence for each other serious finding that the step closes.
   package var furtherProblems: [String] = []
-  /// The topic of the decision that it changes.
+  /// The topic of the decision that the step changes.
   package var topic: DesignTopic?
 
   // MARK: The fix
@@ -59,25 +59,26 @@ package struct ReportedStep: Sendable {
   package var edits: [String] = []
   /// The edits as a diff.
   package var patch: String?
-  /// What the patch builds on, which results it makes worse, and which fixes were not checked.
+  /// Notes on the earlier patches that this one needs, the requirements that it worsens, and any
+  /// unchecked fixes.
   package var checkNote: String?
   /// The configuration, SQL or API call for the product in use.
   package var snippets: [Snippet] = []
   package var lifecycle: LifecycleDiagram?
   /// A paragraph for each decision, fact or test that only the user can supply.
   package var needs: [String] = []
-  /// How to declare the safeguard if it already exists.
+  /// For a presumed finding, how to declare the safeguard if it already exists.
   package var toVerify: String?
   /// The questions whose answers could allow a better fix.
   package var questions: [String] = []
   package var cost: String?
-  /// The step's added latency, the load that it moves and the operations it stops in a partition.
+  /// The fix's estimated effect on latency, load, and availability during a network partition.
   package var measuredCost: String?
   /// How to go back, if the step is hard to reverse.
   package var rollback: String?
   /// The condition or drill that confirms that the step is done, as a clause.
   package var test: String?
-  /// The reasoning of each of its rules. Only a full report has it.
+  /// The reasoning of each rule behind the step. Only full and folded reports include it.
   package var reasoning: [RuleText] = []
 
   package init(title: String, actions: [Action]) {
@@ -91,7 +92,7 @@ extension ReportedStep {
     package var remainingProblem: String?
     /// What must be in place first.
     package var precondition: String?
-    /// For a step that builds a proposal, this can have several blocks.
+    /// What to do. In a proposal, this can span several Markdown blocks.
     package var instruction: String
     /// What would also solve the problem, but was not checked.
     package var alternatives: String?
@@ -111,7 +112,7 @@ extension ReportedStep {
   package struct Member: Sendable {
     package let fingerprint: String
     package let rule: FindingRule
-    /// The path of its subject.
+    /// The spec path of the finding's subject.
     package let subject: String
     package let isPresumed: Bool
 
@@ -129,7 +130,7 @@ extension ReportedStep {
       (self.subject, self.location) = (subject, location)
     }
 
-    /// `file.yaml:12:5`, as plain text.
+    /// The location as plain text, such as `file.yaml:12:5`.
     package var position: String {
       "\(location.file.name):\(location.start.line):\(location.start.column)"
     }
@@ -152,7 +153,8 @@ extension ReportedStep {
   package struct Consequences: Sendable {
     /// The first sentence of the most severe consequence.
     package let worst: String?
-    /// Whether the worst consequence matters more to users than its cause. A wrong status does not.
+    /// Whether the worst consequence matters more than its cause. This holds if it is more severe,
+    /// or equally severe while the cause is only an illegal state transition.
     package let outweighsCause: Bool
     /// The names of the other consequences.
     package let others: String?
@@ -182,7 +184,7 @@ extension ReportedStep {
     package var markdown: String { MarkdownText.fenced(text, language: language) }
   }
 
-  /// Whether it depends on a safeguard that the spec does not mention.
+  /// Whether the main finding assumes that a safeguard is missing because the spec omits it.
   package var isPresumed: Bool { findings.first?.isPresumed == true }
 
   /// The IDs of the rules, each once.

@@ -3,7 +3,7 @@ import Markup
 import Parallel
 
 package struct ReportedVerdict: Sendable {
-  /// The raw values are those of `verdict.status` in the JSON report.
+  /// The overall verdict. The JSON report uses the raw values for `verdict.status`.
   package enum Status: String, Sendable {
     case notReady = "not-ready"
     case incomplete
@@ -11,7 +11,7 @@ package struct ReportedVerdict: Sendable {
     case atRisk = "at-risk"
     case nothingSerious = "no-serious-problem-reported"
     case nothingFound = "no-problem-found"
-    /// Only a proposal has the following.
+    /// The remaining cases apply only to proposals.
     case complete, open
     case fallsShort = "falls-short"
   }
@@ -28,7 +28,7 @@ package struct ReportedVerdict: Sendable {
 
 /// The first sentences of every output.
 package struct Headline: Sendable {
-  /// Plain text.
+  /// The system's name, as plain text.
   package let system: String
   /// A clause, such as `not ready`.
   package let conclusion: String
@@ -40,21 +40,21 @@ package struct Headline: Sendable {
 
   package var markdown: String { markdown(emphasis: "**") }
 
-  /// - Parameter emphasis: The delimiter around the first sentence.
+  /// Renders the headline, with `emphasis` on both sides of the first sentence.
   package func markdown(emphasis: String) -> String {
     (["\(emphasis)\(MarkdownText.inline(system)): \(conclusion).\(emphasis)"] + reasons).joined(
       separator: " ")
   }
 }
 
-/// A risk that the spec takes on instead of removing it. Its texts are plain, except for the title.
+/// A risk that the spec accepts, tolerates or ignores. All texts except the title are plain text.
 package struct ReportedRisk: Sendable {
-  /// The `rule` of its entry in `accepted_risks`.
+  /// The value of `rule` that identifies this risk in `accepted_risks`.
   package let id: String
   package let title: String
   package let subject: String
   package let severity: Severity
-  /// The value is `nil` if the risk is only tolerated or ignored.
+  /// The entry in `accepted_risks`; `nil` if the spec only tolerates or ignores the risk.
   package let acceptance: ReportedFinding.Acceptance?
   package let lacksOwner: Bool
   /// Whether its acceptance has expired, so that it is a finding again.

@@ -7,9 +7,10 @@ package struct TopologyLayout: Sendable {
     package let name: String
     package let isStore: Bool
     package var isLeader = false
-    /// Its role, its count and its change, such as `×3` or `to add`.
+    /// Labels for the node's role, count and planned change, such as `leader`, `×3` or `to add`.
     package var notes: [String]
-    /// The steps about the component, its operations or its data. They are set on only one node.
+    /// The plan steps about the component, its operations or its data. Only one node per component
+    /// has them.
     package var steps: [(number: Int, severity: Severity)] = []
 
     package init(name: String, isStore: Bool, isLeader: Bool = false, notes: [String] = []) {
@@ -22,7 +23,7 @@ package struct TopologyLayout: Sendable {
   }
 
   package struct Zone: Sendable {
-    /// Empty if the region has no zones.
+    /// The zone's name; empty if the region has no zones.
     package let name: String
     package let items: [Item]
     /// The number of items that are left out.
@@ -58,7 +59,7 @@ package struct TopologyLayout: Sendable {
 
   private static let limits = (regions: 8, zones: 12, items: 8)
 
-  /// The part that a drawing has room for, and a sentence about the rest.
+  /// The regions, truncated to fit a diagram, and a note on the omitted regions.
   package var drawn: (regions: [Region], note: String) {
     let all = regions
     let shown = all.prefix(Self.limits.regions).map { region in

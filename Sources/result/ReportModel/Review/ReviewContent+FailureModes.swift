@@ -1,7 +1,7 @@
 import Markup
 
 extension ReviewContent {
-  /// The report's failure rows and the failures behind its steps, with ratings, for custom templates.
+  /// Rated failure modes, taken from the failure table and the plan's steps, for custom templates.
   package struct FailureModes: Sendable {
     /// The failure modes, starting with the highest priority.
     package let rows: [Row]

@@ -4,7 +4,7 @@ import SystemModel
 /// What a review has in addition to the report. Templates read the properties of the nested types by name
 /// (`docs/templates.md`), so none may be renamed or removed.
 package struct ReviewContent: Sendable {
-  /// The maximum number of decisions of each kind that a summary asks for.
+  /// The maximum number of decisions of each kind that the summary asks the team to make.
   package static let askLimit = 3
 
   /// Returns a note such as `12 more rules in the JSON report.`, or `nil` if nothing is omitted.
@@ -32,7 +32,7 @@ package struct ReviewContent: Sendable {
   package let decisions: Decisions
   package let survival: Survival?
   package let failureModes: FailureModes
-  /// One entry for each of the first `problems` of the result.
+  /// The reasoning for each of `ReportResult.problems`, in the same order, up to the row limit.
   package let reasoning: [Reasoning]
   /// The number of all causes of open findings, and whether any has several findings.
   package let problemCount: Int
@@ -71,7 +71,7 @@ package struct ReviewContent: Sendable {
     }
   }
 
-  /// More about the target design.
+  /// The details of the target design that a review needs in addition to `ReportedTarget`.
   package struct Target: Sendable {
     package let dataFlow: FlowDiagram
     package let operations: OperationTable?
@@ -82,7 +82,7 @@ package struct ReviewContent: Sendable {
     package let alternatives: [String]
     /// What to build for a proposal, besides its stores.
     package let instructions: [String]
-    /// How to get its spec.
+    /// A sentence with the command that prints the target spec.
     package let command: String?
 
     package init(
@@ -106,7 +106,7 @@ package struct ReviewContent: Sendable {
   package struct Questions: Sendable {
     /// The questions, starting with the most consequential.
     package let items: [Item]
-    /// The first few items, each with only its worst consequence.
+    /// The top questions, each with only the most severe finding that its answer could reveal.
     package let key: [Item]
     /// A note that says that some questions are omitted, or `nil` if all are shown.
     package let further: String?
