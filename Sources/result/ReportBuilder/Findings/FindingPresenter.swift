@@ -10,14 +10,14 @@ import SystemModel
 import TextFormatting
 import Verification
 
-/// Builds the presented form of a report's findings.
+/// Turns findings into report steps, each with its problem, fix and evidence as text.
 package final class FindingPresenter: Sendable {
   let report: Report
   private let prose: Prose
   /// Whether to leave out explanations and alternatives.
   private let isBrief: Bool
 
-  /// - Complexity: O(subjects), so create one presenter for many findings.
+  /// Creates a presenter in O(subjects) time, so reuse one for many findings.
   package init(_ report: Report, isBrief: Bool = false) {
     self.report = report
     self.isBrief = isBrief
@@ -66,7 +66,7 @@ package final class FindingPresenter: Sendable {
     }.flatMap(\.self)
   }
 
-  /// Says that a fix is for a product that another step replaces.
+  /// Returns a note if the step's fix applies to a product that another step replaces.
   ///
   /// - Parameter replacements: The index of the step that replaces each store.
   private static func replacementNote(for step: PresentedFinding, _ replacements: [String: Int])
@@ -85,14 +85,15 @@ package final class FindingPresenter: Sendable {
         : "The code above is for the current one, so port this safeguard when you migrate.")
   }
 
-  /// The steps that must be deployed before a step, or with it, for the system to be safe in between.
+  /// Returns the steps that must be deployed no later than this one to keep the rollout safe.
   private func prerequisites(of index: Int, among steps: [[StepPart]]) -> [Int] {
     let parts = steps[index]
     let waiting = parts.flatMap(\.findings).flatMap { finding in
       finding.advice.filter { !$0.after.isEmpty }.map { (finding, $0) }
     }
     let receivers = self.receivers(of: parts.flatMap(\.fixes).flatMap(\.fix.edits))
-    // Running an operation in more places needs a rule for conflicting writes first.
+    // Conflict resolution must be in place before an availability fix runs an operation in more
+    // locations.
     let spread = parts.flatMap(\.findings).filter {
       $0.rule.category == "availability-infeasible"
     }.flatMap { [$0.subject.name] + $0.subject.names(of: "writes") }
@@ -114,7 +115,8 @@ package final class FindingPresenter: Sendable {
     }
   }
 
-  /// The consumers that get more deliveries after the edits, and so must be safe first.
+  /// Returns the consumers that the edits expose to more deliveries. Their idempotency and race
+  /// findings must be fixed first.
   private func receivers(of edits: [SpecEdit]) -> Set<String> {
     let events = edits.filter { $0.key == "via" }.map { $0.keys[$0.keys.count - 2] }
     let consumers = report.analysis.facts.graph.operations.filter { operation in
@@ -142,9 +144,8 @@ package final class FindingPresenter: Sendable {
     ChangeWriter(report: report, prose: prose).change(for: [checked.fix.finding], fixes: [checked])
   }
 
-  /// - Parameters:
-  ///   - consequences: The findings in `groups` that need no change of their own.
-  ///   - plan: The plan that it is a step of; `nil` for a finding by itself.
+  /// Builds one step from related findings. `consequences` are the findings in `groups` that need
+  /// no fix of their own. `plan` is `nil` if a finding is presented outside a plan.
   private func present(
     _ groups: [FindingGroup], severity: Severity, consequences: [Finding] = [],
     parts: [StepPart], in plan: RepairPlan? = nil, patch: StepPatch? = nil,
@@ -225,7 +226,7 @@ package final class FindingPresenter: Sendable {
       others: rest.isEmpty ? nil : rest.phrase())
   }
 
-  /// The serious findings after the first, without those that only restate an earlier one.
+  /// Returns a sentence for each distinct high or critical finding other than the main one.
   private func furtherProblems(_ findings: [Finding]) -> [String] {
     let serious = findings.dropFirst().filter { $0.rule.severity >= .high }
     let distinct = ([findings[0]] + serious).uniqued { [$0.label.problem, $0.subject.path] }
@@ -292,7 +293,8 @@ package final class FindingPresenter: Sendable {
     }
   }
 
-  /// A sentence for each result that the fixes make worse, unless a later patch restores it.
+  /// Returns a sentence for each requirement whose result the fixes worsen, unless a later patch
+  /// restores it.
   private func costsToResults(of fixes: [CheckedFix], in plan: RepairPlan?) -> [String] {
     fixes.flatMap(\.worsened).uniqued(on: \.name).filter { name, conclusion in
       plan?.result.requirements.stated.contains {

@@ -9,11 +9,11 @@ import TextFormatting
 
 /// The steps of a report, and the verdict at its top.
 package struct FindingSummary: Sendable {
-  /// One step of a report. It has one cause, or several that read alike.
+  /// One step of a report. It covers one cause, or several similar causes on different subjects.
   package struct Entry: Sendable {
-    /// The roots of the causes of one rule.
+    /// The root finding of each cause. All come from the same rule.
     package let group: FindingGroup
-    /// The findings that the fixes of the roots remove.
+    /// The findings that disappear once the root findings are fixed.
     package var consequences: [Finding] = []
     /// The findings that have the same cause, or that presume the same safeguard to be missing, but
     /// that may need a fix of their own.
@@ -77,8 +77,8 @@ package struct FindingSummary: Sendable {
     }
     // The sort is stable, so serious entries keep their order of importance.
     entries.sort { rank($0) > rank($1) }
-    // Move each critical finding ahead of all others, except pressing findings (`isPressing`) and
-    // earlier critical findings.
+    // Move each critical finding forward, but not past another critical finding or one that can
+    // occur without a rare event (`isPressing`).
     for index in entries.indices where entries[index].severity == .critical {
       let earlier = entries[..<index].lastIndex {
         $0.first.isPressing || $0.severity == .critical
@@ -159,7 +159,8 @@ package struct FindingSummary: Sendable {
       : "It does not meet your \(Phrasing.joined(names)) \(names.count == 1 ? "requirement" : "requirements")."
   }
 
-  /// The harm of the most important steps, and then the first conflict.
+  /// The headline's sentences on the impact of the top problems and on the first requirement
+  /// conflict.
   private var problems: [String?] {
     let ranked = entries.sorted { $0.importance < $1.importance }.prefix {
       !$0.group.rule.isAnalysisGap
@@ -175,7 +176,7 @@ package struct FindingSummary: Sendable {
     let shown = serious.isEmpty && conflict != nil ? [] : defects.prefix(1) + others
     let harms = shown.prefix(conflict == nil ? 2 : 1).map { entry in
       let text = entry.first.harm.map(prose.full) ?? prose.statement(of: entry.first)
-      // Otherwise, the reasons of the verdict name the missing safeguard.
+      // Mention the missing safeguard only if `verdict.reasons` does not already do so.
       let isUnexplained = report.verdict.status == .notReady || report.verdict.unverified.isEmpty
       return entry.first.isPresumed && isUnexplained
         ? "\(text) The spec mentions no safeguard against this." : text
@@ -188,7 +189,7 @@ package struct FindingSummary: Sendable {
     return unique(harms) + [choice].compactMap(\.self)
   }
 
-  /// The findings that the verdict does not count.
+  /// A sentence that counts the minor, accepted and suppressed findings, which the verdict ignores.
   private var setAside: String? {
     let parts = [
       (entries.isEmpty ? minor.count : 0, "minor finding"),
@@ -219,7 +220,7 @@ extension FindingLabel {
 }
 
 extension [FindingLabel] {
-  /// The first few findings as a Markdown list in a sentence. Each problem is named once.
+  /// Lists the first few problems as a Markdown phrase, naming each problem once.
   func phrase(limit: Int = 3) -> String {
     let problems = groups(by: \.problem).map { alike in
       let others = [String](alike.compactMap(\.subject).uniqued().dropFirst())

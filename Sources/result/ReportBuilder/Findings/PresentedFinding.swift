@@ -30,7 +30,7 @@ package struct PresentedFinding: Sendable {
   package let groups: [FindingGroup]
   /// The changes that fix the finding, all of which are required. The array is never empty.
   package let changes: [Change]
-  /// The findings that need a change of their own.
+  /// The findings that must be fixed directly, excluding those that another fix removes.
   let blamed: [Finding]
   package var step: ReportedStep
 
@@ -40,14 +40,14 @@ package struct PresentedFinding: Sendable {
 
   package var first: Finding { groups[0].findings[0] }
   package var findings: [Finding] { groups.flatMap(\.findings) }
-  /// The edits of its patch.
+  /// The spec edits in the step's patch.
   var edits: [SpecEdit] { changes.flatMap(\.fixes).flatMap(\.fix.edits) }
   /// The subjects at fault.
   var culprits: [String] { unique(groups[0].findings.prefix(200).flatMap(\.culprits)) }
 }
 
 extension ReportedStep {
-  /// A step that makes some changes, before its problem is described.
+  /// Creates a step with only its title and fix. The caller adds the description of the problem.
   init(title: String, changes: [PresentedFinding.Change]) {
     // Omit sentences that an earlier change already has, except the instruction for this change's
     // patch.

@@ -26,7 +26,7 @@ extension ReportedConflict {
       let numbers = FindingSummary(report: report, prose: prose).stepNumbers
       for index in stated.indices { stated[index].step = numbers[choices[index][0].fingerprint] }
     }
-    // A proposal can resolve a conflict without having a finding about it.
+    // Add the conflicts that a proposal resolves but that no finding reports.
     let subjects = Set(analysis.choices.joined().map(\.subject.name))
     let clashes = analysis.clashes.filter { report.isProposal && !subjects.contains($0.subject) }
     let alike = clashes.groups { clash in
@@ -38,7 +38,8 @@ extension ReportedConflict {
       + zip(letters.dropFirst(stated.count), alike).map { ReportedConflict($0, $1, prose: prose) }
     for index in all.indices {
       all[index].treatment = treatment(at: index, in: report)
-      // The design depends on the options, so choosing them comes before building it.
+      // Conflicts are a proposal's first steps, because the design depends on how they are
+      // resolved.
       if report.isProposal { all[index].step = index + 1 }
     }
     return all
@@ -56,7 +57,7 @@ extension ReportedConflict {
       ? .followedWithNewFlow : .followed
   }
 
-  /// The letter of the choice that a finding states.
+  /// Returns the letter that identifies the requirement conflict that a finding reports, if any.
   static func letter(of finding: Finding, in analysis: Analysis) -> String? {
     guard finding.choice != nil else { return nil }
     return zip(letters, analysis.choices).first { $1.contains { $0 === finding } }?.0

@@ -3,7 +3,7 @@ import Analysis
 import Markup
 
 extension Verdict {
-  /// The words after the system's name.
+  /// The verdict in a few words, such as `not ready`.
   package var headline: String {
     switch status {
     case .notReady: "not ready"
@@ -19,7 +19,8 @@ extension Verdict {
   /// limits of the analysis after the verdict.
   package var needsScope: Bool { isClear || status == .incomplete }
 
-  /// Sentences that name the failed or undecided claims; empty if the verdict is "not ready".
+  /// Sentences that name the requirements that may be unmet or could not be verified; empty if the
+  /// verdict is "not ready".
   package var reasons: [String] {
     guard status != .notReady else { return [] }
     func sentence(_ start: String, _ claims: [Claim]) -> String? {

@@ -21,12 +21,12 @@ struct ChangeWriter {
 
   private var analysis: Analysis { report.analysis }
 
-  /// - Parameter rejected: The fix of the part that failed its check, if there was one.
+  /// Describes the change for one part of a step. `rejected` is a fix that failed its check.
   func change(for part: StepPart, namesSubject: Bool, rejected: CheckedFix?)
     -> PresentedFinding.Change
   {
     let first = part.findings[0]
-    // The result of a requirement can have advice of its own, which the failed fix did not follow.
+    // Keep advice that was computed for this finding, because the rejected fix did not test it.
     let hasOwnAdvice = first.advice.isEmpty && first.instead.isLiteral
     var change =
       part.fixes.isEmpty && rejected?.refutes(first) == true && !hasOwnAdvice
@@ -38,11 +38,10 @@ struct ChangeWriter {
     return change
   }
 
-  /// - Parameters:
-  ///   - findings: Findings that one change serves.
-  ///   - fixes: Fixes that passed the check and share one text. If there are none, the change is
-  ///     the advice of the first finding.
-  ///   - namesSubject: Whether the advice must say which subject it is for.
+  /// Describes one change that resolves all of `findings`.
+  ///
+  /// `fixes` have passed their check and share one text. If there are none, the first finding's
+  /// advice is used. `namesSubject` makes the advice say which subject it is for.
   func change(for findings: [Finding], fixes: [CheckedFix], namesSubject: Bool = false)
     -> PresentedFinding.Change
   {
@@ -77,14 +76,15 @@ struct ChangeWriter {
         change.action.instruction += " Do the same for \(others)."
       }
     case .product, .catalog, nil:
-      // Without a patch, nothing shows that the first alternative fits.
+      // Drop the alternatives only if a checked patch shows that the main advice works.
       if isBrief, !finding.rule.isSearched, fix != nil { change.action.alternatives = nil }
       change.action = cautioned(change.action, for: finding)
       address()
       if fix == nil, finding.rule.isSearched, !finding.instead.isLiteral,
         let violation = finding.violation, violation.hasSafeguard
       {
-        // The spec already has what the rule advises.
+        // The spec already has the safeguard that the rule advises, so state the fix's goal
+        // instead.
         change.action = .init(instruction: ViolationSections.markdown(violation.goal))
       }
     }
@@ -93,7 +93,7 @@ struct ChangeWriter {
     return change
   }
 
-  /// The remedies that the causes of the findings select, each once.
+  /// Combines the findings' per-component remedies into one change, without duplicates.
   private func remedies(of findings: [Finding]) -> PresentedFinding.Change {
     let all = findings.flatMap(\.advice)
     // Remedies that differ only in the operation are shown once, for the first operation.
@@ -127,7 +127,7 @@ struct ChangeWriter {
 
   private func shortened(_ text: String) -> String { isBrief ? Sentences.first(text) : text }
 
-  /// Adds the rule's caution, which can be a precondition.
+  /// Adds the rule's caveat to the action, as a precondition or after the instruction.
   private func cautioned(_ action: ReportedStep.Action, for finding: Finding) -> ReportedStep.Action
   {
     guard let template = finding.rule.caution else { return action }
@@ -161,7 +161,7 @@ struct ChangeWriter {
       ? advice : "For \(MarkdownText.code(first.subject.name)), \(English.lowercasingFirst(advice))"
     guard !others.isEmpty else { return text }
     let names = Phrasing.subjects(others, limit: 20, style: MarkdownText.code)
-    // The fix of a budget is calculated for one subject.
+    // A capacity fix is calculated for one subject, so do not say "Do the same" for the others.
     let isCalculated = first.rule.when.referencedFields.contains { $0.field == "overloads" }
     let changesOtherComponent = !isNamed && !mentioned.isEmpty
     return !isSameForAll && (isCalculated || changesOtherComponent)

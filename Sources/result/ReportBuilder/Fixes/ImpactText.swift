@@ -5,9 +5,10 @@ import Markup
 import SystemGraph
 import TextFormatting
 
-/// Says what fixes cost in the figures of the system, as Markdown.
+/// Describes the estimated effect of fixes on latency, load and availability, as Markdown.
 enum ImpactText {
-  /// The largest rise in latency, the load that moves, and what stops in a partition.
+  /// Describes the largest latency increase, the reads that move to a store or leader, and the
+  /// operations that become unavailable during a network partition.
   static func sentences(_ impacts: [FixImpact]) -> String? {
     var slowest: (added: Double, text: String)?
     var loads: [String] = []

@@ -46,7 +46,7 @@ package struct LineDiff {
     return hunks
   }
 
-  /// The lines of the diff for a person to read and type. Only an insertion has a line of context.
+  /// A short diff for applying by hand. Only insertions get a line of context.
   fileprivate var compact: [String] {
     /// The text with its spaces, but without control and invisible characters.
     func shown(_ text: some Collection<UInt8>) -> String {
@@ -91,7 +91,8 @@ package struct LineDiff {
 extension SpecEditor {
   /// The changes since an earlier state of the same editor, as a report shows them.
   func compactPatch(since earlier: SpecEditor) -> String {
-    // A person sees a lone carriage return as a line break, although `patch` does not.
+    // Treat lone carriage returns as line breaks, because this diff is for people and not for
+    // `patch`.
     func shown(_ file: SourceFile) -> SourceFile {
       file.bytes.contains(0x0A)
         ? file : SourceFile(name: file.name, bytes: file.bytes.map { $0 == 0x0D ? 0x0A : $0 })

@@ -69,7 +69,7 @@ struct ProductSnippets {
         ? graph.operations.first { $0.plan.lock.value?.name == keys[1] } : nil
     let steps = operation.map { $0.plan.steps + $0.plan.errorSteps } ?? []
     let edited = steps.filter { keys.count > 4 && $0.listed?.name.value == keys[3] }
-    // A key on one write overrides the same key on its step.
+    // Skip items whose write has its own edit of this key, which overrides the step-level edit.
     let overridden = changes.filter {
       $0 != change && $0.key == change.key && $0.keys.starts(with: keys.dropLast())
     }.map { $0.keys[$0.keys.count - 2] }
@@ -108,13 +108,14 @@ struct ProductSnippets {
     if change.keys.first == "stores" {
       names = Array(change.keys.dropFirst().prefix(1))
     } else if change.keys.first == "coordination", ["scope", "mechanism"].contains(change.key) {
-      // A lock is acquired in the store that grants it, which the fix may also change.
+      // Use the store that grants the lock, or the new store if the fix moves the lock.
       let lock = analysis.description.coordination.entries.first { $0.name == change.keys[1] }
       let moved = changes.first { $0.keys == ["coordination", change.keys[1], "store"] }
       let name: String? = moved?.value ?? lock?.value.store?.value.text
       names = name.map { [$0] } ?? []
     } else if change.key == "via", changes.contains(where: { $0.keys == destination }) {
-      // The event moves to a table that its consumers read, so it needs no relay.
+      // Show no relay snippet, because the fix moves the event to a table that consumers read
+      // directly.
       names = []
     } else if change.keys.contains("consumes") {
       names = subject.record.records("consumes").compactMap { $0["from"] }.map(
@@ -128,7 +129,8 @@ struct ProductSnippets {
       names =
         writtenStores(for: change, of: subject)
         + ["written_stores", "protected_stores", "stores"].flatMap(owner.names(of:))
-      // An idempotency key that is passed to another service is not stored in a table.
+      // Show no SQL for an idempotency key that is passed to another service instead of being
+      // stored.
       if change.key == "idempotency_key", !(edited ?? subject).names(of: "external_calls").isEmpty {
         names = []
       }
@@ -136,8 +138,8 @@ struct ProductSnippets {
     return analysis.facts.all(.store).first { $0.name == names.first }
   }
 
-  /// The stores in which the edited operation writes the item that the edit or the finding names,
-  /// followed by those that the edited step writes.
+  /// Returns the stores that an operation edit may affect. First come those that hold the item
+  /// named by the edit or the finding, and then those that the edited step writes.
   private func writtenStores(for change: SpecEdit, of subject: Subject) -> [String] {
     let keys = change.keys
     guard keys.count > 2, keys[0] == "operations",

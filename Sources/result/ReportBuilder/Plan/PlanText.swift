@@ -16,9 +16,10 @@ package struct PlanText {
 
   // MARK: Recommendation
 
-  /// The opening paragraphs of the approach.
+  /// Returns the opening paragraphs of the Recommended Approach section.
   package func recommendation(_ steps: [PresentedFinding]) -> String? {
-    // A conflict about an invariant shapes the whole system, so it outranks any single defect.
+    // Lead with the most important step, or with an earlier requirement conflict that breaks an
+    // invariant, because such a conflict affects the whole design.
     let leading = report.steps.major.firstIndex { entry in
       entry.importance == 0
         || entry.first.choice != nil
@@ -46,7 +47,7 @@ package struct PlanText {
       } ?? step.briefFix
     let main =
       "**\(Phrasing.capitalized(String(Sentences.first(action).trimmingSuffix("."))))** (step \(index + 1))."
-    // A migration takes far longer than the steps, so it comes after them.
+    // Mention a migration to new stores after the main step, because it takes far longer.
     let warnings = lostWithNewStores.map {
       "In the proposed stores, \(MarkdownText.code($0.text)) is \(Answer.Status($0.status).label), because \($0.reason). Resolve that before you migrate."
     }
@@ -67,7 +68,7 @@ package struct PlanText {
     }
   }
 
-  /// Why a design without steps may stay as it is.
+  /// A sentence that justifies making no changes; `nil` unless every requirement is met.
   private var results: String? {
     let stated = report.analysis.requirements.stated
     guard report.verdict.isClear, !stated.isEmpty, stated.allSatisfy(\.conclusion.holds) else {
@@ -120,7 +121,8 @@ package struct PlanText {
 
   // MARK: Ending
 
-  /// What a step needs from the user; `nil` if patches close it.
+  /// Returns whether a step needs a decision, a fact or a test from the user; `nil` if its patches
+  /// suffice.
   private func need(of index: Int) -> ResolutionKey? {
     if plan.steps[index].patches.contains(where: \.isChoice) { return .decision }
     return plan.open(in: index).first { $0.rule.severity >= .medium }.map {
@@ -128,7 +130,8 @@ package struct PlanText {
     }
   }
 
-  /// One sentence on what the patches leave to the user.
+  /// The closing text, which names the steps that need user input, or else the verdict after all
+  /// steps.
   package var ending: String {
     let needs = plan.steps.indices.map(need)
     let open = ResolutionKey.needs.compactMap { kind -> String? in
@@ -152,7 +155,7 @@ package struct PlanText {
     return "After \(done), \(result)."
   }
 
-  /// The numbered steps, each with what the target does about it.
+  /// A numbered list of the steps that says whether the target spec includes each step's patch.
   package var outline: String {
     let steps = FindingPresenter(report, isBrief: true).all(atLeast: .medium)
     return steps.enumerated().map { (index: Int, step: PresentedFinding) -> String in
@@ -206,7 +209,7 @@ package struct PlanText {
     }
   }
 
-  /// The requirements that the plan leaves undecided although no step is about them.
+  /// The requirements that are unverified after the plan, and that no step addresses.
   var unsettled: [StatedRequirement] {
     plan.result.requirements.stated.filter {
       $0.status == .notShown && $0.finding == nil && !$0.isAccepted
@@ -215,7 +218,7 @@ package struct PlanText {
 }
 
 extension StatedRequirement {
-  /// Whether an edit restates the requirement for one of its subjects.
+  /// Whether an edit changes this requirement, or overrides it for one of its subjects.
   fileprivate func isChanged(by edit: SpecEdit) -> Bool {
     edit.keys.starts(with: path)
       || edit.isRequirement && edit.keys.dropFirst(3).first == kind.rawValue

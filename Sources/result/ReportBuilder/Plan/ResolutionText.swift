@@ -7,16 +7,18 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// Says what a finding without a patch needs from the user, and which keys record that.
+/// Describes what the user must do about a finding that has no patch, and which spec keys to
+/// update.
 struct ResolutionText {
   let prose: Prose
   /// The analysis of the patched spec.
   let analysis: Analysis
 
-  /// The most keys that one sentence lists.
+  /// The maximum number of spec keys in one sentence.
   private static let keyLimit = 8
 
-  /// - Parameter rejected: The fix that failed its check, if there was one.
+  /// Returns the instructions for resolving the findings. `rejected` is a fix that failed its
+  /// check.
   func paragraphs(for findings: [Finding], rejected: CheckedFix?) -> [String] {
     let resolutions = findings.filter { $0.rule.id == findings[0].rule.id }.prefix(
       ReportResult.rowLimit
@@ -44,7 +46,7 @@ struct ResolutionText {
     return ["In the spec: \(Self.list(effective(resolutions.flatMap(\.edits)))). \(reason)"]
   }
 
-  /// Omits the removal of keys that the spec does not have.
+  /// Returns the edits, except those that remove a key that is already absent.
   private func effective(_ edits: [SpecEdit]) -> [SpecEdit] {
     guard edits.count > 1, edits.contains(where: { $0.change == .remove }) else { return edits }
     let editor = SpecEditor(analysis.facts.file)
@@ -63,7 +65,7 @@ struct ResolutionText {
     return "**\(need.kind.verb)** \(prose.part(need.text)).\(record)\(page)"
   }
 
-  /// Replaces a whole section of the spec with its entries that are at fault, if those are known.
+  /// Narrows a reference to a whole section, such as `stores`, to the entries at fault, if known.
   private func narrowed(_ lines: [Resolution.Line], to causes: [String]) -> [Resolution.Line] {
     let spec = analysis.description
     let sections = [
@@ -78,13 +80,14 @@ struct ResolutionText {
     return narrowed.isEmpty ? lines : narrowed
   }
 
-  /// What to write for an option that is not recommended.
+  /// Describes the spec change for an alternative resolution of a requirement conflict.
   static func change(for resolution: Resolution) -> String? {
     guard resolution.edits.isEmpty else { return list(resolution.edits) }
     if let page = resolution.needs.compactMap(\.pattern).first {
       return "See \(MarkdownText.code("dsdesign explain \(page)"))"
     }
-    // Once the requirement is relaxed, the next report has the other edits as a patch.
+    // List only the requirement to relax, if any. The next report offers the other edits as a
+    // patch.
     let lines = resolution.needs.flatMap(\.record)
     let relaxed = lines.filter { $0.edit.isRequirement && !$0.hasValue }
     let texts = (relaxed.isEmpty ? lines : relaxed).map {
@@ -126,7 +129,7 @@ extension CheckedFix {
 }
 
 extension ResolutionKey {
-  /// What the user does about a need of this kind.
+  /// The verb that starts the instruction to the user.
   fileprivate var verb: String { self == .fact ? "Find out" : self == .test ? "Test" : "Decide" }
 
   /// A noun phrase for what the step needs from the user.

@@ -4,7 +4,8 @@ import Knowledge
 import SystemGraph
 import SystemModel
 
-/// Findings that one instruction of a step serves, and the fixes that carry it out.
+/// One instruction within a step, with the findings that it resolves and the fixes that implement
+/// it.
 struct StepPart: Sendable {
   var findings: [Finding]
   var fixes: [CheckedFix]
@@ -14,7 +15,7 @@ struct StepPart: Sendable {
   /// The maximum number of instructions without a patch, per step and rule.
   private static let adviceLimit = 3
 
-  /// The patches of a step, and the advice for what they leave open.
+  /// Returns the parts of a step: its patches, and advice for the findings that they do not fix.
   static func all(of index: Int, in plan: RepairPlan, prose: Prose) -> [StepPart] {
     let step = plan.steps[index]
     let positions = Dictionary(zip(step.findings.map(\.fingerprint), 0...), uniquingKeysWith: min)
@@ -38,7 +39,8 @@ struct StepPart: Sendable {
     var patterns: [[String]: Int] = [:]
     for part in all {
       let first = part.findings[0]
-      // A minor availability shortfall is a consequence of the step's other findings.
+      // Skip advice on a minor availability shortfall, which follows from the step's other
+      // findings.
       if part.fixes.isEmpty, !parts.isEmpty, first.rule.severity < .medium,
         first.rule.category == "availability-infeasible"
       {
@@ -72,7 +74,7 @@ struct StepPart: Sendable {
       + unique(fix.edits.map { "\($0.key): \($0.value ?? "")" })
   }
 
-  /// The remedies for several components are listed together, each once.
+  /// Whether the part has per-component remedies but no patch. Such parts are merged into one.
   private var isByComponent: Bool { fixes.isEmpty && !findings[0].advice.isEmpty }
 
   private func readsLike(_ other: StepPart) -> Bool {

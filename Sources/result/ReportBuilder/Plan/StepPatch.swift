@@ -10,7 +10,7 @@ struct StepPatch: Sendable {
   /// A note on how this patch relates to the other patches.
   let note: String?
 
-  /// The most hunks that a step prints.
+  /// The maximum number of diff hunks per step.
   private static let hunkLimit = 20
 
   /// The patches of the first steps; `nil` for a step that has none.

@@ -2,7 +2,7 @@ import Analysis
 import Design
 import ReportModel
 
-/// The decisions, and how the operations work.
+/// Builds the approach, the recommendation and the summary of the target.
 extension ResultBuilder {
   var approach: ReportedApproach {
     let text = report.approach
@@ -16,7 +16,7 @@ extension ResultBuilder {
   var recommendation: ReportedRecommendation {
     let table = DecisionTable(report, steps: steps, isFull: isFull)
     let explains = isFull || report.isProposal || report.steps.major.isEmpty
-    // The table describes the target, which for a system with patches is not the one analyzed.
+    // The operations table describes the target, so omit it if patches change an existing system.
     let described = report.target.flatMap {
       explains && (report.isProposal || !$0.isChanged) ? $0 : nil
     }

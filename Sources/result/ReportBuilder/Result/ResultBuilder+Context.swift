@@ -4,9 +4,9 @@ import Markup
 import ReportModel
 import SystemGraph
 
-/// The facts that decide the design, and the conflicts of requirements.
+/// Builds the system's context and its requirement conflicts.
 extension ResultBuilder {
-  /// The factor of growth within which a bottleneck is worth naming.
+  /// A bottleneck is mentioned if it is reached before the load grows by this factor.
   static let nearGrowth = 3.0
 
   var conflicts: [ReportedConflict] { ReportedConflict.all(in: report, prose: prose) }
@@ -40,7 +40,7 @@ extension ResultBuilder {
     return context
   }
 
-  /// The first bottleneck, if it is close. A budget that is already exceeded gets a step instead.
+  /// The first bottleneck, if it is within `nearGrowth`. An exceeded budget gets a step instead.
   private var bottleneck: String? {
     guard let budget = analysis.budgets.firstBottleneck, budget.utilization <= 1,
       budget.breaksAt ?? .infinity < Self.nearGrowth

@@ -85,7 +85,8 @@ extension ResultBuilder {
       ($0.summary, $0.score.cost.total, $0.analysis)
     }
     return ([("Chosen design", chosen, target.analysis)] + others).map { title, dollars, design in
-      // Amounts that round to the same figure are told apart by their difference.
+      // If the price rounds to the same text as the chosen design's price, show the difference
+      // instead.
       let (text, more) = (dollarText(dollars), dollars - chosen)
       let isHidden = abs(more) >= 1 && text == dollarText(chosen)
       let requests = zip(design.facts.graph.operations, design.numbers.operations).filter(

@@ -62,7 +62,7 @@ extension ResultBuilder {
   private func explanation(of finding: Finding, _ presenter: FindingPresenter)
     -> ReportedFinding.Explanation
   {
-    // A consequence has no fix of its own.
+    // Check no fix for a finding that another finding's fix removes.
     let cause = report.cause(of: finding)
     let presented = presenter.present(finding, checksFix: cause == nil)
     var text = ReportedFinding.Explanation(

@@ -6,7 +6,7 @@ import SystemGraph
 import TextFormatting
 import Verification
 
-/// What to decide, what was not checked, the questions and a drill.
+/// Builds the Next Steps section: open decisions, unchecked parts, questions and failure drills.
 extension ResultBuilder {
   var followUp: ReportedFollowUp {
     var next = ReportedFollowUp()
@@ -26,7 +26,7 @@ extension ResultBuilder {
     guard !report.isProposal, case let open = PlanText(report).unsettled, let first = open.first
     else { return nil }
     let known = Set(analysis.requirements.stated.filter { $0.status == .notShown }.map(\.path))
-    // The table of requirements has the other reasons.
+    // Explain only newly unverified requirements, because the requirements table explains the rest.
     let reasons = open.filter { !known.contains($0.path) }.prefix(2).map {
       "After the steps, \(MarkdownText.code($0.name)) is not verified, because \($0.reason)."
     }
@@ -62,7 +62,7 @@ extension ResultBuilder {
         let topic = analysis.direction(of: step.first)?.topic
         return (step.culprits + step.places.map(\.subject)).map { [$0, topic?.rawValue ?? ""] }
       })
-    // A step already says what to do about that subject and topic.
+    // Whether a step already addresses the question's subject and topic.
     func isCovered(_ question: Question) -> Bool {
       let subject = question.facts[0].split(separator: ".").dropFirst().first.map(String.init) ?? ""
       return question.couldReveal.contains { rule in
@@ -80,8 +80,8 @@ extension ResultBuilder {
     return own + text.shortQuestionLines(key.prefix(ReportedFollowUp.questionLimit))
   }
 
-  /// Asks about the operations that can stop after an external call. They get no finding if the
-  /// spec has serious problems.
+  /// A question about operations that can crash between an external call and a write. This risk is
+  /// not reported as a finding if the spec has serious problems.
   private var unfinishedWork: String? {
     let covered = Set(report.plan().steps.flatMap(\.findings).map(\.subject.name))
     let operations = analysis.verification.unlikelyViolations.filter {
@@ -95,7 +95,7 @@ extension ResultBuilder {
       : "What finishes or undoes the work of \(names(unique(operations))) after a crash between a call and a write? (`progress`)"
   }
 
-  /// What a proposal takes for granted, starting with what changes the design most.
+  /// Returns the proposal's assumptions for the user to confirm, most influential first.
   private func confirmations(of proposal: TargetSections) -> [String] {
     let blueprints = BlueprintSections(proposal)
     let assumed = DistinctTexts.merged(proposal.assumptions).map {
@@ -129,12 +129,12 @@ extension ResultBuilder {
 
   // MARK: Drill
 
-  /// The exercise that shows that a step works, and its text without a subject.
+  /// Returns the failure drill that tests a step, and the template from which its text was made.
   func drill(for step: PresentedFinding) -> (text: String, form: String)? {
     guard let form = analysis.direction(of: step.first, patch: step.edits)?.drill else {
       return nil
     }
-    // A drill for a failure detector disturbs the component that it watches.
+    // For a failure detector, inject the fault into the component that the detector watches.
     let subject = step.first.subject
     let detector =
       subject.kind == .failureDetection ? analysis.description.failureDetection[subject.name] : nil
@@ -142,7 +142,7 @@ extension ResultBuilder {
     return (form.replacing("%", with: MarkdownText.code(name)), form)
   }
 
-  /// The exercises for the first steps, or else for the largest failure that must be survived.
+  /// The failure drills for the first steps, or else for the largest failure that must be survived.
   private var drills: [String] {
     let own = steps.filter { $0.severity >= .medium }.compactMap(drill).groups(by: \.form)
       .prefix(limit(1)).map { $0[0].text }

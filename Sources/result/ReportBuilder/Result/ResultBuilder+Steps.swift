@@ -40,7 +40,7 @@ extension ResultBuilder {
     return plan
   }
 
-  /// Adds what ties a step to the rest of the result.
+  /// Adds a step's subjects, requirements, topic, drill, rollback and reasoning.
   ///
   /// - Parameter broken: The paths of the requirements that each finding keeps from being met.
   private func completed(_ found: PresentedFinding, broken: [String: [[String]]], notes: Footnotes)
@@ -68,7 +68,7 @@ extension ResultBuilder {
   private func rollback(_ step: PresentedFinding) -> String? {
     let edits = step.edits
     let keys = edits.map(\.keys).filter { $0.count == 3 }
-    // A patch can take another direction than its finding usually does.
+    // Choose the rollback from what the patch changes, which can differ from the rule's usual fix.
     let directions =
       step.blamed.prefix(ReportResult.rowLimit).compactMap {
         analysis.direction(of: $0, patch: edits)

@@ -9,7 +9,7 @@ extension ResultBuilder {
     (tradeOffs.limits, tradeOffs.hasStores) = (limits, !analysis.description.stores.isEmpty)
     guard let proposal else { return tradeOffs }
     tradeOffs.blueprints = BlueprintSections(proposal).tradeOffs
-    // The verdict has the price. Its parts matter if they must fit a budget.
+    // Show the cost breakdown only in a full report, or if the spec sets a budget.
     let hasBudget = proposal.target.source.description.constraints?.value.budget != nil
     guard isFull || hasBudget, let priced = proposal.priced else { return tradeOffs }
     let design = DesignTradeOffs(report, priced)

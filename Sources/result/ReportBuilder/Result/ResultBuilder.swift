@@ -7,7 +7,7 @@ import ReportModel
 import SystemGraph
 
 extension Report {
-  /// The one function that turns an analysis, its plan and its target into the values that renderers see.
+  /// Turns the analysis, its plan and its target into the plain values that all renderers use.
   ///
   /// - Parameter triage: The comparison of the findings with a baseline, if there is one.
   package func result(_ detail: ReportResult.Detail = .data, triage: Triage? = nil) -> ReportResult
@@ -42,20 +42,21 @@ extension Report {
 final class ResultBuilder: Sendable {
   let report: Report
   let detail: ReportResult.Detail
-  /// Every cause of open findings, with and without explanations.
+  /// One step for each cause of open findings. `briefProblems` omits the explanations.
   let problems: Once<[PresentedFinding]>
   let briefProblems: Once<[PresentedFinding]>
   private let lazySteps: Once<[PresentedFinding]>
   private let lazyProse: Once<Prose>
   private let lazySections: Once<TargetSections?>
 
-  /// The most steps that the default report explains at length.
+  /// With more steps than this, the default report shortens every step.
   private static let explainedSteps = 5
 
   init(_ report: Report, detail: ReportResult.Detail) {
     (self.report, self.detail) = (report, detail)
     let limit = ReportResult.rowLimit
-    // A scan has no other list of its findings.
+    // Apply no limit to a scan of deployment files, because its report has no other list of
+    // findings.
     let problems = Once { FindingPresenter(report).all(limit: report.hasSpec ? limit : .max) }
     self.problems = problems
     briefProblems = Once { FindingPresenter(report, isBrief: true).all() }
@@ -81,7 +82,7 @@ final class ResultBuilder: Sendable {
   var isBrief: Bool {
     [.short, .folded].contains(detail) && report.steps.major.count > Self.explainedSteps
   }
-  /// The findings that are steps, in order. A proposal has steps of its own instead.
+  /// The steps that fix findings, in order; empty for a proposal, which uses `BuildSteps`.
   var steps: [PresentedFinding] { lazySteps.value }
   /// The texts about the target design; `nil` if the spec is too large for one.
   var sections: TargetSections? { lazySections.value }

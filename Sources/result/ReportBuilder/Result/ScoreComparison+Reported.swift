@@ -6,7 +6,8 @@ import TextFormatting
 extension ScoreComparison {
   package var reported: ReportedComparison {
     var options = OptionComparison([old, new], names: [titles.old, titles.new]).reported
-    // For two targets of one spec, the question is why the designer chooses one of them.
+    // If both designs come from one spec, use the designer's ranking, to explain why it chooses
+    // one.
     if isSameSpec {
       options.preferred = ranking.map { $0.preferred == .old ? 0 : 1 }
       (options.verdict, options.caveats) = (verdict, [])
