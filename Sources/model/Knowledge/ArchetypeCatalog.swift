@@ -4,16 +4,16 @@ import YAMLDocument
 package struct ArchetypeCatalog: Sendable {
   /// A technique that can be new to a team.
   package struct Technique: Sendable {
-    /// The IDs of the options that use it.
+    /// The IDs of the decision options that use the technique.
     package let options: [String]
     package let names: [String]
     package let learningTopic: String
     package let simpler: String
   }
 
-  /// The rules whose findings only another product can close.
+  /// The IDs of the rules whose findings can be fixed only by replacing the store's product.
   package internal(set) var replacementRules: [String] = []
-  /// The rules whose findings another layout of the same product can close.
+  /// The IDs of the rules whose findings can be fixed with another layout of the same product.
   package internal(set) var layoutRules: [String] = []
   package internal(set) var layouts: [StoreLayout] = []
   package internal(set) var archetypes: [Archetype] = []
@@ -25,7 +25,7 @@ package struct ArchetypeCatalog: Sendable {
   package func archetype(_ kind: Archetype.Kind) -> Archetype? { archetype(kind.rawValue) }
   package func layout(_ id: String) -> StoreLayout? { layouts.first { $0.id == id } }
 
-  /// The first archetype whose planning figures apply to a product.
+  /// The first archetype that lists the product, and so supplies its capacity estimates.
   package func archetype(of product: String) -> Archetype? {
     archetypes.first { $0.covers.contains(product) || $0.products.contains { $0.id == product } }
   }
@@ -52,10 +52,10 @@ package struct StoreLayout: Sendable {
   }
 
   package let id: String
-  /// A phrase that follows the name of a product.
+  /// A description of the layout, worded to follow a product name.
   package let phrase: String
   package let fewestRegions: Int
-  /// The time to recover from the loss of a region, or `nil` if the layout does not.
+  /// The time to recover from a region outage, or `nil` if the layout does not survive one.
   package let failoverSeconds: Double?
   let properties: [Property]
   /// The IDs of the other layouts in which a product gives at least the same guarantees.
@@ -68,7 +68,8 @@ package struct StoreLayout: Sendable {
   package func has(_ property: Property) -> Bool { properties.contains(property) }
 }
 
-/// A kind of store, with its planning figures and the products that implement it.
+/// A kind of store, such as a SQL database or a queue, with conservative capacity estimates and the
+/// products that implement it.
 package struct Archetype: Sendable {
   /// The archetypes that the designer treats specially, by their IDs.
   package enum Kind: String, Sendable {
@@ -83,7 +84,7 @@ package struct Archetype: Sendable {
     package enum Property: String, Sendable, CaseIterable {
       case serverless, ring
       case selfHosted = "self-hosted"
-      /// The configuration exists only as a service.
+      /// The configuration is available only as a managed service.
       case rented
       /// Proposed only if the user requires it, names it or lists it among the team's skills.
       case onRequest = "on-request"
@@ -96,7 +97,8 @@ package struct Archetype: Sendable {
 
     /// A router, coordinator or failover manager that a self-hosted deployment must run.
     package struct Part: Sendable {
-      /// The ID of a catalog product that appears as its own store, with the role `coordination`.
+      /// The part's product ID, if the part is added to the spec as a store with the role
+      /// `coordination`.
       package let product: String?
       package let title: String
       /// The number of extra nodes; 0 if the part runs on the store's or the application's nodes.
@@ -106,11 +108,12 @@ package struct Archetype: Sendable {
     /// The ID of the product.
     package let id: String
     package let title: String?
-    /// The engine under whose name a team lists its skill.
+    /// The database engine that the product runs, as named in `team.skills`.
     package let skill: String?
-    /// The cloud whose service this is, if the product also runs elsewhere.
+    /// The cloud provider, if this offering is its managed service for a product that also runs
+    /// elsewhere.
     package let platform: String?
-    /// The settings that all of its layouts share.
+    /// The product settings that apply in every layout.
     package let settings: YAMLValue
     /// The vendor's name for each layout.
     let names: [String: String]
@@ -119,23 +122,24 @@ package struct Archetype: Sendable {
     package let copies: Int?
     package let leastShards: Int
     package let shard: [LoadMeasure: Double]
-    /// The keys of the store in each supported layout, in the order in which they are applied.
+    /// The spec keys to set on the store, in order, for each supported layout.
     package let layouts: [String: [YAMLValue.Entry]]
     /// The per-request settings of a read from a replica.
     package let staleSettings: [YAMLValue.Entry]
-    /// The parts by layout. `all` applies to every layout, and `sharded` to a store with shards.
+    /// The additional components to deploy, keyed by layout ID. The key `all` applies to every
+    /// layout, and `sharded` to a store with shards.
     package let needs: [String: [Part]]
     /// Instructions for whoever builds the store, keyed like `needs`.
     package let notes: [String: [String]]
-    /// The product's own words for a mechanism, by layout and then by mechanism.
+    /// Product-specific details, keyed by layout and then by a topic such as `session` or `lag`.
     let terms: [String: [String: String]]
-    /// The keys that override the default backups.
+    /// The spec keys that override the default backup policy.
     package let backups: [YAMLValue.Entry]
     /// The most read replicas that the product allows.
     package let mostReaders: Int?
     let properties: [Property]
 
-    /// Whether it is a reference algorithm, and not a product.
+    /// Whether the offering is a reference algorithm rather than a real product.
     package var isVendorFree: Bool { id == "custom" }
 
     package func has(_ property: Property) -> Bool { properties.contains(property) }
@@ -160,26 +164,27 @@ package struct Archetype: Sendable {
   package let id: String
   package let storeName: String
   package let role: String?
-  /// The option of the topic `replication` that this kind of store always uses; `nil` if the topic decides.
+  /// The replication option that this kind of store always uses, or `nil` if the designer chooses
+  /// one.
   package let replication: String?
-  /// What such a store is without a product, as a noun phrase.
+  /// A noun phrase that describes this kind of store without naming a product.
   package let phrase: String?
   package let offers: [String]
-  /// The limits of the whole store.
+  /// The maximum load to plan for the whole store.
   package let envelope: [LoadMeasure: Double]
-  /// The load of one shard or node.
+  /// The maximum load to plan for one shard or node.
   package let shard: [LoadMeasure: Double]
   package let keyWrites: Double?
-  /// The age of a read from a replica.
+  /// The staleness of a read from a replica.
   package let staleSeconds: Double
   let covers: [String]
   package let products: [Offering]
-  /// Further layouts for stores that exist already. The designer does not propose them.
+  /// Offerings that are recommended only as upgrades to existing stores, never for new ones.
   package let upgrades: [Offering]
 }
 
 extension KnowledgeBase {
-  /// The catalog that was loaded last.
+  /// The archetype catalog. If several files define one, the last file loaded wins.
   package var archetypes: ArchetypeCatalog { lazyArchetypes?.value ?? ArchetypeCatalog() }
 
   /// Whether a name in `required`, `forbidden` or `skills` refers to an offering.

@@ -39,7 +39,7 @@ public struct KnowledgeBase: Sendable {
   public var articles: [Article] { chapters.flatMap(\.articles) }
   /// The handbook's tables of measured costs.
   public var costs: [CostTable] { lazyCosts.flatMap(\.value) }
-  /// The sound specs that the handbook shows.
+  /// The correct example specs that the handbook shows for design patterns.
   package var patternSpecs: [PatternSpec] { lazyPatternSpecs.flatMap(\.value) }
   /// The checklist questions about failures, in the order in which they are asked.
   public internal(set) var checklist: [ChecklistItem] = []
@@ -69,7 +69,7 @@ public struct KnowledgeBase: Sendable {
   var lazyMeasured: [Once<[MeasuredSetup]>] = []
   var lazyArchetypes: Once<ArchetypeCatalog>?
   var lazyPrices: [Once<[ListPrice]>] = []
-  /// `decisions`, and the topics that only the designer decides.
+  /// All decision topics: those in `decisions`, plus those that only the designer uses.
   package internal(set) var topics: [DecisionTopic] = []
   var lazyFixes: [Once<FixCatalog>] = []
   var lazyPatterns: [Once<[FailurePattern]>] = []
@@ -84,7 +84,7 @@ public struct KnowledgeBase: Sendable {
     categoryIndex[rule.category]
   }
 
-  /// The requirements that are not shown as met beside a finding of the rule.
+  /// The requirements that a finding of this rule prevents from being reported as met.
   package func threatened(by rule: FindingRule) -> [RequirementKind] {
     rule.threatens ?? (rule.reports.isEmpty ? category(of: rule)?.threatens ?? [] : rule.reports)
   }
@@ -160,7 +160,7 @@ public struct KnowledgeSource: Sendable {
   /// Whether the file defines facts that rules share.
   public var definesFacts: Bool { path == "facts.yaml" || path.hasSuffix("/facts.yaml") }
 
-  /// The path below the folder of the blueprints, if the file is in it.
+  /// The path relative to the `blueprints` folder, or `nil` if the file is elsewhere.
   package var blueprintPath: String? {
     ["knowledge/blueprints/", "blueprints/"].first(where: path.hasPrefix).map {
       String(path.dropFirst($0.count))

@@ -27,7 +27,7 @@ public struct KnownRegions: Sendable {
   /// The city or cloud region that a name stands for, such as `berlin`, `us-east-1` or `eu-west`.
   package func location(named name: String) -> (provider: String?, location: Location)? {
     let word = name.lowercased().split { " _-".contains($0) }.joined(separator: "-")
-    // A shorter name is an abbreviation, such as `us`, that says too little.
+    // Ignore short names such as `us`, which are too vague to locate.
     guard word.count > 3 else { return nil }
     if let city = tables.value.cities[word] { return (nil, city) }
     let codes = ["aws", "gcp", "azure"].flatMap {

@@ -16,13 +16,14 @@ package struct ListPrice: Sendable {
     case coldGB = "cold_gb"
     case millionWrites = "million_writes"
     case millionReads = "million_reads"
-    /// Requests are priced on demand, so these two have no effect.
+    /// Provisioned write and read capacity are accepted but ignored, because requests are priced on
+    /// demand.
     case writeCapacity = "write_capacity"
     case readCapacity = "read_capacity"
     case writtenGB = "written_gb"
     case scannedTB = "scanned_tb"
     case egressGB = "egress_gb"
-    /// The same as a tier of `egress_gb` from 500 TB.
+    /// Shorthand for a price tier of `egress_gb` that starts at 500 TB a month.
     case bulkEgressGB = "bulk_egress_gb"
     case transferGB = "transfer_gb"
   }
@@ -35,7 +36,7 @@ package struct ListPrice: Sendable {
   /// The settings that a store must have for the entry to apply.
   package let settings: [String: String]
   package let tiers: [Unit: Tiers]
-  /// The megabytes per second that one `unit` takes, and the fewest units that are sold.
+  /// The write throughput of one capacity unit in MB/s, and the minimum number of units to buy.
   package let unit: (megabytes: Double, least: Double)
   /// The month of the source, as `YYYY-MM`.
   package let date: String

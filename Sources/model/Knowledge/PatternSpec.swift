@@ -1,4 +1,4 @@
-/// A sound spec of a pattern, which its handbook pages show.
+/// A correct example spec for a design pattern, which the pattern's handbook pages show.
 package struct PatternSpec: Sendable {
   /// A part of the spec without which the design is broken.
   package struct Safeguard: Sendable {
@@ -9,7 +9,7 @@ package struct PatternSpec: Sendable {
     package let rules: [String]
   }
 
-  /// An edit of every occurrence of a text.
+  /// A textual edit that applies to every occurrence of a string in the spec.
   package enum Edit: Sendable {
     case replace(String, with: String)
     /// Deletes the line that contains the text, and the lines nested under it.

@@ -1,6 +1,7 @@
 import YAMLDocument
 
-/// A layout that a product can have. The designer, the remedies and the benchmarks all place it here.
+/// A product in one of its layouts. The designer, the fixes and the benchmarks all use this type to
+/// place replicas.
 package struct ProductLayout: Sendable {
   package let offering: Archetype.Offering
   package let shape: StoreLayout
@@ -9,16 +10,16 @@ package struct ProductLayout: Sendable {
     (self.offering, self.shape) = (offering, shape)
   }
 
-  /// The vendor's name for it, as a noun phrase.
+  /// The vendor's name for the layout, as a noun phrase.
   package var name: String? { offering.names[shape.id] }
 
-  /// Whether an operator moves the writes to another region.
+  /// Whether failover to another region requires an operator.
   package var isPromotedManually: Bool {
     ["remote-replicas", "remote-standby"].contains(shape.id)
       && offering.term("writes", in: shape.id) != "everywhere"
   }
 
-  /// The keys of the store. A layout's keys override those of the product.
+  /// The spec keys to set on the store. The layout's keys override the product's general ones.
   package var keys: YAMLValue {
     var keys: YAMLValue = ["per": shape.has(.separate) ? "region" : nil]
     for entry in offering.layouts[shape.id, default: []].reversed() { keys.fill(.map([entry])) }
@@ -26,11 +27,10 @@ package struct ProductLayout: Sendable {
     return keys
   }
 
-  /// Its nodes, before it is sized for its load.
+  /// Returns the store's `replicas` entries, before any nodes are added for load.
   ///
-  /// - Parameters:
-  ///   - regions: The regions that hold data, beginning with the leader's.
-  ///   - zones: The places in a region, in order of preference.
+  /// `regions` lists the regions that hold data, starting with the leader's. `zones` returns a
+  /// region's zones in order of preference.
   package func replicas(
     in regions: [String], witness: String?, tolerating faults: Int, zones: (String) -> [String]
   ) -> [YAMLValue] {
@@ -73,9 +73,10 @@ package struct ProductLayout: Sendable {
 }
 
 extension ArchetypeCatalog {
-  /// The redundant layouts of a product, simplest first.
+  /// The product's multi-node layouts, simplest first.
   ///
-  /// - Parameter settings: The effective settings of a store. They select its engine, its service and its mode.
+  /// - Parameter settings: A store's effective settings. Only layouts with the same engine, hosting
+  ///   service and creation-time settings are returned.
   package func layouts(of product: Product, settings: [(name: String, value: String)])
     -> [ProductLayout]
   {

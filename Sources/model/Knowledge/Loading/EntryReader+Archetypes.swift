@@ -3,7 +3,7 @@ import YAMLDocument
 extension EntryReader {
   func archetypeCatalog(_ node: YAMLNode) -> ArchetypeCatalog {
     let keys = ["replace_for", "layouts", "archetypes", "migration", "techniques"]
-    // Older files have sections that the decisions have replaced.
+    // Accept and ignore these sections of older files. Decision topics have replaced them.
     let retired = ["figures", "ladder", "mechanisms"]
     let fields = fields(
       node, of: "the archetypes file", known: keys + ["layout_for"] + retired, required: keys)

@@ -17,7 +17,7 @@ extension EntryReader {
     let use = word(fields["stage"], "stage", as: DesignUse.Stage.self).map {
       DesignUse(stage: $0, compares: text(fields["compare"], "compare") == "true")
     }
-    // A topic that only the designer decides can read the budgets too.
+    // Designer-only topics get the facts of the findings stage, which include the capacity budgets.
     let isForDesigner = use != nil && fields["current"] == nil
     let environment = bindingNames(
       fields["let"], in: scope(isForDesigner ? .findings : .decisions, subject))

@@ -59,7 +59,8 @@ extension EntryReader {
     }
   }
 
-  /// Reads one entry of `without`, such as `operation.guard: none`.
+  /// Reads the value to assume for a field if a protection is missing, such as `operation.guard:
+  /// none`.
   private func presumed(
     _ path: String, _ key: YAMLNode, _ value: YAMLNode
   ) -> (field: FieldReference, value: Value)? {

@@ -26,7 +26,7 @@ public struct KnowledgeFiles: Sendable {
     self.init(sources, extendedSchema: schema().adding(definitionsOf: sources))
   }
 
-  /// - Parameter extendedSchema: A schema that already has the facts that the files define.
+  /// Creates a collection from a schema that already includes the facts that the files define.
   package init(
     _ sources: [KnowledgeSource], extendedSchema: @escaping @autoclosure @Sendable () -> FactSchema
   ) {

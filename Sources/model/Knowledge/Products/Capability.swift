@@ -2,7 +2,7 @@ import Expressions
 
 /// Something that a design can rely on a product to do.
 package enum Capability: String, Sendable, CaseIterable {
-  /// One node that users can see takes the writes, and can fail over.
+  /// Writes go to a single leader that is visible to users and can fail over.
   case leader
   /// A failed leader can be replaced without an operator.
   case failover
@@ -24,10 +24,12 @@ package enum Capability: String, Sendable, CaseIterable {
   /// A message that a consumer has not acknowledged can be delivered again.
   case redelivery
   case strongReads = "strong_reads"
-  /// It is derived from the layouts. An entry only names a feature that no listed layout models.
+  /// The store can survive a region outage. This is derived from the product's layouts, so a
+  /// product file declares it only to name a feature that no layout models.
   case regionSurvival = "region_survival"
 
-  /// The fact that decides it, if the profiles have one. The entry then only names the feature.
+  /// The product fact that determines whether the capability is offered, if there is one. In that
+  /// case, the product's `capabilities` entry supplies only the feature's name.
   package var fact: ProvidedFact? {
     switch self {
     case .conditionalWrites: .compareAndSet
@@ -39,14 +41,15 @@ package enum Capability: String, Sendable, CaseIterable {
 
 /// Whether a store has a capability, and what its product calls it.
 package struct StoreCapability: Sendable {
-  /// `nil` if the catalog does not know.
+  /// Whether the store has the capability, or `nil` if the catalog does not say.
   package var isOffered: Bool?
-  /// A noun phrase of Markdown. If the capability is not offered, it names the nearest feature.
+  /// The feature's name in Markdown, or that of the closest feature if the capability is not
+  /// offered.
   package var name: String?
   package var sources: [Source] = []
-  /// The kinds of write with which it is unavailable.
+  /// The kinds of write that cannot be combined with the capability.
   package var exclusions: [Exclusion] = []
-  /// A noun phrase for what to use with such a write.
+  /// The feature to use instead for the writes in `exclusions`, as a noun phrase.
   package var substitute: String?
 
   package enum Exclusion: String, Sendable, CaseIterable {
@@ -69,14 +72,16 @@ struct ProductCapability: Sendable {
 }
 
 extension Product {
-  /// Whether it is a service without a visible leader, so that the provider places its nodes.
+  /// Whether the product is a managed service with no visible leader, whose provider places the
+  /// nodes.
   package var hidesNodes: Bool {
     managed == .only
       && parts.capabilities.first { $0.capability == .leader }
         .map { $0.when == nil && $0.value.isOffered == false } == true
   }
 
-  /// Returns the first entry that applies to a store. Its parts are `nil` if there is none.
+  /// Looks up a capability in the first `capabilities` entry whose condition holds for the store.
+  /// If there is no such entry, `isOffered` is `nil`.
   ///
   /// - Parameter settings: The effective settings, by documented name.
   package func capability(

@@ -1,17 +1,18 @@
 import Consistency
 
-/// How a guarantee compares with an earlier one. The check of a patch and `diff` both ask here.
+/// How a guarantee compares with an earlier one. Patch checking and `diff` share this comparison.
 package enum GuaranteeOrder: String, Sendable {
   case weaker, stronger
-  /// Something is lost and something else is gained.
+  /// The guarantee is weaker in one respect and stronger in another.
   case incomparable
 
   /// Compares consistency models. Returns `nil` if they are equivalent.
   ///
-  /// - Parameter required: The models whose loss nothing makes up for.
+  /// - Parameter required: The models whose loss makes the result `weaker`, regardless of any gain.
   package init?(from old: ModelSet, to new: ModelSet, required: ModelSet = .none) {
     let isGain = !old.implies(new)
-    // Most stronger models do not formally imply convergence, and a product lists only one model.
+    // Do not count eventual consistency as lost in an upgrade. A product lists only one model, and
+    // most stronger models do not formally imply convergence.
     let kept = isGain ? new.join(ModelSet([.eventual])) : new
     if kept.implies(old) {
       guard isGain else { return nil }
@@ -22,9 +23,10 @@ package enum GuaranteeOrder: String, Sendable {
     }
   }
 
-  /// Compares two values of one of `ProvidedFact.durability`. Returns `nil` if they are as safe.
+  /// Compares two values of a durability fact. Returns `nil` if they are equally safe.
   ///
-  /// - Parameter copies: The store's replicas. No setting protects a single one against the loss of its node.
+  /// - Parameter copies: The number of replicas. With one replica, a change from `power-loss` to
+  ///   `node-loss` is not weaker, because no setting can protect against losing the only node.
   package init?(_ fact: ProvidedFact, from old: String?, to new: String?, copies: Int) {
     let (before, after) = (old.flatMap(fact.rank) ?? 0, new.flatMap(fact.rank) ?? 0)
     guard before != after else { return nil }

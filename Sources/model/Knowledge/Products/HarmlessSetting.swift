@@ -1,4 +1,4 @@
-/// A setting that leaves the analysis as it is, but only at some values.
+/// A setting that does not affect the analysis as long as it has one of the listed values.
 struct HarmlessSetting: Sendable {
   let name: String
   /// Literal values, inclusive ranges such as `1..60`, `1s..5min` or `1..`, and `persistent-path`.
@@ -21,7 +21,8 @@ struct HarmlessSetting: Sendable {
       || SettingType.truth(other).map { $0 == SettingType.truth(value) } == true
   }
 
-  /// A range of numbers contains no duration, because the unit of a bare number varies by setting.
+  /// Whether a value is in a range such as `1..60` or `1s..5min`. Plain numbers are never compared
+  /// with durations, because their unit varies by setting.
   private static func isWithin(_ value: String, range: String) -> Bool {
     let bounds = range.split(separator: "..", omittingEmptySubsequences: false).map(String.init)
     guard bounds.count == 2 else { return false }

@@ -148,11 +148,12 @@ public final class Product: Sendable {
       || engines.contains { $0.isTuning(name) || $0.setting(named: name)?.noEffect != nil }
   }
 
-  /// Whether a setting that is not in `settings` is known to leave the analysis as it is.
+  /// Whether a setting that is not in `settings` is known not to affect the analysis at this value.
   package func isHarmless(_ name: String, at value: String) -> Bool {
     let listed = harmlessEntries(for: name)
     guard listed.isEmpty else { return listed.contains { $0.allows(value) } }
-    // A service keeps the defaults of the settings that it hides.
+    // An engine setting that a managed service hides is harmless at its default, which the service
+    // uses.
     return isTuning(name)
       || setting(named: name) == nil
         && (engines + lineage.dropFirst()).contains { origin in

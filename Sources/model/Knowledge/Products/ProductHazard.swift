@@ -2,19 +2,20 @@ import Expressions
 import SystemModel
 import YAMLDocument
 
-/// A configuration that a product accepts, but that removes a guarantee in a way that no fact expresses.
+/// An unsafe configuration that a product accepts, and whose effect no `ProvidedFact` can express.
 package struct ProductHazard: Sendable {
   package enum Users: String, Sendable, CaseIterable { case writers, readers, consumers }
 
   package let remark: ProductRemark
-  /// The requirements that are then not met.
+  /// The requirements that the configuration violates.
   package let breaks: [RequirementKind]
-  /// `nil` if it affects every operation of the store.
+  /// The kind of operation that is affected, or `nil` for every operation that uses the store.
   package let users: Users?
-  /// The names of the affected operations, if it affects only some of those users.
+  /// An expression that lists the affected operations by name, if only some of `users` are
+  /// affected.
   let operations: Program?
 
-  /// The names of the only operations that it affects, or `nil` if it affects all of its `users`.
+  /// Returns the names of the affected operations, or `nil` if all of `users` are affected.
   package func affectedOperations(_ bindings: [Value]) -> [String]? {
     guard case .list(let names)? = operations?.evaluate(bindings) else { return nil }
     return names.compactMap { if case .string(let name) = $0 { name } else { nil } }

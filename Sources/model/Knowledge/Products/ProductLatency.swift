@@ -1,4 +1,4 @@
-/// The time that a product takes for one request, if it is far from the default for a store.
+/// A product's request latency, declared only if it differs greatly from the default store latency.
 package struct ProductLatency: Sendable {
   package let medianMilliseconds: Double
   package let p99Milliseconds: Double

@@ -39,7 +39,7 @@ package enum LimitName: String, Sendable, CaseIterable {
   /// How much log a replication slot can retain.
   case slotLog = "slot_log"
   case queueLength = "queue_length"
-  /// The messages that a queue delivers to all of its consumers together, per second and at a time.
+  /// A queue's limits on deliveries per second and on concurrent deliveries, across all consumers.
   case dispatchRate = "dispatch_rate"
   case concurrentDispatches = "concurrent_dispatches"
   case storage
@@ -48,7 +48,7 @@ package enum LimitName: String, Sendable, CaseIterable {
   case runTime = "run_time"
   /// The most that a lease, lock or visibility timeout can be set to.
   case longestLock = "longest_lock"
-  /// The silence after which the partitions of a consumer go to the others.
+  /// The session timeout after which an unresponsive consumer's partitions are reassigned.
   case consumerSession = "consumer_session"
   /// The time for which a broker holds back each new message.
   case deliveryDelay = "delivery_delay"
@@ -56,9 +56,9 @@ package enum LimitName: String, Sendable, CaseIterable {
   case flushInterval = "flush_interval"
   /// The longest time until a write is in the log archive.
   case archiveInterval = "archive_interval"
-  /// The replicas of internal state, such as consumer offsets.
+  /// The replication factor of internal state, such as consumer offsets.
   case metadataReplicas = "metadata_replicas"
-  /// The messages of one key that compaction keeps.
+  /// The number of messages per key that log compaction retains.
   case messagesPerKey = "messages_per_key"
 
   package enum Unit: String, Sendable { case count, bytes, seconds }
@@ -194,19 +194,21 @@ extension Product {
   /// The names of the settings that some limit reads.
   package var settingsReadByLimits: Set<String> { Set(parts.limits.flatMap(\.settingsRead)) }
 
-  /// Whether some settings give the product such a limit.
+  /// Whether the product can have the named limit under any configuration.
   package func mayLimit(_ name: LimitName) -> Bool {
     name.fact != nil || parts.limits.contains { $0.name == name }
   }
 
-  /// The variables for a condition that depends on the store alone. The others are unknown.
+  /// The variable values for evaluating a condition on a store. All variables but `store` are
+  /// unknown.
   func bindings(of store: Record, settings: [(name: String, value: String)]) -> [Value] {
     let record = Record(copying: store)
     record["settings"] = .map(ValueMap(texts: settings.map { ($0.name, .string($0.value)) }))
     return [.record(record)] + unknownGlobals
   }
 
-  /// The values of the variables other than `store`, for a condition that may read only the store.
+  /// An unknown value for each variable other than `store`, for conditions that read only the
+  /// store.
   package var unknownGlobals: [Value] {
     Array(repeating: .unknown(UnknownFacts()), count: parts.globalCount)
   }

@@ -13,7 +13,7 @@ struct ProductParts: Sendable {
   var harmless: [HarmlessSetting] = []
   var harmlessSources: [Source] = []
   var hazards: [ProductHazard] = []
-  /// The settings of its engines that a service lets users change.
+  /// The names of the database engine's settings that a managed service lets users change.
   var engineSettings: [String] = []
   var limits: [ProductLimit] = []
   var capabilities: [ProductCapability] = []
@@ -92,7 +92,8 @@ struct ProductParts: Sendable {
     return result
   }
 
-  /// Adds an engine's `engineSettings` and their hazards. What else they do depends on the service.
+  /// Returns these parts plus the engine's settings that `engineSettings` lists, and their hazards.
+  /// The settings' other effects are not copied, because they depend on the managed service.
   func running(_ engine: ProductParts) -> ProductParts {
     let added = engine.settings.filter { setting in
       engineSettings.contains(setting.names[0])

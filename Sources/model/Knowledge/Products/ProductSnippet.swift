@@ -22,7 +22,7 @@ package struct ProductSnippet: Sendable {
     keys.contains(key) || keys.contains("\(key): \(value)")
   }
 
-  /// The code for these changes.
+  /// The snippet's code, with the given keys and values substituted for its placeholders.
   package func text(for changes: [(key: String, value: String)]) -> String {
     var lines: [String?] = [first]
     for (key, value) in changes {
@@ -38,7 +38,7 @@ extension Product {
   /// The cloud provider, if only one offers the product.
   package var platform: String? { links.platform }
 
-  /// Whether clients can move only to a product with the same interface.
+  /// Whether the product declares a client protocol, which any replacement must also implement.
   package var declaresInterface: Bool { links.interface != nil || base?.declaresInterface == true }
 
   /// The IDs of the products whose clients work with this one.

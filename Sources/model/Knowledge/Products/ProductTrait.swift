@@ -6,13 +6,14 @@ package enum ProductTrait: String, Sendable, CaseIterable {
   case alwaysTransactional = "always-transactional"
   /// A worker fetches a delayed message at once, and holds it unacknowledged until it is due.
   case prefetchesDelayed = "prefetches-delayed-messages"
-  /// A job that raises an error is enqueued again, whenever it was acknowledged.
+  /// A job that raises an error is enqueued again, even if it was already acknowledged.
   case retriesFailedJobs = "retries-failed-jobs"
 
   /// Items are found only by a key or a range of keys, so there is no text index.
   case keyAccessOnly = "key-access-only"
 
-  /// A serializable transaction gets only snapshot isolation from a writer at a weaker level.
+  /// A serializable transaction gets only snapshot isolation if another writer of its data uses a
+  /// weaker level.
   case serializableSnapshots = "serializable-snapshots"
   /// The service can keep data in several regions although the spec names none.
   case maySpanRegions = "may-span-regions"

@@ -8,7 +8,8 @@ package struct RegionChoice: Sendable {
   package let sets: [[String]]
   /// Whether the last region of a set of three is its witness, and the other two take the writes.
   package let endsInWitness: Bool
-  /// The only region that each primary region replicates to; empty if it has none.
+  /// Maps each primary region to the only region that it can replicate to, or to an empty string if
+  /// none.
   package let pairs: [String: String]
   /// A clause that states the restriction.
   package let what: String
@@ -31,14 +32,14 @@ package struct RegionChoice: Sendable {
       .flatMap { $0.filter { !pair.contains($0) } }
   }
 
-  /// The offered combination that has the most of these regions, if any has one of them.
+  /// The supported combination that overlaps most with `regions`, or `nil` if none overlaps.
   package func nearest(to regions: [String]) -> [String]? {
     if let primary = regions.first, let pair = pairs[primary] {
       return pair.isEmpty ? nil : [primary, pair]
     }
     func shared(_ set: [String]) -> Int { regions.count(where: set.contains) }
     guard let best = sets.max(by: { shared($0) < shared($1) }), shared(best) > 0 else { return nil }
-    // A large set offers many combinations, of which a quorum needs only three regions.
+    // Add only enough regions to reach the requested count, or the three that a quorum needs.
     let added = best.filter { !regions.contains($0) }.prefix(max(3, regions.count) - shared(best))
     return best.filter { regions.contains($0) || added.contains($0) }
   }

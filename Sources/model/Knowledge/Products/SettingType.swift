@@ -88,7 +88,8 @@ extension ProductSetting {
   /// Whether the catalog considers the value valid.
   public func allows(_ value: String) -> Bool {
     guard !value.isEmpty else { return true }
-    // If an empty text turns a setting off, the product takes `off` for a name.
+    // If an empty string disables the setting, reject `off`, which the product would read as a
+    // name.
     let isMeantAsOff =
       examples.contains("") && ["off", "none", "false"].contains(value.lowercased())
     if values.isEmpty { return !isMeantAsOff && type.allows(value) }
@@ -131,7 +132,8 @@ extension ProductSetting {
     String(decoding: folded(name).utf8.filter { $0 != UInt8(ascii: ".") }, as: UTF8.self)
   }
 
-  /// Like `folded`, but a capital letter also starts a word, so that `LogMin` has the prefix `log_`.
+  /// Normalizes a name as `folded` does, and also splits camel case, so that `LogMin` matches
+  /// `log_*`.
   static func words(_ name: String) -> String {
     folded(
       zip(" " + name, name).map { $0.isLowercase && $1.isUppercase ? ".\($1)" : "\($1)" }.joined())

@@ -2,35 +2,36 @@ import SystemModel
 import Expressions
 import YAMLDocument
 
-/// One remedy, or one way out of a conflict.
+/// One possible fix for a cause, or one resolution of a conflict between requirements.
 package struct RemedyOption: Sendable {
-  /// Its precondition; `nil` if it always applies.
+  /// The remedy's precondition, or `nil` if it always applies.
   package let when: Program?
   package let text: TextTemplate
-  /// The instructions, if `text` only names the way out.
+  /// The instructions, if `text` only names the resolution.
   package let how: TextTemplate?
-  /// What it gives up.
+  /// The remedy's cost or trade-off.
   package let cost: TextTemplate?
   /// The question whose answer could allow a better remedy.
   package let question: TextTemplate?
   /// The categories of the findings that must be fixed first.
   package let after: [String]
-  /// The priority that it serves, or an empty string.
+  /// The value of the spec's `priorities` that the remedy serves, or an empty string.
   package let favours: String
   package let stance: CAPChoice?
-  /// The requirements that it relaxes.
+  /// The requirements that the remedy relaxes.
   package let gives: [RequirementKind]
 }
 
 /// The remedies for one cause, which replace the advice of the rules that report it.
 package struct CauseRemedies: Sendable {
-  /// The IDs of those rules, or their categories.
+  /// The IDs of the rules, or categories of rules, that report the cause.
   package let findings: [String]
   package let subject: SubjectKind
-  /// The stores or services at which the cause can arise. The other expressions see one at a time.
+  /// An expression that lists the stores or services at which the cause can arise. `when` and the
+  /// options are evaluated once for each.
   package let components: (kind: SubjectKind, list: Program)?
   package let when: Program?
-  /// The first option that applies is the remedy. The array is empty for a conflict.
+  /// The candidate remedies, of which the first applicable one is used. Empty if `conflict` is set.
   package let options: [RemedyOption]
   package let conflict: ConflictText?
 }

@@ -8,25 +8,26 @@ package enum DesignTopic: String, Sendable, CaseIterable {
   case partitions, consistency, replication, transactions, election, clocks, conflicts, detection
 }
 
-/// What the fixes of some rules decide about one topic, in a few words.
+/// A short summary of the design decision behind a group of fixes, for a report's table of
+/// decisions.
 package struct Direction: Sendable {
   package let topic: DesignTopic
-  /// The IDs of the rules and categories.
+  /// The IDs of the rules and categories whose fixes this entry summarizes.
   fileprivate let findings: [String]
-  /// The kind of subject that it is limited to, and a condition on that subject.
+  /// `subject` and `when` restrict the entry to subjects of one kind that satisfy a condition.
   package let subject: SubjectKind?
   package let when: Once<Program>?
   /// The decision and its reason, without final periods.
   package let decision: String
   package let why: String
-  /// An exercise that shows the problem, with `%` for the subjects.
+  /// A failure drill that reproduces the problem. `%` is a placeholder for the subjects' names.
   package let drill: String?
-  /// How to go back, if reverting the code or the setting is not enough.
+  /// Rollback instructions, if reverting the code or the setting is not enough.
   package let rollback: String?
-  /// The edits that take this direction, each as `SECTION.KEY` or `SECTION.KEY: VALUE`.
+  /// The spec edits that implement the decision, each as `SECTION.KEY` or `SECTION.KEY: VALUE`.
   fileprivate let sets: [String]
 
-  /// Whether a patch takes this direction; `nil` if there is no patch, or the direction lists no edits.
+  /// Whether a patch makes one of the edits in `sets`; `nil` if the patch or `sets` is empty.
   package func isTaken(by edits: [SpecEdit]) -> Bool? {
     guard !sets.isEmpty, !edits.isEmpty else { return nil }
     return edits.contains { edit in
@@ -37,7 +38,7 @@ package struct Direction: Sendable {
 }
 
 extension KnowledgeBase {
-  /// The directions that name the rule, followed by those that name its category.
+  /// The decision summaries for the rule's fixes, followed by those for its category.
   package func directions(for rule: FindingRule) -> [Direction] {
     let all = allDirections
     return [rule.id, rule.category].flatMap { id in all.filter { $0.findings.contains(id) } }

@@ -8,7 +8,7 @@ import Parallel
 public struct FactSchema: Sendable {
   private let environments: [[Once<Environment>]]
 
-  /// - Parameter environment: Called at most once for each stage and subject kind, on first use.
+  /// Creates a schema that calls `environment` lazily, at most once per stage and subject kind.
   public init(environment: @escaping @Sendable (AnalysisStage, SubjectKind) -> Environment) {
     environments = AnalysisStage.allCases.map { stratum in
       SubjectKind.allCases.map { kind in Once { environment(stratum, kind) } }

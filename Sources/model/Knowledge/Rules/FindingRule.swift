@@ -17,7 +17,8 @@ public final class FindingRule: KnowledgeEntry {
   public let location: SourceLocation
   /// Whether the model checker reports this rule's findings. If so, `when` is always false.
   package let isSearched: Bool
-  /// The requirements for which it reports a result of "not met" that no other finding explains.
+  /// The requirements for which this rule reports a "not met" result if no other finding explains
+  /// it.
   package let reports: [RequirementKind]
   private let texts: Once<Texts>
   /// The kind of violation that a finding reports. Its texts override those of the rule.
@@ -67,9 +68,10 @@ public final class FindingRule: KnowledgeEntry {
 
   /// The kinds of violation that the rule reports. The list is empty unless `isSearched` is true.
   package var searchKinds: [SearchKind] { texts.value.searchKinds }
-  /// The properties that rule out a finding of this rule if they hold for its subject.
+  /// The model-checked properties, such as `atomicity`, that refute a finding of this rule if they
+  /// hold for its subject.
   package var refutedBy: [String] { texts.value.refutedBy }
-  /// When those checks decide the same question as the rule; `nil` for always.
+  /// The condition under which `refutedBy` applies, or `nil` if it always applies.
   package var refutedIf: Program? { texts.value.refutedIf }
 
   public var title: String { kind?.title ?? texts.value.title }
@@ -112,7 +114,7 @@ public final class FindingRule: KnowledgeEntry {
   /// Its rule must have no `unlessFound` categories of its own, and that rule's severity must be at
   /// least medium or at least this rule's severity, whichever is lower.
   public var unlessFound: [String] { texts.value.unlessFound }
-  /// The requirements that its findings threaten, if they are not those of its category.
+  /// Overrides `FindingCategory.threatens` for this rule's findings.
   var threatens: [RequirementKind]? { texts.value.threatens }
   /// The description of the conflict, if the rule reports conflicting requirements.
   public var conflict: ConflictText? { texts.value.conflict }
@@ -181,9 +183,10 @@ public struct ConflictText: Sendable {
   /// Fact paths of the requirements, such as `operation.requirements.staleness`.
   public let between: [String]
   public let relaxations: [Relaxation]
-  /// The same resolutions, with their preconditions and costs.
+  /// The resolutions in `relaxations`, with their preconditions and costs.
   package let options: [RemedyOption]
-  /// These replace the rule's title and the finding's message. Conflicts with one title are one choice.
+  /// `title` replaces the rule's title, and `because` replaces the finding's message. Conflicts
+  /// with the same title are presented as one choice.
   package let title: TextTemplate?
   package let because: TextTemplate?
   /// The rules and categories whose findings about the same subject follow from the conflict.
@@ -217,12 +220,13 @@ public struct FindingCategory: Sendable {
   /// Whether the category applies to almost any system. If so, reports group its findings with
   /// similar ones.
   public let isUsual: Bool
-  /// The requirements that are not shown as met beside a finding in this category.
+  /// The requirements that a finding in this category prevents from being reported as met.
   package var threatens: [RequirementKind] = []
-  /// How a finding counts when designs are compared, or `nil` if only its effect on the
-  /// requirements does.
+  /// The kind of flaw that a finding counts as when designs are compared, or `nil` if it counts
+  /// only through the requirements that it affects.
   package var flaw: Flaw?
-  /// Whether its rules judge the steps of an operation, which the load of a blueprint does not give.
+  /// Whether the category's rules examine an operation's steps. Their findings are dropped for a
+  /// blueprint's operations, which describe only the protocol's load.
   package var isAboutProtocol = false
 
   package enum Flaw: String, Sendable, CaseIterable {

@@ -7,7 +7,7 @@ public struct FindingWeights: Sendable {
   public var severity: [String: Int] = [:]
   /// The weight of each class of affected data.
   public var stake: [String: Int] = [:]
-  /// The lowest such weight at which incorrect data is a serious problem.
+  /// The lowest weight in `stake` at which incorrect data is a serious problem.
   package static let seriousStake = 4
   /// The weight added to a finding whose `pressing` condition holds.
   public var pressing = 0

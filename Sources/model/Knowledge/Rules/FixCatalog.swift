@@ -2,7 +2,8 @@ import Expressions
 import Parallel
 import YAMLDocument
 
-/// The preconditions and costs of edits. A team's files can also have edits apart from their rules.
+/// The contents of a fixes file, such as the preconditions and costs of spec edits. A team's own
+/// file can also define a rule's edits here instead of in the rule.
 package struct FixCatalog: Sendable {
   /// The edit templates, keyed by rule ID. Each renders as semicolon-separated edits of the form
   /// `path: value`.
@@ -37,7 +38,7 @@ extension KnowledgeBase {
   /// The remedies of all causes, with the user's own first.
   package var causes: [CauseRemedies] { lazyFixes.reversed().flatMap(\.value.causes) }
 
-  /// The directions, with the user's own first.
+  /// The decision summaries from all fixes files, with the user's own first.
   package var allDirections: [Direction] { lazyFixes.reversed().flatMap(\.value.directions) }
 
   /// Returns the cost for the first of the given keys that has one.

@@ -3,8 +3,8 @@ package enum Grounds: String, Sendable {
   /// The model checker has a counterexample.
   case trace
   case calculation
-  /// It follows from what the catalog says about a product and its settings.
+  /// The finding follows from the catalog's description of a product and its settings.
   case documentedBehavior = "documented behavior"
-  /// The spec has the shape of a known failure.
+  /// The spec matches a known failure pattern.
   case pattern = "known pattern"
 }

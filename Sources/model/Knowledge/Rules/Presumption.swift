@@ -20,7 +20,7 @@ public struct Presumption: Sendable {
   public let likelihood: Likelihood
   /// Unrecognized settings in the spec that may provide the protection.
   package private(set) var ignoredSettings: [String] = []
-  /// The requirement, such as `ordering: per-key`, if it is what the finding presumes.
+  /// The inferred requirement that the finding depends on, if any, such as `ordering: per-key`.
   package private(set) var inferred: (kind: RequirementKind, text: String)?
   /// The fields for which the presumption supplies values.
   package let fields: [FieldReference]
@@ -52,9 +52,9 @@ public struct Presumption: Sendable {
     self.ignoredSettings = ignoredSettings
   }
 
-  /// Presumes that an operation has a requirement that only its data suggests.
+  /// Presumes a requirement that the spec does not state, but that the operation's data suggests.
   ///
-  /// - Parameter waiver: The value that says that the operation has no such requirement.
+  /// - Parameter waiver: The value with which a spec declares that the requirement does not apply.
   package init(
     inferring kind: RequirementKind, as text: String, waiver: String, field: FieldReference,
     value: Value

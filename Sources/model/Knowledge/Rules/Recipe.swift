@@ -2,7 +2,7 @@ import YAMLDocument
 
 /// When the designer decides a topic, and whether it compares the options.
 package struct DesignUse: Sendable {
-  /// The topics of one stage see the design as the earlier stages left it.
+  /// A phase of the designer. Each phase works on the design that the earlier phases produced.
   package enum Stage: String, Sendable, CaseIterable {
     case workload, lifecycles
     case dataPaths = "data-paths"
@@ -14,19 +14,20 @@ package struct DesignUse: Sendable {
   }
 
   package let stage: Stage
-  /// Whether the score chooses among the supported options. Otherwise the best supported one is used.
+  /// Whether the designer scores a design for each supported option. Otherwise it uses the option
+  /// with the strongest arguments.
   package let compares: Bool
 }
 
-/// How the designer builds an option, and what it says about it.
+/// How the designer applies a decision option to a spec, and the text that explains the result.
 ///
-/// In the texts, `$name` stands for a figure.
+/// In the texts, `$name` is a placeholder for a value that the designer computes.
 package struct Recipe: Sendable {
-  /// A text, and the figures that must be known for it to apply.
+  /// A line of text that applies only if the computed values named in `conditions` are known.
   package struct Line: Sendable {
     package let conditions: [String]
     package let text: String
-    /// The IDs of the checklist items that it answers.
+    /// The IDs of the checklist items that the line answers.
     package var checklist: [String] = []
   }
 
@@ -41,36 +42,38 @@ package struct Recipe: Sendable {
   /// The difficulty that the option addresses, if it can be the hard part of a system. The first line
   /// that applies is used.
   package var problem: [Line] = []
-  /// What to build, with the sums behind each timeout and size.
+  /// Implementation instructions, with the calculation behind each timeout and size.
   package var build: [Line] = []
   /// What the option cannot guarantee.
   package var caveats: [Line] = []
   /// Facts that the option assumes, and that would change the design if they were false.
   package var confirm: [Line] = []
-  /// The IDs of the rules whose findings the edits may close in an operation that is built already.
+  /// The IDs of the rules whose findings this option may fix in an existing operation.
   package var fixes: [String] = []
-  /// What to change in such an operation.
+  /// Instructions for applying the option to an existing operation.
   package var change: [Line] = []
-  /// For an outline: what it takes for granted, the rules that hold for all of its steps, and what the
-  /// user must decide.
+  /// An outline's assumptions (`premise`), the rules for all of its steps (`rules`), and the
+  /// decisions left to the user (`decide`).
   package var premise: [Line] = []
   package var rules: [Line] = []
   package var decide: [Line] = []
-  /// The suffix of the name of the outline's own table, if it has one.
+  /// If the outline needs its own table, the suffix that is added to the subject's name to name it.
   package var table: String?
   /// The categories of the findings that describe the hazard which the outline addresses.
   package var covers: [String] = []
   /// The keys of the requirements that an outline provides once it is implemented.
   package var provides: [String] = []
-  /// For a decision of the approach: its configuration on the spec's topology, and how it compares with
-  /// the main alternative.
+  /// For an option in the approach, `parameters` describes its configuration on the spec's
+  /// topology, and `alternative` compares it with the main alternative.
   package var parameters: [Line] = []
   package var alternative: [Line] = []
-  /// The condition that shows that it has been built, as a clause. The first line that applies is used.
+  /// The acceptance criterion for the implementation, as a clause. The first line that applies is
+  /// used.
   package var test: [Line] = []
-  /// The vendor-free store of a replication scheme.
+  /// For a replication option, the vendor-free store that represents it before a product is chosen.
   package var reference: Archetype.Offering?
-  /// The IDs of the archetypes whose products use that scheme, or of the outlines that describe a pattern.
+  /// The IDs of the archetypes that implement a replication option, or of the outlines that
+  /// implement a pattern.
   package var implementedBy: [String] = []
 
   package var lines: [Line] {

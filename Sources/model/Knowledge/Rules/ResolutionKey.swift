@@ -1,15 +1,16 @@
 import Expressions
 import YAMLDocument
 
-/// A key beside a piece of advice that says what closes its finding.
+/// A key that accompanies advice in a knowledge file and says how the finding is resolved.
 package enum ResolutionKey: String, Sendable, CaseIterable {
   /// The change to the spec that carries the advice out.
   case edit
-  /// What only the user can supply.
+  /// The finding needs a decision, a fact or a test result that only the user can supply.
   case decision, fact, test
-  /// The keys that record it, each with or without an example.
+  /// The spec keys in which to record the decision, fact or test result, optionally with example
+  /// values.
   case record
-  /// The handbook page that has a tested spec of the flow.
+  /// The handbook page with a tested example spec of the recommended pattern.
   case pattern
 
   package static let needs: [ResolutionKey] = [.decision, .fact, .test]
