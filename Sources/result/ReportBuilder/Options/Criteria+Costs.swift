@@ -9,7 +9,8 @@ import TextFormatting
 
 /// The load on each component, what the team must operate, and the price.
 extension Criteria {
-  /// More load is a cost, but decides nothing by itself. An overload is a finding.
+  /// The criteria for load. Higher load alone is no reason to prefer another design, because an
+  /// overload is reported as a finding.
   var loads: [Criterion] {
     let all = graphs.map(BudgetSheet.requestRates)
     func text(_ rate: Estimate) -> String {
@@ -64,7 +65,8 @@ extension Criteria {
     }
   }
 
-  /// A cache reloads each popular entry once per TTL, so that load is inversely proportional to the TTL.
+  /// The criteria for the load that caches put on their origin. Each popular entry is reloaded once
+  /// per TTL, so the load is inversely proportional to the TTL.
   private var refills: [Criterion] {
     func lifetimes(_ name: String) -> [Double] {
       graphs.compactMap { $0.store(name)?.value.cache?.value.timeToLive?.value }
@@ -115,7 +117,7 @@ extension Criteria {
       values: values)
   }
 
-  /// The number of stores in the design that take more work than a familiar managed product.
+  /// The number of stores that are harder to operate than a familiar managed product.
   private func difficulties(of design: ScoredDesign) -> Int {
     design.score.cost.lines.count { !$0.burdens.isEmpty }
       + design.analysis.facts.graph.stores.count { $0.product == nil }
@@ -142,10 +144,10 @@ extension Criteria {
       + (purged.isEmpty ? [] : ["the invalidation of \(names(purged.map(\.name)))"])
   }
 
-  /// A difference in dollars a month below which the price decides nothing.
+  /// The monthly price difference, in dollars, that is too small to favor a design.
   private static let negligibleDollars = 100.0
 
-  /// Whether only some designs have a price for their servers. Those prices are then left out.
+  /// Whether only some designs have a server cost. If so, the comparison omits server costs.
   var hasUnequalServers: Bool { Set(designs.map { $0.serverCost == nil }).count > 1 }
 
   var price: Criterion {

@@ -6,14 +6,14 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// What fails together, and what the loss of a node, a zone, a region or a link does.
+/// The criteria for fault isolation, and for node, zone, region and link failures.
 extension Criteria {
-  /// The operations that need one component.
+  /// The effect of one component's outage on the operations.
   private struct Outage: Hashable {
     var failed: [String] = []
     /// The operations whose work waits until the component returns.
     var delayed: [String] = []
-    /// The operations that need the component only in another design.
+    /// The operations that the outage affects in another design, but not in this one.
     var spared: [String] = []
 
     var all: [String] { failed + delayed }
@@ -29,7 +29,8 @@ extension Criteria {
   var isolation: [Criterion] {
     guard comparesOutages else { return [] }
     let all = analyses.map(outages)
-    // An operation that fares alike in all designs is left out.
+    // Returns the effect of a component's outage in each design, omitting operations that all
+    // designs treat the same.
     func effects(_ name: String) -> [Outage] {
       let own = all.map { $0[name] ?? Outage() }
       let alike = Self.common(own.map(\.failed)) + Self.common(own.map(\.delayed))
@@ -60,7 +61,8 @@ extension Criteria {
     let compared = Set(operations)
     var outages: [String: Outage] = [:]
     for fault in analysis.faultMatrix.faults where fault.kind == .down {
-      // A spec that omits its services still depends on them.
+      // Skip internal services if only some specs declare them, because the other systems need them
+      // too.
       if hasUnequalServers, (fault.component as? ServiceNode)?.isExternal == false { continue }
       let effects = analysis.faultMatrix.effects(of: fault).filter {
         compared.contains($0.operation.name)
@@ -72,7 +74,7 @@ extension Criteria {
     return outages
   }
 
-  /// The services that share a store, and so its outages, its overloads and its upgrades.
+  /// Compares how many services share a store, and thus its outages, overloads and upgrades.
   private func blastRadius(_ all: [[String: Outage]]) -> Criterion {
     let values = zip(graphs, all).map { graph, outages -> Criterion.Value in
       let sharing = graph.stores.filter { $0.role != .broker && !$0.data.isEmpty }.map { store in
@@ -98,8 +100,8 @@ extension Criteria {
       values: values)
   }
 
-  /// The outages of the components that only some designs have. Replacing a component with another
-  /// adds no risk, so the harm is the number of components that each operation needs.
+  /// Compares the outages of components that only some designs have. Designs are ranked by the
+  /// number of components per operation, so swapping one component for another is neutral.
   private func ownOutages(_ all: [[String: Outage]]) -> Criterion {
     let values = all.map { outages -> Criterion.Value in
       let own = outages.filter { !components.contains($0.key) && !$0.value.all.isEmpty }
@@ -131,7 +133,8 @@ extension Criteria {
     return parts.joined(separator: ", and ")
   }
 
-  /// A dual write has the same finding in either order, but the order decides what a crash leaves behind.
+  /// The criteria for a crash during a dual write. Publishing before the commit risks a phantom
+  /// event, and publishing after it risks a lost event, but both produce the same finding.
   var interruptedPublications: [Criterion] {
     func times(_ name: String) -> [PublicationTime?] {
       graphs.map { graph in
@@ -171,7 +174,7 @@ extension Criteria {
     graphs.flatMap(\.stores).contains { !$0.isInProcess && $0.places.isEmpty }
   }
 
-  /// Kinds of failure that have the same consequences share a criterion.
+  /// The criteria for downtime and data loss. Failure kinds with the same consequences share one.
   var failures: [Criterion] {
     let all = Self.failureNames.map { (name: $0.name, outcomes: outcomes(of: $0.kind)) }
     func criteria(_ noun: String, _ goal: Priority, _ values: ([Outcomes]) -> [Criterion.Value])
@@ -205,7 +208,7 @@ extension Criteria {
     return all
   }
 
-  /// The keys whose harm is not the same in all designs.
+  /// Returns the keys whose values differ between designs. A missing key counts as zero.
   private func differing(_ harms: [[String: Double]]) -> [String] {
     Set(harms.flatMap(\.keys)).filter { key in Set(harms.map { $0[key] ?? 0 }).count > 1 }.sorted()
   }
@@ -229,7 +232,7 @@ extension Criteria {
   }
 
   private func losses(_ all: [Outcomes]) -> [Criterion.Value] {
-    // An outcome covers only the stores that its operation writes, so it says nothing of other items.
+    // Skip items that no compared operation writes, because the outcomes say nothing about them.
     let writers = Set(all[0].map(\.operation))
     let unexamined = Set(
       graphs.flatMap(\.data).filter { writers.isDisjoint(with: $0.writers.map(\.name)) }
@@ -240,7 +243,7 @@ extension Criteria {
     let compared = differing(harms.compactMap(\.self))
     return zip(graphs, harms).map { graph, harm in
       guard let harm else { return .init(cell: "unknown") }
-      // A design that stores nothing is no more durable than one that does.
+      // Do not rank a design without stores, which would otherwise appear the most durable.
       guard !graph.stores.isEmpty else { return .init(cell: "–") }
       let parts = compared.groups { harm[$0] }.map { alike -> String in
         let data = Phrasing.subjects(alike, limit: 3) { $0 }
@@ -254,7 +257,8 @@ extension Criteria {
     }
   }
 
-  /// The data that must be kept, with 1 if its latest writes are lost, and 2 if every replica is.
+  /// Scores the loss of each durable item: 1 if its latest writes are lost, and 2 if all replicas
+  /// are.
   private func lostData(in graph: Graph, _ outcomes: Outcomes) -> [String: Double]? {
     guard !outcomes.contains(where: \.outcome.isLossUnknown) else { return nil }
     let losses = unique(outcomes.flatMap(\.outcome.storeLosses)).flatMap {

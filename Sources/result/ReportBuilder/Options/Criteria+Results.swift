@@ -9,9 +9,9 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The results of the requirements, the findings, and the guarantees that no requirement covers.
+/// The criteria for requirement results, findings, read freshness and latency.
 extension Criteria {
-  /// One criterion for each requirement that all designs state alike.
+  /// One criterion for each requirement that is identical in all specs.
   var requirements: [Criterion] {
     func key(_ row: RequirementTable.Row) -> [String] { row.path + [row.text] }
     let all = designs.map { RequirementTable($0.analysis, blueprintNeeds: $0.blueprintNeeds).rows }
@@ -33,7 +33,8 @@ extension Criteria {
   {
     let result = row.reported
     return switch result.status {
-    // The spec of a proposal lacks the protocol that its report outlines.
+    // A proposal's spec omits the protocols that its report only outlines, so show the requirements
+    // that depend on them as "to implement".
     case .notMet
     where design.isProposal && row.stated?.finding.map(design.score.outlines.cover) == true,
       .toImplement:
@@ -54,10 +55,10 @@ extension Criteria {
     }
   }
 
-  /// The criteria for the problems that only some designs have, and the first design's findings of
-  /// each problem that all have.
+  /// Returns a criterion for each problem that only some designs have. For problems that all
+  /// designs share, returns the first design's findings.
   ///
-  /// - Parameter explained: The findings that the result of a requirement already stands for.
+  /// - Parameter explained: The findings that a requirement's criterion already covers.
   func problems(besides explained: [Finding]) -> (differing: [Criterion], shared: [[Finding]]) {
     let open = analyses.map { $0.findings.filter { $0.rule.severity >= .medium } }
     let byRule = open.map { Dictionary(grouping: $0, by: \.rule.id) }
@@ -78,7 +79,8 @@ extension Criteria {
     return problems
   }
 
-  /// - Parameter known: The subjects that all designs have. Any other subject may only have been renamed.
+  /// Builds the criterion for one rule's findings. Only the subjects in `known`, which all designs
+  /// have, are compared by name, because any other subject may just have been renamed.
   private func problem(like root: Finding, _ found: [[Finding]], comparing known: Set<String>)
     -> Criterion
   {
@@ -97,7 +99,7 @@ extension Criteria {
           separator: " "), harm: harm,
         isDecisive: !first.isPresumed && !first.isAccepted && first.rule.severity >= .high)
     }
-    // A design that has the same kind of problem under another rule has not avoided it.
+    // Claim an advantage only if some design lacks this kind of problem under every rule.
     let isAvoided = analyses.contains { analysis in
       !analysis.findings.contains {
         $0.rule.severity >= .medium
@@ -113,7 +115,8 @@ extension Criteria {
       values: values)
   }
 
-  /// Whether reads can miss an acknowledged write. That decides nothing, unless a requirement forbids it.
+  /// The criteria for stale reads, which are no reason to prefer another design unless a
+  /// requirement forbids them.
   var freshness: [Criterion] {
     func isFresh(_ name: String) -> [Bool?] {
       each(name) { analysis, index -> Bool? in
@@ -141,7 +144,8 @@ extension Criteria {
     }.filter(\.separates)
   }
 
-  /// A latency that is within its target in all designs matters only if it is a priority.
+  /// The criteria for p99 latency. A request that meets its SLO in all designs is compared only if
+  /// `priorities` includes latency.
   var latencies: [Criterion] {
     func isWithinTarget(_ name: String) -> Bool {
       each(name) { analysis, index in
@@ -173,6 +177,6 @@ extension Criteria {
 
   /// Two estimates are equal unless one exceeds the other by this factor.
   static let estimateTolerance = 1.3
-  /// Latencies below this are equal, unless a requirement says otherwise.
+  /// Latencies below this value count as equal, except when checking a requirement.
   private static let imperceptibleMilliseconds = 10.0
 }

@@ -3,7 +3,8 @@ import Design
 import Markup
 import SystemGraph
 
-/// Reads the criteria of a comparison from the analyses of the designs. It judges nothing itself.
+/// Extracts the comparison criteria from each design's analysis. `OptionComparison` picks the
+/// winner.
 struct Criteria {
   let designs: [ScoredDesign]
   /// The names of the operations, and of the stores and services, that every design has.
@@ -30,7 +31,7 @@ struct Criteria {
     Phrasing.subjects(names, limit: 3, style: MarkdownText.code)
   }
 
-  /// A value of one of `operations` in each design.
+  /// Evaluates `value` for the named operation in each design.
   func each<Value>(_ operation: String, _ value: (Analysis, _ index: Int) -> Value) -> [Value] {
     analyses.compactMap { analysis in
       analysis.description.operations.position(of: operation).map { value(analysis, $0) }

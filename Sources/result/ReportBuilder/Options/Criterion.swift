@@ -12,16 +12,16 @@ struct Criterion {
     /// Quantities for which lower is better. Each key is compared separately, and a missing key
     /// counts as zero. The value is `nil` if the spec says too little to rank the design.
     var harm: [String: Double]?
-    /// Whether the harm is serious and established. A lesser or unconfirmed harm keeps this design from
-    /// winning, but is no reason to prefer another.
+    /// Whether `harm` is serious and confirmed. If not, it keeps this design from winning, but is
+    /// no reason to prefer another design.
     var isDecisive = true
   }
 
-  /// The heading of its row.
+  /// The row heading in the comparison table.
   let title: String
-  /// What the better design has, such as "a lower price"; `nil` if only the costs are worth stating.
+  /// The better design's advantage, such as "a lower price"; `nil` to report only disadvantages.
   let gain: String?
-  /// The priority that it serves.
+  /// The value of the spec's `priorities` that this criterion measures.
   var goal: Priority?
   /// One value for each design.
   let values: [Value]
@@ -34,7 +34,8 @@ struct Criterion {
   /// Whether some design is worse than another.
   var separates: Bool { values.indices.contains(where: isDisadvantage) }
 
-  /// Whether one design has more of some harm than another. This can hold in both directions.
+  /// Whether `one` is worse than `other` in any quantity of `harm`. Each can be worse than the
+  /// other.
   func isWorse(_ one: Int, than other: Int) -> Bool {
     guard let own = values[one].harm, let others = values[other].harm else { return false }
     return own.contains { $0.value > others[$0.key, default: 0] * tolerance }

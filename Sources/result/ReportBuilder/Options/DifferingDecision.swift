@@ -13,7 +13,7 @@ struct DifferingDecision {
     let decision: Decision
     let option: DecisionOption
     let title: String
-    /// What the option gives up, and the conditions under which to decide again, as sentences.
+    /// The option's drawbacks, and the conditions for revisiting the decision, as sentences.
     let costs: [String]
     let revisit: [String]
 
@@ -34,13 +34,14 @@ struct DifferingDecision {
   let uses: [Use?]
   let topic: DecisionTopic
 
-  /// Subjects with the same options share one value.
+  /// Returns the decisions that differ between the designs, grouping subjects that have the same
+  /// options.
   static func all(in criteria: Criteria) -> [DifferingDecision] {
     func key(_ decision: Decision) -> [String] { [decision.topic.id, decision.subject.path] }
     let analyses = criteria.analyses
     let all = analyses.map { analysis in
       let prose = Prose(analysis)
-      // The consistency and the behavior in a partition have criteria of their own.
+      // Skip consistency and partition behavior, which other criteria compare.
       return analysis.decisions.filter { ![.consistency, .partition].contains($0.topic.decides) }
         .compactMap { Use($0, in: analysis, prose: prose) }
     }
@@ -54,7 +55,8 @@ struct DifferingDecision {
     }.filter { decision, uses in
       let known = uses.compactMap(\.self)
       guard unique(known.map(\.title)).count == 1 else { return true }
-      // Some specs omit the option. That counts as a difference only if the option must be built.
+      // Every spec that has an option here has the same one. Its absence from another spec is a
+      // difference only if the option is a mechanism that must be built.
       let recipe = known[0].option.recipe
       let isSafeguard = recipe.edits != nil && criteria.operations.contains(decision.subject.name)
       return (isSafeguard || recipe.phrase != nil) && decision.subject.kind != .store
@@ -67,7 +69,8 @@ struct DifferingDecision {
     }
   }
 
-  /// Each sound option has costs that the other sound options do not have, so none dominates another.
+  /// The decision as a criterion that favors no design, because each sound option has its own
+  /// drawbacks.
   var criterion: Criterion {
     let names = Phrasing.subjects(subjects, limit: 3, style: MarkdownText.code)
     let values = uses.map { use in

@@ -46,7 +46,7 @@ extension OptionComparison {
     func gains(_ one: Int, _ other: Int) -> [String] {
       criteria.filter { $0.isWorse(other, than: one) }.compactMap(\.gain)
     }
-    // A design that has less downtime in one failure and more in another does not have "less downtime".
+    // Drop an advantage that both designs can claim, such as less downtime in different failures.
     let all = others.flatMap { other in
       let opposed = Set(gains(other, one))
       return gains(one, other).filter { !opposed.contains($0) }
@@ -73,7 +73,8 @@ extension OptionComparison {
     return [main] + leads(of: rest, over: best)
   }
 
-  /// What some designs do better than another. Designs that lead in the same respects share a sentence.
+  /// Describes the advantages of `designs` over `other`. Designs with the same advantages share a
+  /// sentence.
   private func leads(of designs: [Int], over other: Int) -> [String] {
     designs.groups { lead(of: $0, over: [other]) }.compactMap { alike in
       lead(of: alike[0], over: [other]).map {

@@ -23,7 +23,7 @@ package struct OptionComparison {
   let requirements: [Criterion]
   /// The criteria in which the designs differ, with the most important first, and then the price.
   let criteria: [Criterion]
-  /// The criteria for the problems that only some designs have, and the findings of those that all have.
+  /// The criteria for problems that only some designs have, and the findings of shared problems.
   let problems: [Criterion]
   let sharedProblems: [[Finding]]
 
@@ -39,8 +39,8 @@ package struct OptionComparison {
       source.isolation,
       source.failures, source.freshness, source.latencies, source.loads, [source.operatingWork],
     ]
-    // A requirement that no design meets keeps its row, or it would seem to be met. It follows the
-    // differences, so that it does not displace them from a shortened table.
+    // Keep the row of a requirement that no design meets, or it would seem to be met. Put it after
+    // the differences, so that a truncated table still shows them.
     let unmet = requirements.filter {
       !$0.differs && $0.values[0].isDecisive && $0.values[0].harm?.isEmpty == false
     }
@@ -49,7 +49,7 @@ package struct OptionComparison {
     criteria = differences + unmet + [source.price]
   }
 
-  /// The design that is better than each of the others, with the weakest of its reasons.
+  /// The design that beats every other one, and the weakest reason among those pairwise wins.
   var winner: (index: Int, reason: Reason)? {
     for index in names.indices {
       let reasons = names.indices.filter { $0 != index }.compactMap { reason(for: index, over: $0) }
@@ -70,7 +70,7 @@ package struct OptionComparison {
     for goal in PriorityOrder(source.analyses[0].description).goals {
       let own = criteria.filter { $0.goal == goal }
       if priorities.contains(goal), own.dominates(one, other) { return .priority(goal) }
-      // A lower priority cannot decide while a higher one is unmeasured or points the other way.
+      // Ignore lower priorities if this one cannot be measured or favors the other design.
       if Self.unmeasured.contains(goal) || own.contains(where: { $0.isWorse(one, than: other) }) {
         break
       }
@@ -78,7 +78,7 @@ package struct OptionComparison {
     return nil
   }
 
-  /// The priorities that no criterion serves.
+  /// The priorities that no criterion measures.
   static let unmeasured: [Priority] = [.maintainability, .timeToMarket]
 
   /// The priorities of the first spec. The array is empty if another spec states different ones.
@@ -100,7 +100,7 @@ package struct OptionComparison {
           guard var comparison = planner.comparison(of: topic, subject: decision.subjects[0]) else {
             continue
           }
-          // The option that this design uses need not be the one in production.
+          // Mark no option as in use, because this design may not be the one in production.
           for row in comparison.rows.indices { comparison.rows[row].isInUse = false }
           var evidence = EvidenceReport()
           (evidence.comparisons, evidence.depth, evidence.seed) = (

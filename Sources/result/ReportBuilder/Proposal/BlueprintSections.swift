@@ -115,7 +115,7 @@ struct BlueprintSections {
     } + (preparations.isEmpty ? [] : [("Prepare to operate the blueprints", preparations)])
   }
 
-  /// The user's own data that a blueprint's operations write.
+  /// Instructions for the extra writes that a blueprint's operations make to the user's own data.
   private func additions(to design: BlueprintDesign) -> String? {
     let spec = target.analysis.description
     let sentences = target.analysis.facts.graph.operations.compactMap { operation -> String? in
@@ -142,7 +142,7 @@ struct BlueprintSections {
     MarkdownText.bullets(unique(built.flatMap(\.text.preparations)))
   }
 
-  /// The values that the blueprints assume.
+  /// Requests to confirm the defaults and assumptions of the blueprints.
   var questions: [String] {
     let defaults = designs.filter { !$0.instance.defaults.isEmpty }.map { design in
       let values = design.instance.defaults.map { MarkdownText.code("\($0.name): \($0.value)") }

@@ -18,12 +18,13 @@ package struct BuildSteps {
   private let choices: [Choice]
   private let approach: Approach
   private var graph: Graph { target.analysis.facts.graph }
-  /// The choices that use one pattern. Those that solve a hard part come first.
+  /// The design's choices, grouped by pattern. Patterns that solve a specific design problem come
+  /// first.
   private let patterns: [[Choice]]
   private let schemas: [StoreSchema]
   private let blueprints: BlueprintSections
 
-  /// The most subjects that a title or a line names.
+  /// The maximum number of subjects named in a title or line.
   private static let nameLimit = 12
   /// The minimum number of lifecycle states that justifies a diagram.
   private static let diagramStates = 4
@@ -58,7 +59,8 @@ package struct BuildSteps {
     lines.count < 2 ? lines.first : lines.map { "- \($0)" }.joined(separator: "\n")
   }
 
-  /// The merges, clocks, leases and detectors, each of which builds on the earlier ones.
+  /// The steps for conflict resolution, clocks, leader election and failure detection, in
+  /// dependency order.
   private var mechanisms: [Step?] {
     [DesignTopic.conflicts, .clocks, .election, .detection].flatMap(approach.decisions(on:)).map {
       decision in
@@ -97,7 +99,7 @@ package struct BuildSteps {
         ? ["an acknowledged write can still be read after you stop a node"] : schemes.map(\.test))
   }
 
-  /// The keys, indexes and sizes. Items that need nothing special share a row.
+  /// A table of each data item's store, key, indexes and size. Small, similar items share a row.
   private var tables: String? {
     func fields(_ names: [String]) -> String {
       MarkdownText.tableCode(names.count == 1 ? names[0] : "(\(names.joined(separator: ", ")))")
@@ -137,7 +139,7 @@ package struct BuildSteps {
     return MarkdownText.table(["data", "store", "key", "indexes", "total size"], lines)
   }
 
-  /// The same keys in the terms of each store that gets no SQL.
+  /// The key definitions for the stores that get no generated SQL, in each product's terminology.
   private var keyLayouts: [String?] {
     schemas.filter { !$0.keys.isEmpty }.map { schema in
       "In \(MarkdownText.code(schema.name)), use these keys:\n\n"
@@ -147,7 +149,7 @@ package struct BuildSteps {
 
   // MARK: Patterns
 
-  /// Why the SQL does not follow a choice.
+  /// Explains why the generated SQL does not partition a table as the choice recommends.
   private func obstacle(to choice: Choice) -> String? {
     guard choice.path.first == "data", let item = graph.item(choice.subject),
       schemas.contains(where: { $0.name == item.home?.name && $0.dialect != nil })
@@ -189,8 +191,8 @@ package struct BuildSteps {
     return "`dsdesign explain \(page)` shows a sound spec."
   }
 
-  /// Suggests blueprints for an outline. None is chosen, because the spec does not state the
-  /// purpose.
+  /// Suggests blueprints that could replace an outline. The user must choose, because the spec does
+  /// not state the operation's purpose.
   private func blueprints(replacing outline: Choice) -> String? {
     let all = (try? target.source.description.catalog?.all()) ?? []
     // Blueprints assume an ordinary database, so none fits a ledger that several organizations
@@ -218,7 +220,8 @@ package struct BuildSteps {
       title, [bullets(notes(of: choices) + choices.compactMap(obstacle))], tests: [choices[0].test])
   }
 
-  /// The steps of the uses of one pattern, each once. A step that only some subjects need names them.
+  /// Merges the instructions for all uses of a pattern. An instruction that applies to only some
+  /// subjects is prefixed with their names.
   package func notes(of choices: [TargetDesign.Choice]) -> [String] {
     let lines = choices.flatMap { choice in choice.steps.map { (subject: choice.subject, text: $0) }
     }
@@ -231,7 +234,8 @@ package struct BuildSteps {
 
   // MARK: Transactions
 
-  /// The operations whose steps are known and do more than one thing.
+  /// The step that describes the transactions of operations with several writes, calls or events.
+  /// Outlined and blueprint operations are excluded.
   private var transactions: Step? {
     let outlined = Set(target.choices.outlinedOperations)
     let known = graph.operations.filter {
@@ -255,7 +259,8 @@ package struct BuildSteps {
       tests: ["a crash within a transaction leaves none of its writes"])
   }
 
-  /// Whether neither the spec nor another step already says what the operation does.
+  /// Whether the operation needs a description, because neither the spec nor another step gives
+  /// one.
   private func isUnsaid(_ operation: OperationNode) -> Bool {
     operation.value.steps.isEmpty && !operation.writesLedger
       && !choices.contains {
@@ -270,7 +275,7 @@ package struct BuildSteps {
     let isStore = { (choice: Choice) in
       target.stores.contains { choice.path == ["stores", $0.name] }
     }
-    // The rules of a ledger replace the guards and keys of a database.
+    // Skip safeguards for ledger data, because the ledger's rules replace database guards and keys.
     let isOnLedger = { (choice: Choice) in
       choice.path.first == "data"
         ? graph.item(choice.subject)?.home?.isLedger == true
@@ -302,7 +307,7 @@ package struct BuildSteps {
 }
 
 extension ReportedStep {
-  /// Returns `nil` if the step would be empty.
+  /// Creates a step from Markdown blocks, or returns `nil` if the step would be empty.
   ///
   /// - Parameter tests: The conditions that show that the step is done, as clauses.
   fileprivate init?(

@@ -11,15 +11,15 @@ package struct DesignTradeOffs {
   private let sections: TargetSections
   private var target: TargetDesign { sections.target }
 
-  /// The alternatives that the table shows.
+  /// The maximum number of alternative designs in the table.
   package static let alternativeLimit = 3
 
-  /// - Parameter report: A report on the target's own analysis.
+  /// Creates the texts from a report that analyzes the target spec.
   package init(_ report: Report, _ sections: TargetSections) {
     (self.report, self.sections) = (report, sections)
   }
 
-  /// The missed requirements and the serious problems that remain, apart from the choices.
+  /// The unmet requirements and remaining serious problems, excluding requirement conflicts.
   package var shortfalls: [String] {
     sections.relaxations + problems
   }
@@ -59,7 +59,8 @@ package struct DesignTradeOffs {
       : "A regional failover can lose a write after \(names) has acted on it. Before the work resumes, fence the old region and reconcile with the callees."
   }
 
-  /// The findings of the verdict. A fix that changes the flow is offered here, because it is not applied.
+  /// Describes the proposal's remaining findings. A fix that changes the business flow is suggested
+  /// here, because the designer does not apply it.
   private var findings: [String] {
     let prose = Prose(report.analysis)
     let shown = (target.verdict?.findings ?? []).filter { !restatesConflict($0) }
@@ -94,10 +95,11 @@ package struct DesignTradeOffs {
     }
   }
 
-  /// The winner and the alternatives that an engineer would ask about; empty if there are none.
+  /// The table rows for the chosen design and its main alternatives; empty if there are no
+  /// alternatives.
   var candidates: [[String]] {
-    // Only the chosen design has a requirements table, which can show more shortfalls than its
-    // score.
+    // Add the unmet rows of the chosen design's requirements table, which its score may not
+    // include. The alternatives have no such table.
     let needs = (target.verdict?.rows ?? []).filter { $0.answer.status == .missed }.map(\.need.key)
     func row(_ title: String, _ score: Score, _ verdict: String, also: [String] = []) -> [String] {
       let missed = unique(score.shortfalls.filter(\.isNotMet).map(\.requirement) + also).map(

@@ -54,7 +54,8 @@ struct ProtocolText {
     return "\(period ?? "runs") on the rows of \(code(item.name)) that \(rows)\(lease)"
   }
 
-  /// The events that no step lists. Those in an outbox commit with the last write.
+  /// The events that the operation publishes outside any declared step. Outbox events among them
+  /// commit with the last write.
   private var events: [OperationPlan.Publication] {
     let listed = plan.steps.flatMap(\.publishes).map(\.event)
     return plan.publishes.filter { !listed.contains($0.event) }
@@ -64,7 +65,8 @@ struct ProtocolText {
     -> [String]
   {
     let all = step.reads.filter { $0.item !== operation.polledItem }
-    // A transaction and its locks cover only the store that it writes.
+    // List reads from other stores separately, because the transaction and its locks do not cover
+    // them.
     let elsewhere = all.filter { read in
       !step.writes.isEmpty && !read.stores.contains(where: step.writtenStores.contains(identical:))
     }.map(\.item.name)

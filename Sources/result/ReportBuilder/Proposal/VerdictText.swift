@@ -10,7 +10,8 @@ package struct VerdictText {
 
   package init(_ verdict: ProposalVerdict) { self.verdict = verdict }
 
-  /// What the user must decide, and then what else is open.
+  /// Returns sentences on whether the proposal meets its requirements, and on what is left to
+  /// decide.
   ///
   /// - Parameter conflicts: The number of conflicts that the design leaves open.
   package func sentences(conflicts: Int = 0) -> [String] {

@@ -29,11 +29,11 @@ struct DecisionRecords {
         all, shown: records.count + settled.count, "decision"))
   }
 
-  /// For an existing system, these are the alternatives to the decisions that its steps make, and then to
-  /// the patterns that it already uses, if the steps make few.
+  /// The rejected options of the main decisions. For an existing system, the plan's decisions come
+  /// first. If there are few, decisions that are already in place are added.
   private var alternatives: [ReviewContent.Alternative] {
     let numbering = builder.numbering
-    // The records cite the sources, and the table does not.
+    // Disable footnotes in this table, because the decision records cite the sources.
     let sections = DecisionSections(report: builder.report, prose: prose, notes: Footnotes([:]))
     func options(_ group: DecisionGroup) -> [ReviewContent.Decision.Option] {
       sections.reasons(against: group, limit: 2).shown.map {

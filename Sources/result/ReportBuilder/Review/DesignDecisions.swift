@@ -10,7 +10,7 @@ import TextFormatting
 
 /// A choice of the target design, with the designs that the search weighed against it.
 struct DesignDecision {
-  /// The monthly cost of the whole design, with which those of the alternatives are compared.
+  /// The monthly cost of the whole chosen design, for comparison with the alternatives.
   let price: Double
   /// The IDs and the subject names that identify the decision's record.
   let topic: String
@@ -18,7 +18,7 @@ struct DesignDecision {
   let subjects: [String]
   let title: String
   let chosen: String
-  /// The question, and the difficulty or the load behind it.
+  /// The question to decide, followed by the design problems that raise it.
   let context: String
   /// The choice in a sentence or two.
   let summary: String
@@ -28,15 +28,15 @@ struct DesignDecision {
   var alternatives: [Alternative] = []
   /// The indices of the report's comparisons that are evidence for the choice.
   var benchmarks: [Int] = []
-  /// The options that lost in a benchmark, if the search priced no alternative.
+  /// The options that lost in a benchmark. They are used only if `alternatives` is empty.
   var variants: [String] = []
   /// How hard the choice is to reverse.
   var weight = Weight.routine
 
   enum Weight: Int {
-    /// The choice of a store, of a protocol for a hard part, or of an event transport.
+    /// The choice of a store, of a protocol that solves a design problem, or of an event transport.
     case store, hardPart, transport
-    /// A choice that was open or solves a problem, but can be changed without moving data.
+    /// A choice that had alternatives or solves a problem, but can be changed without moving data.
     case reversible
     case routine
   }
@@ -71,7 +71,8 @@ struct DesignDecisions {
     prose = Prose(sections.target.analysis)
   }
 
-  /// The choices of each pattern. The findings describe the changes to an existing system instead.
+  /// A proposal's choices, grouped by pattern; empty for an existing system, whose changes are
+  /// findings.
   var patterns: [[TargetDesign.Choice]] {
     target.choices.filter { choice in
       target.isProposal
@@ -86,7 +87,7 @@ struct DesignDecisions {
     let others = patterns.compactMap(decision(for:)).filter { $0.weight != .routine }
       .sorted { $0.weight.rawValue < $1.weight.rawValue }
     let lasting = others.filter { $0.weight != .reversible }
-    // Limit the store decisions, so that they leave room for the decisions about hard parts.
+    // Limit the store decisions, to leave room for other decisions that are hard to reverse.
     let room = max(Self.limits.lowerBound, Self.limits.upperBound - lasting.count)
     let all = stores.prefix(room) + others
     let count = max(stores.count + lasting.count, Self.limits.lowerBound)
@@ -102,7 +103,7 @@ struct DesignDecisions {
   func decision(for store: TargetDesign.NewStore) -> DesignDecision {
     let own = target.choices.filter { $0.path == ["stores", store.name] }
     let node = target.analysis.facts.graph.store(store.name)
-    // The partition key is as hard to change as the store.
+    // Record the partition keys with the store, because they are equally hard to change.
     let keys = (node?.data ?? []).filter { $0.home === node }.groups { $0.value.key?.value }
       .compactMap { alike in
         alike[0].value.key.map {
@@ -132,7 +133,7 @@ struct DesignDecisions {
 
   // MARK: Patterns
 
-  /// - Parameter choices: The uses of one option.
+  /// Builds one decision from the choices that apply the same option to different subjects.
   func decision(for choices: [TargetDesign.Choice]) -> DesignDecision? {
     guard let first = choices.first, let topic = topic(of: first),
       let option = topic.options.first(where: { $0.id == first.id })
@@ -186,8 +187,8 @@ struct DesignDecisions {
 
   // MARK: Other topics
 
-  /// A topic that the design settles without a search. Its arguments are left out, because they are
-  /// written about a system that exists.
+  /// Builds the decision for a topic that needed no design search. The topic's arguments are
+  /// omitted, because their wording assumes an existing system.
   func decision(for group: DecisionGroup) -> DesignDecision {
     let bindings = target.analysis.facts.bindings(group.decisions[0].subject)
     let chosen = MarkdownText.fragment(group.option.title)

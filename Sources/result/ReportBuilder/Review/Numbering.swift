@@ -16,11 +16,13 @@ struct Numbering {
   let settled: [DecisionGroup]
   private let decisionIDs: [String: String]
 
-  /// - Parameter taken: The number of decision IDs that a proposal's own choices use.
+  /// Assigns the IDs, reserving the first `taken` decision IDs for a proposal's stores and
+  /// patterns.
   init(_ report: Report, _ sections: DecisionSections, after taken: Int = 0) {
     entries = FindingSummary(report: report, prose: sections.prose).allEntries
     findings = entries.flatMap(\.groups)
-    // The stores and patterns of a proposal already settle the built-in topics.
+    // For a proposal, number only user-defined topics. Its stores and patterns cover the built-in
+    // ones.
     records = report.isProposal ? [] : sections.ranked
     settled = (sections.straightforward + sections.unchanged + sections.optional).filter {
       !report.isProposal || $0.topic.isGuidance

@@ -24,7 +24,8 @@ struct QuestionsSection {
   }
 
   var questions: ReviewContent.Questions {
-    // The analysis asks about keys of the target spec, which the user has not written.
+    // For a proposal, list its assumptions. The analysis's questions concern keys of the generated
+    // spec, which the user has not written.
     if builder.report.isProposal {
       let items = numbered(
         builder.design?.sections.assumptions.map { "Confirm: \(English.lowercasingFirst($0))" }

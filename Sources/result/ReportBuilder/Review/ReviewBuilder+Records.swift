@@ -6,7 +6,7 @@ import ReportModel
 import SystemGraph
 import SystemModel
 
-/// The decisions for a folder of records.
+/// Builds the contents of the architecture decision records.
 extension ReviewBuilder {
   private typealias Choice = ReportedRecords.Choice
 
@@ -24,7 +24,7 @@ extension ReviewBuilder {
       report.isProposal
       ? report.decisionGroups.filter { group in !design.contains { $0.topic == group.topic.id } }
       : numbering.records + numbering.settled
-    // Changes come before the choices that stay.
+    // Rank the hard-to-reverse decisions, putting proposed changes before those already in place.
     let lasting = Self.lastingTopics.flatMap { id in
       groups.indices.filter { groups[$0].topic.id == id && isRealChoice(groups[$0]) }
     }
@@ -59,7 +59,7 @@ extension ReviewBuilder {
       return names.contains { graph.operation($0)?.plan.requirements.onPartition != nil }
     }
     if group.topic.subject == .store {
-      // The first option of a topic is the simplest, and so is what a store has by default.
+      // Do not count the first option, which is the simplest and therefore a store's default.
       return group.choice > 0 && names.contains { graph.store($0)?.value.replicas.isEmpty == false }
     }
     return group.option.recipe.phrase != nil
@@ -88,11 +88,11 @@ extension ReviewBuilder {
   }
 
   private var openQuestions: [(topic: String, subject: String)] {
-    // The record of a store stays in force once the spec has adopted the store.
+    // List every store, so that its record is not deprecated once the spec declares the store.
     let stores = analysis.description.stores.names.map { (DesignDecisions.storeTopic, $0) }
-    // The record of a decision that the target leaves open also stays in force.
+    // Also keep the records of decisions that the target leaves open.
     let open = report.applicableDecisions.map { ($0.topic.id, $0.subject.name) }
-    // Only the designer decides a pattern, so its record stays while a spec has its subject.
+    // Only proposals choose patterns, so keep a pattern's record as long as its subject exists.
     let patterns = analysis.knowledge.topics.filter { $0.use != nil && !report.isProposal }.flatMap
     {
       topic in
@@ -103,7 +103,7 @@ extension ReviewBuilder {
     return stores + open + patterns
   }
 
-  /// A decision about an existing system.
+  /// Returns the record contents for a decision about an existing system.
   private func content(of group: DecisionGroup) -> ReportedRecords.Content {
     let builder = withSeparateFootnotes()
     // Short IDs change from one review to the next, so findings are named by their rule.
@@ -127,7 +127,7 @@ extension ReviewBuilder {
     return content
   }
 
-  /// A choice of the target design.
+  /// Returns the record contents for a choice of the target design.
   private func content(of decision: DesignDecision) -> ReportedRecords.Content {
     var content = ReportedRecords.Content(
       decision: DecisionRecords(builder: self).record(id: "", decision), chosen: decision.chosen,

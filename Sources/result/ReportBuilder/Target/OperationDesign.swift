@@ -75,8 +75,8 @@ struct OperationDesign {
       && node.writes.allSatisfy { !$0.value.derivedFrom.isEmpty }
   }
 
-  /// A qualifier for the model: separate commits are not isolated from each other, and
-  /// derived data lags its source whatever its store guarantees.
+  /// A suffix that qualifies the consistency model, such as ", per step" for separate commits, or a
+  /// note that derived data lags its source.
   var scope: String {
     guard !behavior.isToImplement else { return " (to implement)" }
     let pattern = node.value.coordinatedBy?.value
@@ -99,7 +99,8 @@ struct OperationDesign {
     let analysis = target.analysis
     let own = analysis.operations.indices.filter { target.isUsers(analysis.operations[$0].subject) }
     var patterns: [String: [String]] = [:]
-    // The calls of outlined operations share no transaction with their writes.
+    // Outlined operations are atomic only per step, because their calls are outside their
+    // transactions.
     var outlined = target.choices.outlinedOperations
     for operation in analysis.facts.graph.operations {
       guard let design = target.blueprints.owning(operation.name) else { continue }
@@ -116,7 +117,7 @@ struct OperationDesign {
     }
     let rows = own.prefix(10 * limit).map { index -> OperationTable.Row in
       let design = OperationDesign(analysis, at: index, in: target)
-      // Derived data lags its source, whatever its own store guarantees.
+      // Show updates of derived data as eventually consistent, whatever their store guarantees.
       let isCopying = target.isProposal && design.isCopying
       let model: String? =
         if isCopying {
@@ -163,7 +164,7 @@ extension OperationNode {
     }
   }
 
-  /// An item that the operation reads and that background work copies from its source.
+  /// The first derived item that the operation reads and that is updated asynchronously.
   var laggingCopy: DataNode? {
     reads.first { item in
       !item.value.derivedFrom.isEmpty && !writes.contains { $0 === item }

@@ -19,8 +19,8 @@ package struct SourceMap: Sendable {
     start = SourceLocation(file: source, span: SourceSpan(start: 0, end: 0))
   }
 
-  /// The same key in the user's spec, or else the closest key around it. Returns `nil` for an entry
-  /// that the design adds, such as a new store.
+  /// Returns the location of the same key in the user's spec, or else of its closest ancestor.
+  /// Returns `nil` for an entry that the design adds, such as a new store.
   package subscript(location: SourceLocation) -> SourceLocation? {
     guard var node = target.value.first(where: { $0.file.name == location.file.name })?.root else {
       return nil
@@ -40,7 +40,7 @@ package struct SourceMap: Sendable {
     return SourceLocation(file: best.file, span: span)
   }
 
-  /// The spans of the leading keys of a path that a document has.
+  /// Returns the span of each key along a path, stopping at the first key that is missing.
   private static func keys(along path: some Collection<String>, in node: YAMLNode) -> [SourceSpan] {
     guard let key = path.first, case .mapping(let pairs) = node.content,
       let pair = pairs.first(where: { $0.isNamed(key) })

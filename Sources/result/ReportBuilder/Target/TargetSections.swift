@@ -38,7 +38,7 @@ package struct TargetSections: Sendable {
 
   private var analysis: Analysis { target.analysis }
 
-  /// The spec's name in a command.
+  /// The spec's file paths, for use in suggested commands.
   private var paths: [String] { target.source.facts.file.files.map(\.name) }
   var fileName: String {
     source.hasPrefix("<") ? "SPEC" : paths.map(Shell.quoted).joined(separator: " ")
@@ -47,7 +47,8 @@ package struct TargetSections: Sendable {
   /// Whether the user's spec has the operation, as opposed to the design having added it.
   func isUsers(operation name: String) -> Bool { target.source.description.operations[name] != nil }
 
-  /// The same texts for the design with products; `nil` if none fit.
+  /// The texts for this design with concrete products in place of vendor-free stores; `nil` if none
+  /// fit.
   var priced: TargetSections? {
     guard target.isVendorFree else { return self }
     return target.withProducts.map { design in
@@ -100,7 +101,7 @@ package struct TargetSections: Sendable {
     }
   }
 
-  /// The summary, if the design adds stores or cannot be built. Other changes are steps.
+  /// A summary of the new stores, or of why no design exists; `nil` if the steps cover all changes.
   package var newArchitecture: String? {
     target.isProposal ? summary : storeChanges.isEmpty ? nil : storeChanges.joined(separator: " ")
   }
@@ -127,7 +128,7 @@ package struct TargetSections: Sendable {
         : [main.product] + (others.count > 2 ? ["\(others.count) other products"] : others))
   }
 
-  /// The blueprints, and the patterns that solve the hard parts.
+  /// Phrases that name the blueprints, and the patterns that solve the main design problems.
   private var patterns: (blueprints: [String], others: [String]) {
     let blueprints = unique(
       target.blueprints.filter { $0.fit != .outline }.map(\.instance.blueprint.name))
@@ -219,7 +220,7 @@ package struct TargetSections: Sendable {
     return sentences.joined(separator: " ")
   }
 
-  /// What a system without a serious finding relies on.
+  /// A sentence that names the design's main mechanisms and says that it needs no change.
   private var foundation: String {
     let phrases = approach.value.phrases.prefix(3)
     return phrases.isEmpty
@@ -227,8 +228,8 @@ package struct TargetSections: Sendable {
       : "The design rests on \(Phrasing.joined(Array(phrases))), and its architecture needs no change"
   }
 
-  /// Whether the report judges the target against its requirements. A proposal that was saved as a
-  /// spec has the same risks.
+  /// Whether the target is a proposal or an unchanged greenfield spec, such as a saved proposal.
+  /// The report lists unmet and at-risk requirements for both.
   private var isUnbuilt: Bool {
     target.isProposal
       || analysis.description.system.value.stage?.value == .greenfield && !target.isChanged
