@@ -45,7 +45,7 @@ package struct AnalysisScope {
       : "The rules checked \(Phrasing.joined(parts)) for unmet requirements and known design errors."
   }
 
-  /// What the analysis leaves open about this system, as clauses, with the most important first.
+  /// Returns a clause for each thing that the analysis did not check, most important first.
   func unchecked(limit: Int) -> [String] {
     let all = [lockedRows, outages] + (proposal.map(unchecked(in:)) ?? uncheckedInSpec)
     let clauses = all.compactMap(\.self)
@@ -54,7 +54,8 @@ package struct AnalysisScope {
       : clauses
   }
 
-  /// The model has one row of each item, so a lock on any row seems to protect an insert.
+  /// A caveat for operations that guard an insert with a row lock. The model checker has only one
+  /// row per data item, so it cannot tell whether competing requests lock the same row.
   private var lockedRows: String? {
     let pairs = analysis.facts.graph.operations.filter { operation in
       proposal?.blueprints.owning(operation.name) == nil
@@ -74,7 +75,8 @@ package struct AnalysisScope {
     }
   }
 
-  /// A deadline is checked against failovers and load, but not against an outage that lasts.
+  /// A caveat that a `deadline` is checked against failovers and load, but not against a prolonged
+  /// outage of a link or an external service.
   private var outages: String? {
     let graph = analysis.facts.graph
     let hasOutage = graph.description.topology?.value.links.values.contains { $0.outage != nil }

@@ -14,7 +14,7 @@ package struct ContextParagraph {
 
   package var text: String { [purpose, details].compactMap(\.self).joined(separator: " ") }
 
-  /// The stores and the locations, which decide most of the design.
+  /// A shorter paragraph, limited to the purpose, the operation count, the stores and the regions.
   var short: String {
     let stores = analysis.facts.graph.stores.filter { !$0.isInProcess }.map { store in
       MarkdownText.code(store.name)

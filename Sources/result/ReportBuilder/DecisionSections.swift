@@ -11,7 +11,8 @@ package struct DecisionSections {
   package let report: Report
   package let prose: Prose
   package let notes: Footnotes
-  /// The paths of the requirements that a recommended choice gives up. They rule out no alternative.
+  /// The paths of the requirements that are relaxed by the recommended resolution of a conflict.
+  /// Arguments against an alternative are not shown if they depend on these requirements.
   private let relaxedFacts: Set<String>
 
   package init(report: Report, prose: Prose, notes: Footnotes) {
@@ -85,8 +86,8 @@ package struct DecisionSections {
       : reasons.joined(separator: " ") + " (\(topic)\(lines(group)))"
   }
 
-  /// The first sentence of the main reason for the choice. If no sentence holds for all subjects,
-  /// each sentence says which subjects it is about.
+  /// Returns the first sentence of the main reason for the choice. If the reason differs between
+  /// subjects, returns up to three sentences that each name their subjects.
   package func mainReason(_ group: DecisionGroup) -> String? {
     let decisions = Array(group.decisions.prefix(8))
     let held: [[Int]] = decisions.map { $0.verdicts[group.choice].supported.map { $0 } }
@@ -265,7 +266,7 @@ package struct DecisionSections {
         facts.first { $0.split(separator: ".").contains { names.contains(String($0)) } }
       }
       let shared = ["system", "topology", "team", "requirements"]
-      // If there is no open question, no single answer would change the choice.
+      // Report no uncertainty unless the answer to an open question could change the choice.
       guard
         let fact = about.first
           ?? facts.first(where: { fact in shared.contains { fact.hasPrefix("\($0).") } })

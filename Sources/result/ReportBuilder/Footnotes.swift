@@ -11,7 +11,7 @@ package final class Footnotes {
 
   /// Footnote references, such as ` [^raft14] [^ongaro14]`. Empty if there are no sources.
   package func marks(_ sources: [Source]) -> String {
-    // A text without citations has no place for footnotes.
+    // Callers disable footnotes by passing no citations.
     guard !citations.isEmpty else { return "" }
     return sources.uniqued(on: \.cite).map { source in
       if !used.contains(source.cite) { used.append(source.cite) }

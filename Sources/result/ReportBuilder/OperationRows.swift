@@ -64,7 +64,7 @@ package struct OperationRows {
     let statedModels = needs.consistency.map(\.id).filter { declaredModels.contains($0) }
     let inferredModels = needs.consistency.map(\.id).filter { !declaredModels.contains($0) }
     if needs.partition != .either {
-      // A stated model that needs coordination implies CP.
+      // Show CP as stated if the spec states a consistency model that requires coordination.
       let isImplied = needs.needsCoordination && inferredModels.isEmpty
       add(needs.partition == .refuse ? "CP" : "AP", isStated: needs.isPartitionStated || isImplied)
     }

@@ -9,11 +9,10 @@ import Markup
 /// The status column of the operations table. It summarizes the operation's results and the
 /// findings that concern it.
 struct OperationStatus {
-  /// The highest severity of the open findings on each subject.
+  /// The highest severity of the open findings on each subject, split by whether they are presumed.
   private var stated: [SubjectKind: [String: Severity]] = [:]
   private var presumed: [SubjectKind: [String: Severity]] = [:]
-  /// For each operation, the highest severity among the stated findings whose fix changes that
-  /// operation.
+  /// For each operation, the highest severity of the confirmed findings whose fix edits it.
   private var causes: [String: Severity] = [:]
 
   private let analysis: Analysis
@@ -30,7 +29,8 @@ struct OperationStatus {
       } else {
         let known = stated[kind]?[name] ?? .note
         stated[kind, default: [:]][name] = max(known, finding.rule.severity)
-        // A lost update harms every writer of the data, whichever operation causes it.
+        // Attribute a lost update to the data item too, so that every writer of the item shows the
+        // risk.
         if let violation = finding.violation, violation.property == "no-lost-update" {
           let known = stated[.data]?[violation.subject] ?? .note
           stated[.data, default: [:]][violation.subject] = max(known, finding.rule.severity)
@@ -44,7 +44,7 @@ struct OperationStatus {
 
   }
 
-  /// The highest severity of the stated findings on the operation itself.
+  /// The highest severity of the confirmed findings on the operation itself.
   func worst(_ operation: OperationAnalysis) -> Severity {
     stated[.operation]?[operation.subject.name] ?? .note
   }
@@ -81,7 +81,7 @@ struct OperationStatus {
       let label = Answer($0.conclusion).status.label
       return "\(worst == .notMet ? "**\(label)**" : label): \(names.joined(separator: ", "))"
     }
-    // Publishing counts as writing.
+    // Treat the operation's brokers like the stores that it writes.
     let stores =
       (node.writtenStores + node.publishes.compactMap(\.store) + node.consumes.compactMap(\.store))
       .map(\.name)

@@ -12,7 +12,7 @@ import TextFormatting
 package struct Prose: Sendable {
   private let names: Set<String>
 
-  /// - Complexity: O(subjects).
+  /// Collects the names in the spec, in O(subjects) time.
   package init(_ analysis: Analysis) {
     var names: Set<String> = []
     for kind in SubjectKind.allCases where kind != .system {
@@ -105,7 +105,7 @@ package struct Prose: Sendable {
   private func string(_ text: String) -> String {
     if names.contains(text) { return MarkdownText.code(text) }
     guard ValueText.mayHoldMarks(text) else { return plain(text) }
-    // Marked names become code spans, and the rest is plain text.
+    // Names between `ValueText.nameMarks` become code spans, and the rest is plain text.
     let letters = text.unicodeScalars
     let (start, end) = ValueText.nameMarks
     return letters.split(omittingEmptySubsequences: false) { $0 == start || $0 == end }.map {
@@ -124,7 +124,7 @@ struct DistinctTexts {
   /// that it contains.
   mutating func isNew(_ text: String) -> Bool { seen.insert(Self.shape(of: text)).inserted }
 
-  /// Combines the texts that differ only in the name with which they start.
+  /// Merges texts that differ only in their leading name, appending "The same holds for …".
   static func merged(_ texts: [String]) -> [String] {
     let parts = texts.map { text -> (name: String, rest: String) in
       guard let first = MarkdownText.pieces(text).first(where: { !$0.text.isEmpty }), first.isCode

@@ -26,25 +26,27 @@ package struct Report: Sendable {
   /// files.
   package let hasSpec: Bool
   package let fixChecker: FixChecker
-  /// The fixes of the findings that a report shows first, and of the others, which most reports omit.
+  /// The checked fixes by fingerprint. Minor findings are checked separately, because most reports
+  /// omit them.
   private let fixes: (minor: Once<[String: CheckedFix]>, major: Once<[String: CheckedFix]>)
   private let lazyCauses: Once<(all: [Cause], roots: [String: Finding])>
   private let lazySteps: Once<(major: [FindingSummary.Entry], minor: [FindingSummary.Entry])>
-  /// The plan for the steps of medium or higher severity, and that for all steps.
+  /// The plan limited to medium or higher severity, and the complete plan.
   private let plans: (major: Once<RepairPlan>, all: Once<RepairPlan>)
   private let lazyVerdict: Once<Verdict>
   private let lazySimpler: Once<SimplerDesign?>
   private var lazyTarget: Once<TargetDesign?>
   private var lazyApproach: Once<ApproachText>
-  /// The name of the user's spec, which differs from that of the analysis in a proposal.
+  /// The name of the user's spec. For a proposal, `analysis` is of the generated spec instead.
   package private(set) var sourceName: String
-  /// Where the lines of the analyzed spec come from; `nil` if it is the user's own.
+  /// Maps lines of a generated spec to the user's spec; `nil` if the user's spec was analyzed.
   package private(set) var sourceMap: SourceMap?
   /// Every decision that applies, including those that the target leaves open.
   package private(set) var applicableDecisions: [Decision]
-  /// Whether the report comes from `describingTarget`.
+  /// Whether this report was returned by `describingTarget`, and so has the target's decisions.
   package private(set) var describesTarget = false
-  /// For a proposal whose findings are those of the user's spec, the report whose steps build it.
+  /// The report on the proposed spec, which supplies the build steps. It is set only if this report
+  /// is a proposal that keeps the findings of the user's spec.
   private(set) var presented: Once<Report>?
 
   package init(
@@ -71,8 +73,8 @@ package struct Report: Sendable {
     let lazyCauses = Once<(all: [Cause], roots: [String: Finding])> {
       let open = analysis.findings.filter { !$0.isAccepted }
       let causes = Cause.all(of: open, conflict: analysis.conflict(explaining:)) { finding in
-        // A finding that a decision removes is a consequence of that decision, whatever its other
-        // costs.
+        // If a design decision would remove other findings, group them under it even if its edits
+        // have side effects.
         decisions.value[finding.fingerprint]
           ?? major.value[finding.fingerprint].flatMap { $0.failure == nil ? $0 : nil }
       }
@@ -107,7 +109,8 @@ package struct Report: Sendable {
   /// - Complexity: The first call runs several analyses.
   package var target: TargetDesign? { lazyTarget.value }
 
-  /// - Complexity: The first call can run the designer.
+  /// A much smaller design that meets an existing system's requirements. The first call can run the
+  /// designer.
   var simplerDesign: SimplerDesign? { isProposal ? nil : lazySimpler.value }
 
   /// The decisions of the proposal, or those that the existing system has made.
@@ -118,9 +121,9 @@ package struct Report: Sendable {
 
   /// Returns the report to print, in which the decisions are those of the target.
   ///
-  /// - Parameter replacesSpec: Whether a proposal is reported with the analysis of its target,
-  ///   since the user's spec has no design to check. The target then uses the recommended option of
-  ///   each conflict.
+  /// - Parameter replacesSpec: Whether a proposal reports on the generated spec instead of the
+  ///   user's spec, which has no design to check. If so, requirement conflicts are resolved as
+  ///   recommended.
   package func describingTarget(replacesSpec: Bool = true) -> Report {
     let settled =
       replacesSpec && hasSpec ? Designer.settledTarget(of: analysis, stated: lazyTarget) : nil
@@ -169,8 +172,8 @@ package struct Report: Sendable {
     return sourceMap[location]
   }
 
-  /// The place to show for a finding. An entry that only the proposal has, such as a new store, is
-  /// shown at the first of its data items that the user has declared.
+  /// Returns the location to show for a finding. If the proposal added the subject, such as a new
+  /// store, returns the location of its first data item in the user's spec.
   func location(of finding: Finding) -> SourceLocation {
     guard let sourceMap else { return finding.location }
     let names = ["data", "touches"].flatMap(finding.subject.names(of:))
@@ -193,7 +196,7 @@ package struct Report: Sendable {
   /// The lowest severity that gets a step. Minor findings get steps if there are no major findings.
   var leastSeverity: Severity { steps.major.isEmpty ? .low : .medium }
 
-  /// - Parameter isForAll: Whether to include the steps below medium severity.
+  /// Returns the plan, which includes steps below medium severity only if `isForAll` is true.
   package func plan(isForAll: Bool = false) -> RepairPlan {
     (isForAll ? plans.all : plans.major).value
   }
@@ -218,8 +221,8 @@ package struct Report: Sendable {
       analysis.findings, suppressed: analysis.suppressed.count)
   }
 
-  /// The requirement results of an existing system's blueprints. A proposal has them in its
-  /// verdict.
+  /// The requirement results of an existing system's blueprints. For a proposal, see
+  /// `ProposalVerdict`.
   var blueprintNeeds: [ProposalVerdict.Row] {
     analysis.description.uses.isEmpty || target?.isProposal != false
       ? [] : target?.blueprintNeeds ?? []
@@ -248,7 +251,8 @@ package struct Report: Sendable {
 }
 
 extension Finding {
-  /// Whether the finding is at least of medium severity, and can be the root of a cause.
+  /// Whether the finding is of medium or higher severity, and not a consequence of another
+  /// violation.
   fileprivate var isMajor: Bool {
     rule.severity >= .medium && !(rule.isSearched && violation?.isConsequence == true)
   }
@@ -273,7 +277,8 @@ package struct DecisionGroup: Sendable {
 
   /// The chosen option.
   package var option: DecisionOption { topic.options[choice] }
-  /// Whether the decision is the user's own guidance, which the target design does not include.
+  /// Whether the option is advice from a user-defined topic, which the target design does not
+  /// apply.
   package var isOptional: Bool { topic.isGuidance && current != choice }
   /// Whether the option is still to be implemented as part of the target design.
   package var isProposed: Bool { current != choice && !isOptional }

@@ -5,7 +5,7 @@ import Markup
 import ReportModel
 
 extension ReportedEvidence {
-  /// - Parameter file: The spec that the reproducing command names.
+  /// Converts benchmark results. `file` is the spec's name in the commands that reproduce them.
   package init(_ evidence: EvidenceReport, file: String) {
     let benchmarks = evidence.comparisons.map { comparison in
       Benchmark(
@@ -29,7 +29,7 @@ extension ReportedEvidence {
       })
   }
 
-  /// Escapes a sentence, and turns its marked names into code spans.
+  /// Escapes a sentence, and turns the names between `ValueText.nameMarks` into code spans.
   private static func markdown(_ text: String) -> String {
     let (start, end) = ValueText.nameMarks
     let parts = text.unicodeScalars.split(omittingEmptySubsequences: false) {
@@ -43,10 +43,12 @@ extension ReportedEvidence {
 }
 
 extension Report {
-  /// The proposed design, or else the steps of medium or higher severity with their patches.
+  /// The recommendations to benchmark: the proposed design, or else the major steps with their
+  /// patches.
   package var recommendations: Recommendations {
     if let target, target.isProposal {
-      // The vendor-free stores are the reference algorithms, unless the user has chosen a product.
+      // Benchmark the vendor-free design, whose stores match the simulated algorithms, unless the
+      // user has chosen a product.
       let design =
         target.source.description.namesProduct ? target : target.vendorFree ?? target
       return Recommendations(

@@ -8,7 +8,8 @@ import TextFormatting
 
 /// Each stated requirement with its result and reason, for an existing system or a proposal.
 struct RequirementTable {
-  /// Its texts are built on demand, because a large spec has tens of thousands of rows.
+  /// One requirement. Its texts are built on demand, because there can be tens of thousands of
+  /// rows.
   indirect enum Row: Sendable {
     case analyzed(StatedRequirement)
     case designed(ProposalVerdict.Row)
@@ -52,7 +53,7 @@ struct RequirementTable {
     }
   }
 
-  /// The worst results come first.
+  /// The rows, worst result first.
   let rows: [Row]
 
   init(_ rows: [Row]) {
@@ -69,7 +70,7 @@ struct RequirementTable {
     }
   }
 
-  /// The table of a spec as it is written.
+  /// Builds the table from the analysis of a spec, without using a proposal's verdict.
   init(_ analysis: Analysis, blueprintNeeds: [ProposalVerdict.Row]) {
     let blueprints = analysis.description.blueprints
     // A blueprint instance has its own rows, so omit the met requirements of its generated entries.

@@ -25,7 +25,7 @@ struct SpecGaps {
       + "operation its `reads` or `writes`, as in \(example)."
   }
 
-  /// Where the clients are assumed to be, if that matters.
+  /// A sentence on the assumed client locations; `nil` if they affect no result.
   var clients: String? {
     let remote = spec.assumedRemoteClients
     let operations = analysis.facts.graph.operations.filter {

@@ -65,7 +65,8 @@ package struct Triage: Sendable {
     }
     for finding in suppressed { _ = take(finding) { _ in true } }
     self.statuses = standings
-    // All faults of a lock are reported as one finding, so none is gone while that finding remains.
+    // One finding covers all defects of a lock and has their fingerprints. Do not list any of those
+    // defects as gone while that finding remains.
     let merged = Set(findings.filter { $0.subject.kind == .coordination }.flatMap(\.fingerprints))
     gone = baseline.findings.indices.filter { !isMatched[$0] }.map { baseline.findings[$0] }
       .filter { !merged.contains($0.fingerprint) }

@@ -16,12 +16,13 @@ struct ApproachText: Sendable {
     (self.approach, self.analysis, prose) = (approach, analysis, Prose(analysis))
   }
 
-  /// The decisions that get a paragraph. The operations table shows the CP or AP choices.
+  /// The decisions that the report explains in prose. CP or AP choices are excluded, because the
+  /// operations table shows them.
   var explained: [Approach.Decision] { approach.decisions.filter { $0.aspect != .partitions } }
 
   // MARK: Headline
 
-  /// The mechanisms, with the one that shapes the system most first.
+  /// A phrase for each mechanism in the approach, most influential first, for the headline.
   var phrases: [String] {
     let main = approach.decisions(on: .replication).first
     return unique(
@@ -78,7 +79,7 @@ struct ApproachText: Sendable {
       page: decision.option.recipe.page)
   }
 
-  /// The mechanisms that a reader may expect, and that the design does without.
+  /// The common mechanisms, such as consensus, that this design does not need.
   var unneeded: [String] {
     let graph = analysis.facts.graph
     func lacks(_ aspect: DesignTopic) -> Bool { approach.decisions(on: aspect).isEmpty }

@@ -7,9 +7,9 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The decisions that the plan changes, and those of the user's own topics.
+/// The table of the decisions that the plan changes, plus those from user-defined topics.
 ///
-/// It decides nothing. The approach says what a system does, and the steps say what must change.
+/// The table only presents decisions that the approach and the plan have already made.
 package struct DecisionTable {
   private typealias Change = (step: Int, finding: Finding, direction: Direction)
 
@@ -30,7 +30,7 @@ package struct DecisionTable {
     changes.groups { [$0.direction.topic.rawValue, decision($0)] }.map(row) + ownTopics
   }
 
-  /// Whether a step questions a decision: it concerns the same topic, or is about one of its subjects.
+  /// Whether a step may change the decision, because it concerns the same topic or subject.
   func changes(_ decision: Approach.Decision) -> Bool {
     steps.flatMap(\.findings).prefix(10 * ReportResult.rowLimit).contains { finding in
       finding.rule.severity >= .medium
@@ -53,7 +53,7 @@ package struct DecisionTable {
       }.prefix(ReportResult.rowLimit).compactMap { finding in
         analysis.direction(of: finding, patch: steps[index].edits).map { (index, finding, $0) }
       }
-      // A step makes one decision about a topic.
+      // Show one decision per step and topic, preferring one that resolves a requirement conflict.
       return all.groups(by: \.direction.topic).flatMap { alike in
         let leading = alike.first { $0.finding.choice != nil } ?? alike[0]
         return alike.filter { $0.finding.rule.id == leading.finding.rule.id }
@@ -61,7 +61,8 @@ package struct DecisionTable {
     }
   }
 
-  /// The consequences whose own fix is the step's patch, which therefore decides their topic too.
+  /// Returns the step's secondary findings whose own fix overlaps the step's patch. The patch
+  /// changes the decisions on their topics too.
   private func sharingFix(_ step: PresentedFinding) -> [Finding] {
     let edits = Set(step.edits)
     return step.findings.prefix(ReportResult.rowLimit).filter { finding in
@@ -70,7 +71,7 @@ package struct DecisionTable {
     }
   }
 
-  /// - Parameter changes: The changes that make one decision.
+  /// Builds one row from changes that recommend the same decision.
   private func row(_ changes: [Change]) -> ReportedRecommendation.Change {
     let (topic, findings) = (changes[0].direction.topic, changes.map(\.finding))
     let subjects = unique(findings.filter { $0.subject.kind != .system }.flatMap(\.culprits))
@@ -85,12 +86,13 @@ package struct DecisionTable {
       why: changes[0].direction.why)
   }
 
-  /// The option that the first subject of some findings uses, even if an argument rules it out.
+  /// Describes the option that the findings' subjects use now, even if that option is unsound.
   private func today(_ topic: DesignTopic, for findings: [Finding], about named: [String])
     -> String?
   {
-    // Locking, idempotency, sagas and events share the transactions topic, so the option in use may
-    // be unrelated to the finding. Only an operation has a consistency model.
+    // Show no current option for the transactions topic. It covers locking, idempotency, sagas and
+    // events, so its option may be unrelated to the finding. Only operations have a consistency
+    // model.
     guard topic != .transactions, topic != .consistency || findings[0].subject.kind == .operation
     else { return nil }
     let subjects = Set(findings.flatMap { $0.culprits + [$0.subject.name] })
@@ -99,7 +101,8 @@ package struct DecisionTable {
         ["stores", "writes", "writers"].flatMap(finding.subject.names(of:))
       })
     let decisions = report.applicableDecisions.filter { Approach.aspect(of: $0.topic) == topic }
-    // The replication of one store says nothing about that of another.
+    // For a finding about a component, ignore related subjects, because another store may be
+    // replicated differently.
     let isAboutComponent =
       findings[0].subject.kind == .store || findings[0].culprits != [findings[0].subject.name]
     let uses = (isAboutComponent ? [subjects] : [subjects, related]).lazy.map {
@@ -130,7 +133,7 @@ package struct DecisionTable {
       String(Sentences.first(prose.full(option.summary)).trimmingSuffix(".")))
   }
 
-  /// The topics of the user's own decision files.
+  /// The rows for the topics that the user's own decision files define.
   private var ownTopics: [ReportedRecommendation.Change] {
     let sections = DecisionSections(report: report, prose: prose, notes: Footnotes([:]))
     return report.decisionGroups.filter(\.topic.isGuidance).prefix(ReportResult.rowLimit).map {
@@ -162,9 +165,9 @@ extension DesignTopic {
 }
 
 extension Analysis {
-  /// What the fix of a finding decides; `nil` if it concerns no topic of the table.
+  /// Returns the design decision that a finding's fix implies; `nil` if no `DesignTopic` applies.
   package func direction(of finding: Finding, patch: [SpecEdit] = []) -> Direction? {
-    // Whatever rule reports it, a choice between CP and AP is about partitions.
+    // File a choice between CP and AP under network partitions, whichever rule reports it.
     if finding.choice?.options.contains(where: { $0.stance != nil }) == true {
       return knowledge.allDirections.first { $0.topic == .partitions }
     }

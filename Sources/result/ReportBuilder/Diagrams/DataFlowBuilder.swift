@@ -105,7 +105,7 @@ private struct DataFlowBuilder {
       boxes: shown.map(box), edges: pairs.map(edge), flows: full, omitted: all.count - shown.count)
   }
 
-  /// The position of a box along the path of a request.
+  /// Returns the rank that orders boxes from top to bottom, following the path of a request.
   private func tier(_ key: Key) -> Int {
     func isWorker(_ operation: OperationNode) -> Bool { !operation.isRequest }
     switch key {
@@ -124,14 +124,14 @@ private struct DataFlowBuilder {
 
   // MARK: Boxes
 
-  /// Up to `limit` names, or fewer names and the number of the others.
+  /// Lists up to `limit` names. A longer list is shortened, as in `a, b and 3 more`.
   private static func list(_ names: [String], limit: Int) -> String {
     names.count <= limit
       ? names.joined(separator: ", ")
       : "\(names.prefix(limit - 1).joined(separator: ", ")) and \(names.count - limit + 1) more"
   }
 
-  /// The regions of a box. They are left out if the whole system runs there.
+  /// Returns a phrase such as `in us, eu`; `nil` if it would name the system's only region.
   private func location(_ regions: [String], _ preposition: String = "in") -> String? {
     guard !regions.isEmpty, Set(regions) != hosts || hosts.count > 1 else { return nil }
     let names = regions.count > 3 ? "\(regions.count) regions" : regions.joined(separator: ", ")
@@ -186,7 +186,7 @@ private struct DataFlowBuilder {
   }
 
   private func details(_ store: StoreNode) -> [String?] {
-    // A product's name can end with a list of its variants, in parentheses.
+    // Drop the parenthesized list of variants that can end a product's name.
     let name = store.product.map {
       String($0.name.prefix { $0 != "(" }.trimmingSuffix(while: \.isWhitespace))
     }
@@ -210,9 +210,9 @@ private struct DataFlowBuilder {
   }
 
   private func edge(_ all: [Link]) -> FlowDiagram.Edge {
-    // Coordination is drawn only between boxes that exchange no data.
+    // Show lock and dependency links only if the two boxes exchange no data.
     let links = all.contains(where: \.kind.carriesData) ? all.filter(\.kind.carriesData) : all
-    // An edge is named after cache misses only if nothing else reads or writes over it.
+    // Label the edge "on a miss" only if it carries no ordinary read or write.
     let isDirect = links.contains { [.write, .read].contains($0.kind) }
     let main = links.filter { $0.kind != .miss || !isDirect }.min { $0.kind < $1.kind }!
     let isTwoWay = links.contains { $0.from != main.from }

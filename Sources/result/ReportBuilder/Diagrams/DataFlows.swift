@@ -15,7 +15,7 @@ struct DataFlows {
     case lock(String)
   }
 
-  /// The kinds of flow. An edge is named after the first kind that it has.
+  /// The kinds of flow. If an edge has several kinds, the earliest case determines its label.
   enum Kind: Comparable {
     case outbox, relay, capture, publish, consume, poll, webhook, push, direct, miss, localRead
     case write, read, copy, replication, protection, lock, dependency, call
@@ -30,7 +30,7 @@ struct DataFlows {
     let from: Part
     let to: Part
     let kind: Kind
-    /// The item, event or operation; empty if there is none.
+    /// The name of the data item, event or operation that labels the flow, or an empty string.
     let subject: String
   }
 
@@ -157,7 +157,7 @@ struct DataFlows {
 }
 
 extension StoreNode {
-  /// Whether the store is a CDN: a rented cache in front of an object store.
+  /// Whether the store is a CDN: a managed cache in front of an object store.
   fileprivate var isEdgeCache: Bool {
     product?.family == .cache && product?.managed == .only
       && data.allSatisfy { $0.home?.role == .blob }

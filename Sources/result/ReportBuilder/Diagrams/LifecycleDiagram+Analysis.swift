@@ -16,7 +16,8 @@ extension LifecycleDiagram {
   private init?(_ node: DataNode) {
     guard let lifecycle = node.value.states?.value else { return nil }
     let names = lifecycle.states
-    // Each write starts from the states that its operation has last tested for or set.
+    // Infer each write's source states from the operation's most recent check or write of the
+    // state.
     var writes: [(operation: String, from: [String], to: String)] = []
     for operation in node.writers {
       for steps in [operation.plan.steps, operation.plan.errorSteps] {

@@ -82,7 +82,8 @@ struct TopologyBuilder {
     for store in analysis.facts.graph.stores {
       let replicas = store.value.replicas.values
       if replicas.isEmpty { items[nil, default: []].append(Item(name: store.name, isStore: true)) }
-      // Each partition of a broker has its own leader, and validators take turns.
+      // Mark no leader for a broker, which has one per partition, or for a ledger, whose leader
+      // rotates.
       let leader = store.role == .broker || store.isLedger ? nil : store.record.string("leader")
       for alike in replicas.groups(by: \.place.value) {
         let place = alike[0].place.value

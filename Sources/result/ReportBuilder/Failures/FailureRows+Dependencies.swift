@@ -37,7 +37,7 @@ extension FailureRows {
     return callees + caches + parts
   }
 
-  /// The writers that wait while a two-phase commit is in doubt.
+  /// The rows for two-phase commit coordinators whose failure blocks writers on prepared rows.
   private var preparedLocks: [ReportedFailure] {
     graph.coordinators.prefix(ReportResult.rowLimit).filter { !$0.blockedWriters.isEmpty }.map {
       coordinator in

@@ -7,7 +7,7 @@ import SystemModel
 
 /// The acknowledged writes that a failure loses, apart from those that the spec allows to be lost.
 extension FailureRows {
-  /// A phrase for each kind of loss.
+  /// Returns a phrase for each kind of data loss that the failure causes.
   func losses(by key: FailureColumn.Key, _ outcomes: Outcomes) -> [String] {
     var phrases = lostData(by: key, outcomes).groups(by: \.text).map { alike in
       alike[0].text.replacing(
@@ -66,7 +66,8 @@ extension FailureRows {
       : "\(part), if the failure is permanent and no backup exists elsewhere"
   }
 
-  /// A loss that a finding shows, although the failure alone does not cause it.
+  /// Describes data loss that is possible although the failure's computed outcome shows none, for
+  /// example because a finding reports split brain.
   private func risk(in store: StoreNode, by key: FailureColumn.Key) -> String? {
     if key.kind == .region, isSite(key.name), store.isInProcess, !store.isCache,
       store.writers.contains(where: {
@@ -75,7 +76,8 @@ extension FailureRows {
     {
       return "its changes to % that were not yet sent"
     }
-    // A write that several nodes of one region have acknowledged outlasts a smaller failure.
+    // A single-region quorum survives smaller failures, so count its finding only for a region
+    // outage.
     let harms = storeFindings[store.name, default: []]
       .filter { key.kind == .region || !$0.rule.causes.contains("regional-quorum") }
       .map { analysis.knowledge.category(of: $0.rule)?.harm }
@@ -86,7 +88,8 @@ extension FailureRows {
       ? "possibly the latest writes to %" : nil
   }
 
-  /// A larger failure loses at least as much as the failure of a writing node that it contains.
+  /// Whether the failure takes down a node that accepts the store's writes. A zone or region outage
+  /// that does so loses at least as much data as the failure of that node.
   private func takesNode(of store: StoreNode, _ key: FailureColumn.Key) -> Bool {
     let leader = store.scheme.hasLeader ? store.nodes.leader : nil
     let places = leader.map { [$0] } ?? store.nodes.nodes.filter(\.holdsData).map(\.place)

@@ -14,7 +14,7 @@ package struct FailureRows {
 
   package static let unaffected = "available"
 
-  /// Stands for all zones, with the worst outcome of each operation.
+  /// The key of a row that merges all zone outages and shows each operation's worst outcome.
   static let anyZone = FailureColumn.Key(kind: .zone, name: "")
 
   let analysis: Analysis
@@ -28,7 +28,7 @@ package struct FailureRows {
   let storeFindings: [String: [Finding]]
   let contendedData: [NumbersSections.ContendedData]
 
-  /// The most operations that are considered.
+  /// The maximum number of operations that the table covers.
   private static let operationLimit = 500
 
   var graph: Graph { analysis.facts.graph }
@@ -55,7 +55,7 @@ package struct FailureRows {
         + NumbersSections(analysis: analysis).unusedLocks)
   }
 
-  /// Failures with the same consequences share a row.
+  /// The rows of the table. Failures with the same consequences share a row.
   package var rows: [ReportedFailure] {
     func located(_ key: FailureColumn.Key, _ outcomes: Outcomes) -> Located? {
       let (effects, losses) = (effects(of: key, outcomes), losses(by: key, outcomes))
@@ -119,7 +119,7 @@ package struct FailureRows {
     Phrasing.subjects(unique(names), limit: isFull ? 12 : 3, style: MarkdownText.code)
   }
 
-  /// Whether a region stands for many sites or devices.
+  /// Whether the region entry represents a fleet of sites or devices.
   func isSite(_ region: String) -> Bool {
     graph.description.topology?.value.regions[region]?.value.kind != nil
   }
@@ -153,7 +153,7 @@ package struct FailureRows {
         all[key, default: []].append((operation, outcome))
       }
     }
-    // Clients without a link to any host obviously lose access.
+    // Omit the isolation of a region that has only clients, because they obviously lose access.
     let hosts = Set(all.keys.filter { $0.kind == .region }.map(\.name))
     let keys = all.keys.filter { $0.kind != .cutOff || hosts.count > 1 && hosts.contains($0.name) }
     let hasIslands = keys.contains { $0.kind == .cutOff }
@@ -226,7 +226,8 @@ package struct FailureRows {
     }
   }
 
-  /// Whether the operation meets an RTO that covers the failure, which implies manual recovery.
+  /// Whether the operation meets an RTO that applies to this failure. If the failure stops the
+  /// operation, meeting the RTO means that an operator recovers it.
   private func isRecoveredByOperator(_ operation: OperationNode, from key: FailureColumn.Key)
     -> Bool
   {
@@ -236,7 +237,7 @@ package struct FailureRows {
       }
   }
 
-  /// Whether the requirements of an operation are about a failure.
+  /// Whether the operation is required to survive this kind of failure.
   private func isCovered(_ key: FailureColumn.Key, for operation: OperationNode) -> Bool {
     let kinds: [FailureColumn.Kind: FailureCase.Kind] = [
       .node: .node, .zone: .zone, .region: .region, .power: .power,
@@ -254,7 +255,7 @@ package struct FailureRows {
     return kinds.first { subset.count > 2 && $1.map(\.name) == subset }?.0 ?? names(subset)
   }
 
-  /// Returns `nil` if the operation stays available.
+  /// Describes how a failure disrupts an operation; `nil` if the operation is unaffected.
   private func interruption(
     of operation: OperationNode, _ outcome: FailureOutcome, by key: FailureColumn.Key
   )

@@ -41,7 +41,8 @@ final class AnalysisJSON: Sendable {
     }
     let estimates = Background { self.numbers.system }
     let open = Background { _ = (self.analysis.assumptions, self.analysis.questions) }
-    // Grouping copies the findings, so it runs first, and the sections reuse its memory.
+    // Group the findings first, so that later sections can reuse the memory of its temporary
+    // copies.
     let summary = FindingSummary(report: report, prose: Prose(analysis))
     let (toldWith, stepNumbers) = (summary.groupedWith, summary.stepNumbers)
     add("system", system)
@@ -85,8 +86,8 @@ final class AnalysisJSON: Sendable {
     ]
   }
 
-  /// The stance and the consistency model of an operation in the target design. If the stores do not
-  /// determine them, they are the weakest that its needs allow.
+  /// Returns an operation's CP or AP choice and consistency model in the target design. If the
+  /// stores do not determine these, returns the weakest that meet the operation's requirements.
   private func recommended(for name: String) -> JSONValue? {
     let design = target?.target.presented
     let built = design?.analysis ?? analysis
@@ -161,7 +162,8 @@ final class AnalysisJSON: Sendable {
     }
     consistency["scope"] = text(needs.scope?.rawValue)
     consistency["provided"] = operation.provided.map(texts) ?? .null
-    // The stores can provide a model that the operation's steps do not keep.
+    // Check the requirement too, because an operation's steps can violate a model that its stores
+    // provide.
     let isMissed = analysis.requirements[path: operation.subject.path].contains {
       $0.kind == .consistency && $0.isStated && $0.checked.status == .notMet
     }

@@ -7,7 +7,7 @@ package struct BaselineJSON: Sendable {
   private let fileName: String
   private let triage: Triage
 
-  /// - Parameter fileName: The baseline report's file name.
+  /// Creates the comparison with the baseline report named `fileName`.
   package init(fileName: String, _ triage: Triage) {
     self.fileName = fileName
     self.triage = triage

@@ -10,7 +10,7 @@ final class FixJSON: Sendable {
   init(_ report: Report) {
     self.report = report
     presenter = FindingPresenter(report)
-    // Checking the fixes uses every core, so it must not start while findings are being rendered.
+    // Check all fixes now. Checking uses every core, so it must not start during rendering.
     for finding in report.analysis.findings { _ = report.checkedFix(for: finding) }
   }
 

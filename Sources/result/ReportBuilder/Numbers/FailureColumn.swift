@@ -17,7 +17,7 @@ struct FailureColumn: Comparable {
 
   let key: Key
 
-  /// The failure of a node is named after its component.
+  /// Creates the column for a failure. Node failures of the same component share a column.
   init(_ loss: FailureCase) {
     let kind: Kind =
       switch loss.kind {
@@ -33,11 +33,11 @@ struct FailureColumn: Comparable {
 
   init(cutOff region: String) { key = Key(kind: .cutOff, name: region) }
 
-  /// - Parameter columns: One or more columns of the same kind.
+  /// Returns a shared heading for one or more columns of the same kind.
   static func heading(_ columns: [FailureColumn]) -> String {
     let names = columns.map(\.key.name)
     let plain = MarkdownText.cell(MarkdownText.inline(names[0]))
-    // The failures are alternatives and do not happen together.
+    // Join the names with "or", because the failures occur one at a time.
     let codes = names.map(MarkdownText.tableCode)
     let others = codes.dropLast().joined(separator: ", ")
     let listed = codes.count > 1 ? "\(others) or \(codes[codes.count - 1])" : codes[0]

@@ -20,7 +20,8 @@ extension NumbersSections {
   /// The maximum numbers of faults to propagate and of table rows to show.
   private static let faultLimits = (faults: 150, rows: 30)
 
-  /// The faults that affect an operation. Those with amplified effects come first.
+  /// Returns a row for each fault that affects an operation. Faults that the design amplifies come
+  /// first.
   private func rows(of faults: some Sequence<ComponentFault>) -> [FaultRow] {
     var rows: [FaultRow] = []
     for fault in faults {

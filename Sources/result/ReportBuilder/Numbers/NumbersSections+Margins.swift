@@ -4,7 +4,8 @@ import SystemModel
 import TextFormatting
 
 extension NumbersSections {
-  /// One row for each lease and failure detector, with what it tolerates.
+  /// A row for each lease and failure detector, with the pauses, message loss and skew it
+  /// tolerates.
   var margins: [[String]] {
     func time(_ duration: Duration?) -> String {
       duration.map { NumberText.milliseconds($0.inMilliseconds) } ?? "–"

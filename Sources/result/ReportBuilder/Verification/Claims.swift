@@ -10,7 +10,7 @@ package struct Claims {
 
   package static let limits = "The model has one row of each item, and no amounts or branches."
 
-  /// - Parameter excluded: The operations that have no steps to check.
+  /// Collects the checks that passed. `excluded` names the operations that have no steps to check.
   init(_ checks: [Check], of report: VerificationReport, without excluded: Set<String> = []) {
     for check in checks {
       let names = report.operations(passing: check, without: excluded)
@@ -22,7 +22,7 @@ package struct Claims {
 
   var subjects: [String] { unique(operations) }
 
-  /// A sentence for each bound, with the properties that hold within it.
+  /// A sentence for each search bound (concurrent runs and faults), with the properties that hold.
   var sentences: [String] {
     passed.groups { $0.bound.text }.map { checks in
       let clauses = checks.groups(by: \.property).map { alike in
