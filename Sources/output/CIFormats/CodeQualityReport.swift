@@ -19,7 +19,8 @@ package struct CodeQualityReport {
   package func text() -> String {
     var counts: [String: Int] = [:]
     let entries = result.findings.value.filter { !$0.isAccepted }.map { finding -> JSONValue in
-      // GitLab shows one entry per fingerprint across all files in a pipeline.
+      // Include the path in the fingerprint, because GitLab deduplicates across all files in a
+      // pipeline.
       let path = paths[finding.location.file]
       let name = finding.identity
       counts["\(path)\n\(name)", default: 0] += 1

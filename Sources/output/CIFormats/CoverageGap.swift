@@ -8,7 +8,7 @@ package struct CoverageGap: Sendable {
   let line: Int
   let message: String
 
-  /// - Parameter item: The part of the file; `nil` for the whole file.
+  /// Creates a gap for one item in a file, or for the whole file if `item` is `nil`.
   package init(file: String, line: Int, item: String?, reason: String) {
     self.file = file
     self.line = line

@@ -15,10 +15,11 @@ package struct JUnitReport {
   private let paths: RepositoryPaths
   private let gaps: [CoverageGap]
 
-  /// - Parameters:
-  ///   - threshold: The lowest severity that fails a test. Less severe findings pass, and their
-  ///     text becomes the test's output. If the value is `nil`, no finding passes.
-  ///   - countsPresumed: Whether presumed findings fail instead of being skipped.
+  /// Creates a report in which findings at or above `threshold` fail, or all findings if it is
+  /// `nil`.
+  ///
+  /// Less severe findings pass, with their text as the test's output. Presumed findings are skipped
+  /// unless `countsPresumed` is true.
   package init(
     _ result: ReportResult, threshold: Severity?, countsPresumed: Bool = false,
     paths: RepositoryPaths = [:], gaps: [CoverageGap] = []

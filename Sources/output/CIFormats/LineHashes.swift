@@ -26,6 +26,6 @@ struct LineHashes {
     }
   }
 
-  /// - Parameter line: A 1-based line number.
+  /// The fingerprint of a line, given its 1-based number.
   subscript(line: Int) -> String? { hashes.indices.contains(line - 1) ? hashes[line - 1] : nil }
 }

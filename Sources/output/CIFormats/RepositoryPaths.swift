@@ -4,8 +4,7 @@ import Diagnostics
 package struct RepositoryPaths: ExpressibleByDictionaryLiteral {
   private let paths: [String: String]
 
-  /// - Parameter paths: The repository-relative paths, keyed by file name. For a file that is not
-  ///   listed, the name is used as the path.
+  /// Creates the mapping from paths keyed by file name. An unlisted file uses its name as its path.
   package init(_ paths: [String: String]) { self.paths = paths }
 
   package init(dictionaryLiteral paths: (String, String)...) {

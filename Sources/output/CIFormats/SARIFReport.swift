@@ -18,10 +18,10 @@ package struct SARIFReport {
   private let hashes: [String: LineHashes]
   private let gaps: [CoverageGap]
 
-  /// - Parameters:
-  ///   - version: The dsdesign version, such as `1.4.0`.
-  ///   - isOpenOnly: Whether to omit accepted and known findings, for tools that would show them as
-  ///     open.
+  /// Creates a report that names the given dsdesign version, such as `1.4.0`.
+  ///
+  /// - Parameter isOpenOnly: Whether to omit accepted and baseline findings, for tools that would
+  ///   show them as open.
   package init(
     _ report: ReportResult, version: String, paths: RepositoryPaths = [:],
     isOpenOnly: Bool = false, gaps: [CoverageGap] = []
@@ -115,8 +115,8 @@ package struct SARIFReport {
     return .object(result)
   }
 
-  /// - Parameter lines: The line numbers of the related locations. GitHub shows a related location
-  ///   only if the message links to it.
+  /// Returns the finding's message with a link to each related line. GitHub shows a related
+  /// location only if the message links to it.
   private func message(_ finding: ReportedFinding, linking lines: [Int]) -> JSONValue {
     let links = zip(1..., lines).uniqued(on: \.1).map {
       "[line \($0.1)](\($0.0))"
@@ -161,7 +161,7 @@ package struct SARIFReport {
       guard source.span != finding.location.span || source.file !== finding.location.file else {
         continue
       }
-      // SARIF requires braces to be doubled, and some viewers display them that way.
+      // Replace braces with parentheses, because some viewers show SARIF's escaped braces doubled.
       let shown = VisibleText.line(value).replacing("{", with: "(").replacing("}", with: ")")
       let text = SARIFText.message(SARIFText.withoutLinks("\(path) is \(shown)"))
       let location: JSONValue = [

@@ -4,12 +4,13 @@ import Design
 import Markup
 import ReportBuilder
 
-/// The Markdown that accompanies a target spec, including the outcome of a product request.
+/// The Markdown that accompanies a target spec, including the outcome of a request to use or avoid
+/// specific products.
 package struct DesignNotes: Sendable {
   private let sections: TargetSections
   package var unmet: [ProductRequest.Outcome] = []
   package var alreadyMet: [ProductRequest.Outcome] = []
-  /// Whether there is no unconstrained design to compare with the requested design.
+  /// Whether no design is available for comparison when the user's product constraints are ignored.
   package var lacksRival = false
   package var comparison: ScoreComparison?
 
@@ -42,7 +43,8 @@ package struct DesignNotes: Sendable {
     (unmet.map { $0.markdown + "\n" } + answer).joined(separator: "\n")
   }
 
-  /// The remarks and the comparison. A remark explains why two designs are the same.
+  /// The comparison of the designs with and without the product constraints, and notes on why they
+  /// are the same or cannot be compared.
   private var answer: [String] {
     let remarks =
       lacksRival

@@ -30,7 +30,7 @@ package struct FixSummary {
   /// A finding whose fix was requested but not applied.
   package struct Skipped: Sendable {
     package let finding: Finding
-    /// `nil` if the finding has no automatic fix.
+    /// Why the fix was not applied; `nil` if the finding has no automatic fix.
     package let reason: CheckedFix.Failure?
 
     package init(finding: Finding, reason: CheckedFix.Failure?) {
@@ -47,7 +47,7 @@ package struct FixSummary {
   private let isPreview: Bool
   private let isPartOfAll: (SpecFix) -> Bool
 
-  /// - Parameter isPartOfAll: Whether `--all` applies a fix.
+  /// Creates a summary. `isPartOfAll` returns whether `fix --all` would apply a given fix.
   package init(
     applied: [Applied], skipped: [Skipped], before: Analysis, after: Analysis, isPreview: Bool,
     isPartOfAll: @escaping (SpecFix) -> Bool

@@ -8,9 +8,9 @@ package struct MarkdownReview {
 
   package init(_ review: Review) { self.review = review }
 
-  /// - Parameter template: Mustache source. The built-in template is
-  ///   `templates/report/review.mustache`; `docs/templates.md` lists the variables.
-  /// - Parameter partials: The sources that the template can include, by name.
+  /// Renders a Mustache template, which can include `partials` by name. The built-in template is
+  /// `templates/report/review.mustache`, and `docs/templates.md` lists the variables.
+  ///
   /// - Throws: The location and cause of a syntax error in the template.
   package func render(template: SourceFile, partials: [String: String]) throws(TemplateProblem)
     -> String

@@ -14,13 +14,13 @@ extension Review {
       package let points: [Line]
     }
 
-    /// The author's problem, or else a question that names the options.
+    /// The problem statement from the spec, or else a generated question that names the options.
     package let question: String
     package let drivers: [Line]
     /// The table of differences and its caveats, as Markdown blocks.
     package let table: String
     package let items: [Item]
-    /// The benchmark of the differing decision, as Markdown blocks.
+    /// The benchmark of a decision on which the options differ, as Markdown blocks.
     package let benchmark: String?
     /// The author's choice, and whether the comparison supports it, as Markdown blocks.
     package let outcome: String

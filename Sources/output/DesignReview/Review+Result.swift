@@ -5,16 +5,16 @@ import ReportModel
 import SystemModel
 
 extension Review {
-  /// - Parameters:
-  ///   - checklist: The failure checklist with the answers so far; `nil` if there is none yet.
-  ///   - isForPage: Whether to emit placeholders for an HTML page.
+  /// Builds the review of a result, including the failure checklist if there is one.
+  ///
+  /// - Parameter isForPage: Whether to emit placeholders for an HTML page.
   package init(_ result: ReportResult, checklist: Checklist? = nil, isForPage: Bool = false) {
     let (content, charts, gaps) = (result.review.value, result.charts.value, checklist?.gaps ?? [])
     var document = MarkdownReport(result, isForPage: isForPage)
     func view(isForReview: Bool) -> TemplateParts {
       document.isForReview = isForReview
       var view = document.view
-      // The review's own figures include those of the report.
+      // Resolve `figure` in the review's scope, which has the report's chart placeholders and more.
       view.inherit("figure")
       return view
     }
@@ -64,10 +64,9 @@ extension Review {
     figure = isForPage ? PageAnchor.figures.merging(marks) { first, _ in first } : nil
   }
 
-  /// The name of the mark that identifies the verdict paragraph, which an HTML page shows as a
-  /// colored banner.
+  /// The `PageMarker` name of the verdict paragraph, which an HTML page shows as a colored banner.
   package static let banner = "banner"
-  /// The name of the mark for the table of findings that ends the summary part of a printed report.
+  /// The `PageMarker` name of the findings table that ends the summary of a printed report.
   package static let overview = "overview"
 
   /// Formats names as code spans, truncating long lists.
@@ -85,7 +84,7 @@ extension Review {
       steps: (target.storeSteps + more.instructions + migration).map(Line.init))
   }
 
-  /// The values of the `target` scope.
+  /// Returns the template variables under `target`.
   private static func view(_ target: ReportedTarget, _ more: ReviewContent.Target) -> TemplateParts
   {
     var view: TemplateParts = ["summary": target.summary]

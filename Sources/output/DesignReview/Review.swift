@@ -21,7 +21,7 @@ package struct Review: Sendable {
   package let counts: String
   /// The date that accepted risks were checked against; `nil` if none was given.
   package let date: String?
-  /// The author's problem, non-goals and reasons; `nil` if the spec has none.
+  /// The problem statement, non-goals and rationale from the spec; `nil` if it has none.
   package let author: AuthorStatement?
   /// The comparison with the alternatives; `nil` if the review is of one spec.
   package let options: Options?
@@ -83,7 +83,7 @@ package struct Review: Sendable {
     package let summary: String
     /// The requirements that the design gives up or puts at risk.
     package let relaxed: [Line]
-    /// The rejected stores and the conditions for revisiting.
+    /// The rejected stores, and the conditions for revisiting the design.
     package let choices: [Line]
     /// The new stores, what else to build for a proposal, and the stages of a migration.
     package let steps: [Line]
@@ -255,7 +255,7 @@ extension Review {
     package let phases: [Phase]
     /// The steps for the checklist's gaps. They are also the last phase.
     package let checklistSteps: [Step]
-    /// The same steps, grouped by theme.
+    /// The steps of `phases`, grouped by theme instead of urgency.
     package let milestones: [Milestone]
     /// The order of each saga's steps and compensations.
     package let sagas: [ReviewContent.Saga]

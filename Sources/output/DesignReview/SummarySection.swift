@@ -27,13 +27,14 @@ struct SummarySection {
       furtherAsks: more > 0 ? "\(Phrasing.count(more, "more decision"))." : nil, work: work)
   }
 
-  /// The decision that is asked for, followed by the report's verdict.
+  /// The recommendation on approval, such as "Do not approve yet", followed by its reason.
   private var verdict: String {
     let work = gaps.isEmpty ? "" : " The checklist adds \(Phrasing.count(gaps.count, "step"))."
     return "**\(decision).** \(reason)\(work)"
   }
 
-  /// The report's headline, unless that is about a problem which the alternatives have too.
+  /// The report's headline. If all options share the top problem, describes a problem specific to
+  /// the chosen option instead.
   private var reason: String {
     let steps = result.plan.value.steps.filter { $0.severity >= .medium }
     guard let options = result.options, let first = steps.first, options.isShared(first) else {

@@ -5,7 +5,7 @@ import Markup
 /// A reference is a short ID (`F3`, `D1`), `section 4`, `finding 2`, `step 2`, a rule ID in a code span, or the title of a
 /// section or finding in italics or bold. A reference without a target stays text.
 struct CrossReferences {
-  /// The prefix that identifies a mark whose name becomes an element ID.
+  /// The prefix of a `PageMarker` whose name becomes an element ID.
   static let targetPrefix = "target "
 
   /// The kind of heading that a word before a number refers to.
@@ -13,7 +13,7 @@ struct CrossReferences {
 
   /// The element ID for each short ID and for each numbered heading.
   private var labels: [String: String] = [:]
-  /// The element IDs for each rule ID. A rule can have several cards.
+  /// The element IDs of the finding cards for each rule ID.
   private var rules: [String: [String]] = [:]
   /// The element IDs for each lowercased title.
   private var titles: [String: [String]] = [:]
@@ -60,7 +60,7 @@ struct CrossReferences {
 
   // MARK: Targets
 
-  /// - Returns: The heading's element ID.
+  /// Registers a heading as a link target, and returns its element ID.
   private mutating func define(heading: [Inline], _ finding: PageParts.FindingTag?, index: Int)
     -> String
   {
@@ -111,7 +111,7 @@ struct CrossReferences {
   private func linking(_ block: Block, in context: Context) -> Block {
     switch block {
     case .heading(let level, let text):
-      // A card's heading can be a button, which must not contain a link.
+      // Add no links to a finding's heading, because it can be rendered as a button.
       guard parts.finding(in: text) == nil else { return block }
       return .heading(level: level, linking(text, in: context))
     case .paragraph(let text): return .paragraph(linking(text, in: context))

@@ -31,7 +31,7 @@ package struct HTMLReport {
   private let files: Files
   private let page: MustacheTemplate
 
-  /// - Throws: If the page template has a syntax error.
+  /// Creates a renderer, or throws if the page template has a syntax error.
   package init(_ result: ReportResult, files: Files) throws {
     self.result = result
     self.files = files
@@ -68,7 +68,7 @@ package struct HTMLReport {
     let review = Review(result, checklist: checklist, isForPage: true)
     let text = try MarkdownReview(review).render(template: template, partials: partials)
     var parts = PageParts(result, hasIDs: text.contains(/[ *]F1[ .:*]/))
-    // Do not color the verdict as clear while a condition for approval is open.
+    // Do not show the verdict in a passing color while a condition for approval is open.
     if ["low", "clear"].contains(parts.verdictStyle), !review.summary.conditions.isEmpty {
       parts.verdictStyle = "medium"
     }

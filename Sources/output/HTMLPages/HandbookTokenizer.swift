@@ -27,7 +27,7 @@ package enum HandbookTokenizer {
     split(text).filter { !stopWords.contains($0) }.joined()
   }
 
-  /// - Parameter word: A lowercase word.
+  /// Normalizes the plural ending and British spelling of a lowercase word.
   static func stem(_ word: String) -> String {
     var word = word
     if word.hasSuffix("ies") {

@@ -6,7 +6,7 @@ import MarkdownReports
 import Markup
 import ReportModel
 
-/// The content that a page adds to its Markdown document, keyed by mark name (`PageMark`).
+/// The content that an HTML page adds to its Markdown document, keyed by `PageMarker` name.
 package struct PageParts {
   /// The HTML of the charts and controls. Each entry replaces a mark that is alone on its line.
   package var figures: [String: String] = [:]
@@ -88,10 +88,11 @@ package struct PageParts {
       guard result.system.hasSpec else { continue }
       figures[tag.excerpt] = SourceExcerpt.html(finding.places.map(\.location))
     }
-    // The page of a proposal has no findings to link to.
+    // Leave the overview empty for a proposal, whose page has no finding cards to link to.
     let brief = result.system.isProposal ? [] : result.briefProblems.value
     figures[Review.overview] = FindingsOverview(findings: brief, hasIDs: hasIDs).html
-    // The minor findings of a folded report are a list, and have no cards to filter.
+    // Exclude a folded report's minor findings from the filter, because they are list items and not
+    // cards.
     let cards = presented.prefix(result.detail == .folded ? result.plan.value.steps.count : .max)
     let filter = FilterControls(
       severities: Severity.allCases.reversed().filter { severity in
@@ -113,8 +114,8 @@ struct FilterControls {
   /// The number of cards to filter.
   let count: Int
 
-  /// - Parameter label: The accessible name, which must be unique on the page.
-  /// - Returns: `nil` if there are too few findings to filter.
+  /// Renders the controls, or returns `nil` if there are too few findings to filter. `label` is the
+  /// accessible name, which must be unique on the page.
   func html(_ label: String) -> String? {
     guard count > 1 else { return nil }
     var markup = HTMLBuilder()

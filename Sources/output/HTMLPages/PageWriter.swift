@@ -61,7 +61,7 @@ package struct PageWriter {
       }
     }
     page.header = take()
-    // The footnotes section writes this heading itself.
+    // Drop a trailing references heading, because the footnotes section writes its own.
     var blocks = document.blocks[start...]
     if case .heading(2, let text)? = blocks.last, text.plain == Self.references,
       !document.notes.isEmpty
@@ -116,7 +116,7 @@ package struct PageWriter {
   private mutating func writeHeading(_ level: Int, _ text: [Inline]) {
     // Treat any later level-1 heading as an ordinary section.
     let level = max(2, level)
-    // A subheading inside a fold does not end it.
+    // A subheading does not end the collapsible block that contains it.
     if level > 2, open.last?.level == Self.foldLevel {
       markup.addMarkup("<h\(level)>\(inlines.html(text))</h\(level)>\n")
       return
@@ -228,8 +228,7 @@ package struct PageWriter {
     markup.close("div", isLast: true)
   }
 
-  /// - Parameter columns: The column names, repeated in each cell for the card layout on narrow
-  ///   screens.
+  /// Writes a table row. Each cell repeats its column name, for the card layout on narrow screens.
   private mutating func writeRow(_ row: [[Inline]], _ columns: [String], subject: Int) {
     let finding = row.first.flatMap(parts.finding)
     markup.open(

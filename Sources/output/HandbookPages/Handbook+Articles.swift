@@ -7,7 +7,7 @@ extension Handbook {
   /// The spec that the articles' example commands use.
   static let playground = "playground.yaml"
 
-  /// - Parameter term: The term that the user looked up, if it has its own definition.
+  /// Renders an article, preceded by the definition of the term that the user looked up, if any.
   package func page(_ article: Article, askedAs term: Term? = nil) -> String {
     var text = "# \(article.title)\n\n"
     if let term { text += "> `\(term.id)`: \(term.meaning)\n\n" }
@@ -25,7 +25,7 @@ extension Handbook {
     return text + sources(article.sources) + seeAlso(article.see)
   }
 
-  /// The sound specs that follow an article, each with its safeguards.
+  /// Renders the correct example specs for an article, each with a list of its safeguards.
   func specs(of article: Article) -> String {
     knowledge.patternSpecs.filter { $0.pages.contains(article.id) }.map { spec in
       "\n## Spec: \(spec.title)\n\n```yaml\n\(spec.text.trimmingSuffix("\n"))\n```\n\n"

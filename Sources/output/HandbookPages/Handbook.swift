@@ -30,7 +30,7 @@ package struct Handbook {
     mentions = ArticleMentions(articles)
   }
 
-  /// Like `readable`, but lists every case with its condition.
+  /// Renders a template without a spec, listing each of its cases with its condition.
   private static func choices(_ template: TextTemplate) -> String {
     guard template.cases.count > 1 else { return HandbookText.readable(template) + "\n" }
     return template.cases.map { option in

@@ -15,7 +15,7 @@ package struct JSONReport: Sendable {
     "budgets_not_checked", "first_bottleneck", "evidence", "evidence_left_out", "verification",
   ]
 
-  /// - Parameter baseline: The comparison with a baseline report, if any.
+  /// Creates a JSON report. `baseline` is the comparison with a baseline report, if any.
   package init(_ result: ReportResult, baseline: JSONValue? = nil, withFixes: Bool = true) {
     (self.result, self.baseline, self.withFixes) = (result, baseline, withFixes)
   }

@@ -4,7 +4,7 @@ import Markup
 import ReportModel
 import TextFormatting
 
-/// The members of the JSON report that are projections of the result.
+/// The members of the JSON report that are built from `ReportResult` rather than from the analysis.
 extension ReportResult {
   /// The maximum number of steps that `next_steps` describes, and of further steps that it names.
   private static let nextStepLimit = 3

@@ -3,7 +3,8 @@ import ReportModel
 import TextFormatting
 
 extension FlowDiagram {
-  /// The diagram in which each box names its steps, such as `step 2` or `F2`.
+  /// Returns a copy in which each box lists the plan steps that concern it, such as `step 2` or
+  /// `F2`.
   package func marked(with prefix: String) -> FlowDiagram {
     let boxes = boxes.map { box in
       let labels = box.steps.map { "\(prefix)\($0)" }.joined(separator: ", ")
@@ -24,7 +25,8 @@ extension FlowDiagram {
     ].compactMap(\.self).joined(separator: " ")
   }
 
-  /// Mermaid moves edge labels after it has made room for them, so wide labels would overlap.
+  /// The width at which edge labels wrap. Mermaid moves labels after layout, so wide ones would
+  /// overlap.
   static let labelColumns = 16
 
   /// Mermaid source, without the code fence.
@@ -64,7 +66,7 @@ extension LifecycleDiagram {
   package static let legend =
     "Each arrow is a declared transition, with the operations that make it. The system must leave a transient state by itself."
 
-  /// The states and transitions as boxes and edges. A transition to the same state is in its box.
+  /// The lifecycle as boxes and edges. A self-transition is shown as text inside its state's box.
   package var diagram: FlowDiagram {
     let boxes = states.enumerated().map { index, state in
       let loops = transitions.filter { $0.from == index && $0.to == index }

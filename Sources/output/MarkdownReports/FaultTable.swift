@@ -9,7 +9,7 @@ struct FaultTable {
   let rows: [ReportedFigures.Fault]
   let operations: [String]
 
-  /// The most columns of one table.
+  /// The maximum number of operation columns per table.
   private static let columnLimit = 8
 
   func lines(isForPage: Bool) -> [String] { (isForPage ? grid(rows) : nil) ?? list(rows) }
@@ -35,12 +35,13 @@ struct FaultTable {
       }
   }
 
-  /// Returns `nil` if the grid would be too wide.
+  /// Renders a grid of faults by operations, or returns `nil` if it would be too wide.
   private func grid(_ rows: [ReportedFigures.Fault]) -> [String]? {
     var cells: [String: [Effect?]] = [:]
     for (index, row) in rows.enumerated() {
       for (operation, var effect) in row.effects {
-        // Operations share a column if only the last name of their paths differs.
+        // Drop the last name of the causal path, so that operations that differ only there share a
+        // column.
         effect.path.removeLast()
         cells[operation, default: Array(repeating: nil, count: rows.count)][index] = effect
       }

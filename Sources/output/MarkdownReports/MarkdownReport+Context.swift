@@ -27,8 +27,9 @@ extension MarkdownReport {
     view["assumed"] = TemplateParts.list(result.figures.value.assumptions)
   }
 
-  /// The table of requirements; `nil` if the spec states none. The default report omits needs that
-  /// the design meets, unless they are requirements, constraints, invariants or residency rules.
+  /// The table of requirements; `nil` if there are none. In the default report, a met row from a
+  /// proposal or blueprint appears only for `requirements`, `constraints`, `invariants` or
+  /// `resident`.
   package var requirements: String? {
     let rows = result.requirements.value
     let shown = rows.filter { row in
@@ -69,7 +70,8 @@ extension MarkdownReport {
     ).map { $0 + note }
   }
 
-  /// The conflicts that no step shows, because a long plan shortens its later steps.
+  /// The requirement conflicts that no step explains, because later steps of a long plan get only
+  /// one line.
   private var conflicts: [String] {
     result.conflicts.value.filter { $0.step.map { $0 > laidOutSteps.count } ?? true }.flatMap {
       ["**\($0.title).** \($0.reason)"] + $0.optionBlocks(hasFix: false)
@@ -78,7 +80,7 @@ extension MarkdownReport {
 
   // MARK: Figures
 
-  /// Operations that differ only in name share a row.
+  /// The template values for the guarantees table. Operations that differ only in name share a row.
   private var guarantees: TemplateParts? {
     let figures = result.figures.value
     let rows = figures.guarantees.groups { [$0.needs, $0.because, $0.gets, $0.verdict] }.map {

@@ -35,7 +35,7 @@ extension MarkdownReport {
     view["stepsNote"] = !note.isEmpty ? note : steps.isEmpty ? empty : nil
   }
 
-  /// What the target design adds to the fixes of the findings.
+  /// The instructions for setting up the target's new stores and migrating to them.
   private var targetSteps: [String] {
     guard let target = result.target.value else { return [] }
     let stores = target.storeSteps
@@ -47,7 +47,7 @@ extension MarkdownReport {
       + (target.migration.isEmpty ? [] : [migration])
   }
 
-  /// The findings that are not steps.
+  /// A note on the findings that get no step at this level of detail.
   private var remainder: String? {
     let plan = result.plan.value
     guard plan.omittedCount > 0 else { return nil }
@@ -67,7 +67,8 @@ extension MarkdownReport {
 
   // MARK: One step
 
-  /// On a page, the figure of a lifecycle comes before its source.
+  /// Returns the Markdown blocks of a proposal's step. In HTML, a lifecycle chart precedes its
+  /// Mermaid source.
   private func blocksToBuild(_ step: ReportedStep) -> [String] {
     if let conflict = conflicts(in: step).first {
       return [conflict.reason] + conflict.optionBlocks(hasFix: false)

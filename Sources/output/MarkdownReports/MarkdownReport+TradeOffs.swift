@@ -35,7 +35,7 @@ extension MarkdownReport {
   }
 
   private var costsOfSteps: [String] {
-    // A conflict's table has the cost of each option.
+    // Skip steps that resolve a requirement conflict, because their options table shows the costs.
     steps.filter { $0.cost != nil && $0.choice == nil }.groups(by: \.cost).map { alike in
       let cost = Sentences.split(alike[0].cost ?? "").prefix(limit(2)).joined(separator: " ")
       let numbers = Phrasing.steps(alike.map { $0.number - 1 })
@@ -95,7 +95,7 @@ extension MarkdownReport {
     let all = result.failures.value
     guard !all.rows.isEmpty else { return nil }
     let shown = all.rows.prefix(limit(10))
-    // A cell holds one statement, so a failure continues in rows without a title.
+    // Give each effect and loss its own row, and name the failure only in the first.
     let rows = shown.flatMap { row in
       let losses = row.losses.isEmpty ? [row.coversLoss ? "none" : "–"] : row.losses
       return (0..<max(row.effects.count, losses.count)).map { index -> TemplateParts in

@@ -7,12 +7,12 @@ package struct MarkdownReport {
   /// Whether to add the anchors that the HTML page uses for charts and findings.
   let isForPage: Bool
   let diagramStyle: SequenceDiagram.Style
-  /// Whether the sections are those of a review, which opens with the requirements and the risks,
-  /// and gives rollbacks.
+  /// Whether the sections are for a design review. If so, they add rollbacks, and omit the
+  /// requirements and accepted risks, which the review shows separately.
   package var isForReview = false
 
   var isFull: Bool { result.isFull }
-  /// Whether the details of a full report are present, but folded.
+  /// Whether the details of a full report are included in collapsed sections.
   var isFolded: Bool { result.detail == .folded }
   var hasDetails: Bool { isFull || isFolded }
   var isProposal: Bool { result.system.isProposal }
@@ -24,7 +24,7 @@ package struct MarkdownReport {
     (self.result, self.isForPage, self.diagramStyle) = (result, isForPage, diagramStyle)
   }
 
-  /// - Throws: If the template does not parse.
+  /// Renders the report, or throws if the template has a syntax error.
   package func render(_ template: ReportTemplate) throws -> String { try template.render(view) }
 
   /// The values of the template and its partials.

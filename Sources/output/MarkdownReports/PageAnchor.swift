@@ -24,7 +24,7 @@ package struct PageAnchor: Hashable {
   package static func lifecycle(_ index: Int) -> PageAnchor {
     PageAnchor(text: "lifecycle-\(index)")
   }
-  /// A lifecycle with only the transitions that the target design makes.
+  /// The anchor of a lifecycle chart that shows only the transitions that the target design uses.
   package static func builtLifecycle(_ index: Int) -> PageAnchor {
     PageAnchor(text: "built-lifecycle-\(index)")
   }

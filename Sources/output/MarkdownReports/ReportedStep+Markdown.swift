@@ -8,7 +8,7 @@ import TextFormatting
 
 /// The Markdown layout of a step. The caller writes the heading.
 extension ReportedStep {
-  /// `high`, or `high (to verify)`.
+  /// The severity for display, such as `high` or `high (to verify)`.
   package var severityLabel: String { severity.rawValue + (isPresumed ? " (to verify)" : "") }
 
   /// One line for a summary: the name, the severity and the impact.
@@ -18,7 +18,7 @@ extension ReportedStep {
 
   private var worstConsequence: String {
     guard let worst = consequences?.worst, consequences?.outweighsCause == true else { return "" }
-    // Only a counterexample shows that one finding leads to the other.
+    // Say "As a result" only if a counterexample shows that one finding causes the other.
     let link = evidence == nil ? "In addition" : "As a result"
     return " \(link), \(English.lowercasingFirst(worst))"
   }
@@ -94,7 +94,8 @@ extension ReportedStep {
       + (unpatched.isEmpty ? "" : " In the spec: \(unpatched.joined(separator: ", ")).")
   }
 
-  /// The fix in a report that numbers its steps, and has other places for the general cost and the questions.
+  /// Renders the fix for a numbered plan. The general cost and the questions appear in other
+  /// sections.
   ///
   /// - Parameter option: The recommended option of the step's conflict, which is not repeated.
   func fixBlocks(inPlanWith code: [String], option: String?) -> [String] {

@@ -53,7 +53,7 @@ package struct ScanReport {
     model.environment(of: finding.findings[0].subject)
   }
 
-  /// The subjects of a kind that are not only for development, with production first.
+  /// Returns the subjects of one kind, production first, excluding those used only in development.
   private func deployed(_ kind: SubjectKind) -> [ReportedSubject] {
     result.subjects.value.filter { $0.kind == kind }.map { ($0, model.environment(of: $0.path)) }
       .filter { $0.1 != .development }.sorted { $0.1 < $1.1 }.map(\.0)

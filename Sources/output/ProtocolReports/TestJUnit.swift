@@ -74,7 +74,7 @@ package struct TestJUnit {
       """
   }
 
-  /// - Parameter counts: All tests, the failed ones and the skipped ones.
+  /// Formats the counts of total, failed and skipped tests, in that order, as XML attributes.
   private static func attributes(_ counts: [Int]) -> String {
     "tests=\"\(counts[0])\" failures=\"\(counts[1])\" errors=\"0\" skipped=\"\(counts[2])\" time=\"0\""
   }

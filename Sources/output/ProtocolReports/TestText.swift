@@ -5,7 +5,7 @@ import TextFormatting
 
 /// The result of a protocol test, for a terminal.
 package struct TestText {
-  /// The most gaps that are listed.
+  /// The maximum number of coverage gaps to list, such as steps that never ran.
   private static let gapLimit = 12
 
   private let report: TestReport
@@ -81,7 +81,7 @@ package struct TestText {
       + (violation.evidence + note).flatMap { wrapped($0) }
   }
 
-  /// The script is not wrapped, so that it can be copied.
+  /// Returns the script that reproduces a counterexample, unwrapped so that it can be copied.
   private func script(of counterexample: TestReport.Counterexample) -> [String] {
     guard let lines = counterexample.script else {
       return [""]

@@ -11,14 +11,14 @@ struct TraceDiagram {
   /// The minimum width of the text beside the lifelines. With less room, the text goes below them.
   private static let narrowestText = 30
 
-  /// A longer trace is abridged.
+  /// The number of events above which a trace is abridged.
   private static let longestTrace = 30
 
   /// Whether statements are left out.
   let isAbridged: Bool
 
-  /// In a long trace, hides the statements on `databases` of each uninterrupted run, except for the
-  /// last two runs.
+  /// Creates a diagram. In a long trace, it hides the database statements of runs that finish
+  /// without interleaving, except for the last two runs.
   init(_ trace: [TraceEvent], databases: [String]) {
     var hidden: Set<Int> = []
     let starts = trace.indices.filter { trace[$0].kind == .start }
@@ -31,7 +31,8 @@ struct TraceDiagram {
     isAbridged = !hidden.isEmpty
   }
 
-  /// Each run in progress has a lifeline, and an arrow leads from it to what the step addresses.
+  /// Draws the diagram as text, with a lifeline for each active run and an arrow to each step's
+  /// target.
   func lines(width: Int) -> [String] {
     var lanes: [RunName?] = []
     let rows = events.map { event -> (event: TraceEvent, lanes: [RunName?]) in

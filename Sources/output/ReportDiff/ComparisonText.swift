@@ -8,9 +8,7 @@ extension ReportedComparison {
     preferred != nil || options.rows.contains { $0.cells[0] != $0.cells[1] }
   }
 
-  /// The verdict, a table with a column for each design, and the caveats.
-  ///
-  /// - Parameter limit: The most rows of the table.
+  /// Renders the verdict, a table of up to `limit` rows with a column per design, and the caveats.
   package func markdown(limit: Int = 10) -> String {
     "\(options.verdict)\n\n\(options.table(titles: [old.title, new.title], limit: limit))\n"
   }

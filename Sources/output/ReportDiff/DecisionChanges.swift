@@ -59,7 +59,7 @@ struct Grouping<Item: Hashable> {
   private(set) var items: [Item] = []
   private var positions: [Item: Int] = [:]
 
-  /// - Parameter item: The item with an empty list of names.
+  /// Adds a name to the group for `item`, whose own list of names must be empty.
   mutating func add(_ item: Item, _ name: String, _ names: WritableKeyPath<Item, [String]>) {
     if positions[item] == nil {
       positions[item] = items.count

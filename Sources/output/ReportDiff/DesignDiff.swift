@@ -10,7 +10,8 @@ package struct DesignDiff {
   package var comparison: ReportedComparison?
   /// Why a spec has no design to compare, as Markdown.
   package var obstacles: [String] = []
-  /// Whether the new design is a proposal, whose lines are not those of the user's file.
+  /// Whether the new design is a generated proposal, whose line numbers do not match the user's
+  /// file.
   package var isNewProposed = false
   let systemName: String
   let added: [RecordedOperation]
@@ -30,10 +31,10 @@ package struct DesignDiff {
   /// subject and category.
   private let remainders: Set<String>
 
-  /// - Parameters:
-  ///   - categories: The finding categories, which identify the findings that concern guarantees.
-  ///   - suppressed: The fingerprints of findings that the new design has but does not report.
-  ///     These findings do not count as resolved.
+  /// Compares two reports. `categories` identifies the findings that concern guarantees.
+  ///
+  /// - Parameter suppressed: The fingerprints of findings that the new design has but does not
+  ///   report. These findings do not count as resolved.
   package init(
     from old: RecordedReport, to new: RecordedReport, categories: [FindingCategory] = [],
     suppressed: Set<String> = []
@@ -95,7 +96,8 @@ package struct DesignDiff {
       pairs, old.document["numbers"] ?? .null, new.document["numbers"] ?? .null)
   }
 
-  /// The findings that explain a requirement that the old design missed for the same reason.
+  /// Returns the new report's findings for requirements that were already unmet for the same
+  /// reason.
   private static func explanations(in new: RecordedReport, ofUnmetIn old: RecordedReport)
     -> [String]
   {

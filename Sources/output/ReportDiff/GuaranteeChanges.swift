@@ -46,8 +46,8 @@ struct GuaranteeChange: Hashable {
 }
 
 extension GuaranteeChange {
-  /// The results that differ, for the requirements that both designs state alike. Estimates are
-  /// compared as numbers.
+  /// Returns the changed results of requirements that are identical in both designs. Results based
+  /// on estimates are left to `NumberComparison`.
   static func ofRequirements(from old: RecordedReport, to new: RecordedReport) -> [GuaranteeChange]
   {
     typealias Status = ReportedRequirement.Status
@@ -63,7 +63,7 @@ extension GuaranteeChange {
     let before = Dictionary(results(old).map { ($0.key, $0.result) }) { first, _ in first }
     return results(new).compactMap { key, result, isEstimate in
       guard let was = before[key], was != result, !isEstimate else { return nil }
-      // A requirement that only becomes unverified does not count as weaker, so it fails no run.
+      // A requirement that only becomes unverified is not weaker, so it does not fail the command.
       let direction: GuaranteeOrder? =
         result == .notMet && was.holds ? .weaker : !was.holds && result.holds ? .stronger : nil
       var change = GuaranteeChange(key[0], "result", recorded(was), recorded(result), direction)

@@ -20,7 +20,7 @@ struct RecordedOperation {
   /// The operation's JSON entry.
   let value: JSONValue
 
-  /// - Parameter routes: The report's `numbers.ways`.
+  /// Reads an operation. `routes` is the report's `numbers.ways`, which holds the failure outcomes.
   init(_ value: JSONValue, routes: [JSONValue]) {
     let consistency = value["consistency"] ?? .null
     self.value = value

@@ -15,11 +15,10 @@ package struct ChecklistJSON {
     (self.state, self.plan) = (state, plan)
   }
 
-  /// - Parameters:
-  ///   - system: The system's name.
-  ///   - file: The path of the spec.
-  ///   - answersFile: The path of the answers file; `nil` if answers are not saved.
-  ///   - failed: The items that fail the run, each with the gate that it fails.
+  /// Renders the checklist of the named system, whose spec is at `file`.
+  ///
+  /// `answersFile` is `nil` if answers are not saved. `failed` lists the items that make the
+  /// command fail, each with the condition that it fails on.
   package func document(
     system: String, file: String, answersFile: String?,
     failed: [(gate: ChecklistGate, item: String)]

@@ -29,13 +29,13 @@ enum ChecklistLabels {
     "\(plan == nil ? "The spec shows" : "In the proposal"): \(shown(item, plan))"
   }
 
-  /// The place of some evidence in the user's files.
+  /// Returns the location of a piece of evidence in the user's files.
   static func location(of evidence: PreparedEvidence, _ plan: ChecklistPlan?) -> SourceLocation? {
     guard let plan else { return evidence.location }
     return evidence.location.flatMap(plan.location)
   }
 
-  /// For example, "`stores.db.failover.fencing` changed from none to token".
+  /// Describes a changed fact, as in "`stores.db.failover.fencing` changed from none to token".
   static func change(_ change: FactChange, name: (String) -> String, value: (String) -> String)
     -> String
   {

@@ -36,7 +36,7 @@ package struct ChecklistMarkdown {
     return text
   }
 
-  /// The verdict of the analysis; `nil` if it is clear. Checklist answers cannot override it.
+  /// The verdict of the analysis; `nil` if it found nothing serious. Answers cannot override it.
   private var verdict: String? {
     let verdict = Report(analysis).verdict
     guard !verdict.isClear else { return nil }

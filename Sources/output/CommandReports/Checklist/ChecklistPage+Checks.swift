@@ -13,7 +13,8 @@ extension ChecklistPage {
     entry.prepared.item.rules.contains(check.property.rawValue)
   }
 
-  /// One line for each checked property. The line also covers the subjects that pass the check.
+  /// One line per model-checked property, naming the subjects for which it fails, is undecided or
+  /// holds.
   var checkResults: [Paragraph] {
     let checks = verification.checks.filter { isRelevant($0.id) }
     return Property.allCases.compactMap { property in

@@ -154,7 +154,7 @@ package struct ChecklistPage {
     return "The spec contradicts this answer. \(evidence.text.sentence)"
   }
 
-  /// The status in one paragraph.
+  /// Returns the closing paragraph, which summarizes the status of the whole checklist.
   package static func closing(_ state: ChecklistState) -> String {
     let unassigned = state.entries.filter {
       $0.isNegative && ($0.given?.owner == nil || $0.given?.due == nil)

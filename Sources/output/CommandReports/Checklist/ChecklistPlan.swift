@@ -12,11 +12,11 @@ package struct ChecklistPlan {
   struct Line {
     /// The title of the pattern or safeguard.
     let source: String
-    /// Markdown that names its subjects.
+    /// The step or caveat, as Markdown.
     let text: String
     let isCaveat: Bool
-    /// The IDs of the checklist items that the line answers, or else the rule whose finding it
-    /// fixes.
+    /// The IDs of the checklist items that the line answers. A line that fixes a finding is matched
+    /// to items by `rule` instead.
     let items: [String]
     let rule: FindingRule?
   }
@@ -47,7 +47,7 @@ package struct ChecklistPlan {
     }
   }
 
-  /// The sentence that says what the answers are about.
+  /// A note that the checklist describes a proposal that has not been built yet.
   var preface: String {
     let open = report.target?.verdict.map { VerdictText($0).sentences() } ?? []
     return
@@ -71,6 +71,6 @@ package struct ChecklistPlan {
     lines(for: item).map { "\($0.isCaveat ? "limit" : "to build") (\($0.source)): \($0.text)" }
   }
 
-  /// The place in the user's spec that a location in the target comes from.
+  /// Maps a location in the target spec to the user's spec.
   func location(of location: SourceLocation) -> SourceLocation? { report.location(of: location) }
 }

@@ -65,7 +65,8 @@ extension Review.Checklist {
       "The checklist has not been filled in. Run `dsdesign checklist` to answer its questions for this system and save the answers. Based on the \(plan == nil ? "spec" : "proposal") alone: \(parts.joined(separator: ", "))."
   }
 
-  /// The index of each finding's step, keyed by rule and subject. A proposal has steps of another kind.
+  /// The index of each finding's step, by rule and subject; empty for a proposal, which has only
+  /// build steps.
   private static func ids(_ report: Report) -> [String: Int] {
     let entries =
       report.isProposal

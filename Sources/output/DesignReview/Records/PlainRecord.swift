@@ -10,7 +10,7 @@ package enum PlainRecord {
   private static let identityStart = "<!-- " + identityKey
   private static let identityEnd = " -->"
 
-  /// - Parameter record: A record with front matter. Any other text is returned unchanged.
+  /// Converts a record with front matter to a plain record. Any other text is returned unchanged.
   package static func text(of record: String) -> String {
     let lines = lines(record)
     guard lines.first == "---", let end = lines.dropFirst().firstIndex(of: "---"),

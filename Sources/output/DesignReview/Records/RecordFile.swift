@@ -40,8 +40,7 @@ struct RecordFile {
     return Int(digits)
   }
 
-  /// - Returns: `nil` if dsdesign did not write the file, or if it is no longer in the expected
-  ///   format.
+  /// Parses a record. Fails if dsdesign did not write the file, or its format has been altered.
   init?(name: String, text: String) {
     guard let number = Self.number(of: name), text.hasPrefix("---\n"),
       let end = text.range(of: "\n---\n"),

@@ -30,7 +30,7 @@ package struct RecordFolder {
   private var texts: [String: String] = [:]
   private var last = 0
 
-  /// - Parameter files: The names and contents of the Markdown files in the folder.
+  /// Reads the existing records from the names and contents of the folder's Markdown files.
   package init(_ result: ReportResult, files: [(name: String, text: String)]) {
     (self.result, decisions) = (result, result.records())
     for file in files.sorted(by: { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }) {
@@ -76,7 +76,7 @@ package struct RecordFolder {
       rest.removeAll(where: held.contains)
       if records[index].isProposed { records[index].body = body(held) }
     }
-    // An outdated record needs a successor, however minor its topic is.
+    // Add a record only for a key decision, or to supersede an outdated record on any topic.
     rest = rest.filter { name in
       choice.isKey && result.options == nil
         || related.contains { records[$0].subjects.contains(name) }

@@ -6,7 +6,7 @@ import TextFormatting
 struct CandidateFigure {
   typealias Candidate = ReportedCharts.Candidate
 
-  /// The chosen design comes first.
+  /// The chosen design, followed by its alternatives.
   let candidates: [Candidate]
 
   /// The figure, or `nil` if there are no alternatives.

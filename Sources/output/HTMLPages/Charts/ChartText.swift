@@ -36,7 +36,8 @@ enum ChartText {
     return ems * size * (isBold ? 1.13 : 1)
   }
 
-  /// Wraps a text at spaces. A longer word breaks after a hyphen, or else where the line is full.
+  /// Wraps text at spaces. A word longer than a line breaks after a hyphen, or else at the line's
+  /// end.
   static func lines(of text: String, columns: Int) -> [String] {
     var lines: [String] = []
     var rest = VisibleText.line(text)[...]

@@ -1,7 +1,8 @@
 import Markup
 import ReportModel
 
-/// A comparison's chart. The first comparison gets a timeline if it has requests; others get bars.
+/// The chart of a benchmark. The first benchmark gets a request timeline if it has one; others get
+/// bars.
 struct EvidenceFigure {
   let comparison: ReportedEvidence.Benchmark
   /// The index among all comparisons, which makes the element IDs unique.

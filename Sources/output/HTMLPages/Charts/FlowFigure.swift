@@ -42,7 +42,7 @@ struct FlowFigure {
       style: "chart diagram")
   }
 
-  /// A box's title, with its first line if another box has the same title.
+  /// Returns a box's title, adding its first detail line if another box has the same title.
   private func name(_ index: Int) -> String {
     let box = diagram.boxes[index]
     guard diagram.boxes.count(where: { $0.title == box.title }) > 1, let first = box.details.first
@@ -80,7 +80,7 @@ struct FlowFigure {
       summary: diagram.flows.prefix(40).map { "\(name($0.from)) to \(name($0.to)): \($0.text)." }
         .joined(separator: " "),
       size: [
-        // A drawing that would shrink too far scrolls instead.
+        // Scale the drawing to fit, unless it is over 25% too wide, in which case it scrolls.
         "class": layout.size.width > 1.25 * width ? nil : "fitted", "width": across, "height": down,
         "viewBox": "\(-Self.margin) \(-Self.margin) \(across) \(down)",
       ]
@@ -103,7 +103,7 @@ struct FlowFigure {
     _ markup: inout HTMLBuilder
   ) {
     let lines = text.title.map { ($0, "label") } + text.details.map { ($0, "item") }
-    // A cylinder's text starts below its lid.
+    // Move a store's text down, to clear the top ellipse of its cylinder.
     let top = cell.y - Double(lines.count) * Self.lineHeight / 2 + (style == "store" ? 4 : 0)
     markup.element("g", ["class": "node"]) { markup in
       markup.element("path", ["class": style, "d": outline], "")
@@ -122,7 +122,7 @@ struct FlowFigure {
     let (first, last) = (route[0], route[route.count - 1])
     var path = "M\(number(first.x)) \(number(first.top))"
     for (above, below) in zip(route, route.dropFirst()) {
-      // The line is straight under an arrowhead.
+      // Keep both ends of the curve straight, to align with the arrowheads.
       let (start, end) = (above.bottom + 4, below.top - 4)
       let (x, middle) = (number(below.x), number((start + end) / 2))
       path += "V\(number(start))C\(number(above.x)) \(middle) \(x) \(middle) \(x) \(number(end))"

@@ -16,7 +16,8 @@ struct LayeredLayout {
     let label: Size?
   }
 
-  /// A box, a label or a passing edge. `x` and `y` are its center.
+  /// The space in a row for a box, a label or an edge that crosses the row. `x` and `y` are its
+  /// center.
   struct Cell {
     let size: Size
     var x = 0.0
@@ -33,7 +34,7 @@ struct LayeredLayout {
     let bottom: Double
   }
 
-  /// The boxes come first, in their order.
+  /// All cells. The boxes come first, so a box's index is also its cell's index.
   private(set) var cells: [Cell]
   /// The cell of each link's label.
   private(set) var labels: [Int: Int] = [:]
@@ -62,7 +63,8 @@ struct LayeredLayout {
 
   // MARK: Rows
 
-  /// Adds rows of the boxes whose upper neighbors are placed, each after the labels that lead to it.
+  /// Assigns boxes to rows in topological order, with rows for their incoming edges' labels above
+  /// them.
   private mutating func fillRows(_ links: [Link], width: Double) {
     var waiting = Array(cells.indices)
     while let first = waiting.first {
@@ -128,7 +130,7 @@ struct LayeredLayout {
       let isDown = sweep % 2 == 0
       for row in isDown ? Array(rows.indices) : rows.indices.reversed() {
         let keyed = rows[row].map { ($0, mean(isDown ? cells[$0].above : cells[$0].below, or: $0)) }
-        // Every other pair of sweeps reverses ties, to leave a local minimum.
+        // Reverse ties in every other pair of sweeps, to escape a local minimum.
         rows[row] = (sweep % 4 < 2 ? keyed : keyed.reversed()).sorted { $0.1 < $1.1 }.map(\.0)
         number(row)
       }
@@ -180,7 +182,7 @@ struct LayeredLayout {
     var (top, bottom) = (0.0, 0.0)
     for row in rows.indices {
       for cell in rows[row] { cells[cell].y = top + height(of: row) / 2 }
-      // Edges that run far sideways need more room to stay apart.
+      // Increase the row spacing if edges run far sideways, so that they stay apart.
       let shifts = rows[row].flatMap { cell in
         cells[cell].below.map { abs(cells[$0].x - cells[cell].x) }
       }
@@ -199,7 +201,7 @@ struct LayeredLayout {
   ) -> [Double] {
     var offsets: [Double] = []
     var total = 0.0
-    // Runs of adjacent items, each with the sum of the shifts that its items want.
+    // Merge items that would overlap into runs. Each run moves by its items' mean preferred shift.
     var runs: [(sum: Double, count: Int)] = []
     for item in items {
       offsets.append(total + item.width / 2)
@@ -233,7 +235,8 @@ struct LayeredLayout {
     }
   }
 
-  /// Where a link meets one of its boxes. The links of a box are in the order of their next cells.
+  /// Returns the x coordinate at which a link attaches to a box. Links attach in the left-to-right
+  /// order of the cells that they lead to.
   private func port(_ link: Int, isUpper: Bool) -> Double {
     let ends = chains.map { isUpper ? ($0[0], $0[1]) : ($0[$0.count - 1], $0[$0.count - 2]) }
     let box = cells[ends[link].0]

@@ -2,14 +2,14 @@ import Markup
 import ReportModel
 import TextFormatting
 
-/// The answered, refused and lost requests of each option, around the fault of a comparison.
+/// Charts each option's answered, rejected and lost requests over time, around a benchmark's fault.
 struct TimelineFigure {
   private let comparison: ReportedEvidence.Benchmark
   private let timelines: [ReportedEvidence.Timeline]
 
   private static let (top, height) = (18.0, 36.0)
 
-  /// Returns `nil` if the comparison has no requests.
+  /// Returns `nil` if the benchmark has no request timeline.
   init?(_ comparison: ReportedEvidence.Benchmark) {
     (self.comparison, timelines) = (comparison, comparison.options.compactMap(\.timeline))
     if timelines.isEmpty { return nil }

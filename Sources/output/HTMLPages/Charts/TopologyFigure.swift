@@ -24,7 +24,7 @@ struct TopologyFigure {
         regions: regions, links: links(regions.map(\.name)),
         columns: columns)
     }
-    // The stylesheet shows the second layout on a phone.
+    // Draw a wide and a narrow map. The stylesheet shows the narrow one on a phone.
     let map = layout(id: "figure-topology", columns: 4)
     let narrow = layout(id: "figure-topology-narrow", columns: 1)
 

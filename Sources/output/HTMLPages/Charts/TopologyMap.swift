@@ -28,7 +28,7 @@ struct TopologyMap {
   private static let item = 26.0
   private static let laneWidth = 66.0
 
-  /// The width that fits every label, with room for its steps.
+  /// The zone width that fits every label, including its plan step numbers.
   private var zoneWidth: Double {
     let zones = regions.flatMap(\.zones)
     let items = zones.flatMap(\.items).map { "\($0.label)  \($0.stepMark ?? "")" }
@@ -169,7 +169,7 @@ struct TopologyMap {
 }
 
 extension TopologyLayout.Item {
-  /// The numbers of its first steps, such as `⚠ 2, 4`.
+  /// The numbers of the first plan steps that concern the component, such as `⚠ 2, 4`.
   fileprivate var stepMark: String? {
     let numbers = steps.prefix(6).map { "\($0.number)" }.joined(separator: ", ")
     return steps.isEmpty ? nil : "⚠ \(numbers)\(steps.count > 6 ? " +" : "")"
