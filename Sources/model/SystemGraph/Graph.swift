@@ -13,9 +13,10 @@ package final class Graph: @unchecked Sendable {
   /// The values from `defaults.yaml` that the estimates, the budgets and the designer share.
   package struct Defaults: Sendable {
     package var hitRatio = 0.9
-    /// In bytes per second.
+    /// The bandwidth of one node, in bytes per second.
     package var nodeBandwidth = 3e9
-    /// The outage that a timer should outlast even if no failover takes as long, in seconds.
+    /// The minimum outage that timeouts and retention periods must cover, in seconds, even if
+    /// failover is faster.
     package var outage = 60.0
     /// Typical durations in seconds, for judging whether an unenforced condition is likely to hold.
     package var queryTime = 0.02
@@ -169,7 +170,8 @@ package final class DataNode: Node, @unchecked Sendable {
   }
   /// Whether any writer overrides the store's settings.
   package var hasWriterWithOwnSettings = false
-  /// How far the item is behind its sources, and how far an index that also holds it is behind the item.
+  /// `age` is the item's lag behind the items that it is derived from. `projectionAge` is the lag
+  /// of the item's copy in an index or derived store.
   package internal(set) var age = DataAge()
   var projectionAge = DataAge()
 

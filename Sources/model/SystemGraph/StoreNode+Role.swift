@@ -24,14 +24,15 @@ extension StoreNode {
 }
 
 extension DataNode {
-  /// Whether the item is a business record that has neither a source nor a second store.
+  /// Whether the item is the only copy of critical data, such as orders or data with invariants.
   fileprivate var isOnlyRecord: Bool {
     stores.count == 1 && value.derivedFrom.isEmpty
       && (!value.invariants.isEmpty
         || [.money, .inventory, .booking, .order, .auditLog].contains(value.dataClass?.value))
   }
 
-  /// Whether the item has sources, and all of them keep their data.
+  /// Whether the item is derived, and every source retains its data long enough to rebuild the
+  /// item.
   fileprivate func canBeRebuilt(in graph: Graph) -> Bool {
     let lifetime = value.deletedAfter?.value ?? .endless
     return !value.derivedFrom.isEmpty
@@ -57,8 +58,8 @@ extension StoreNode {
 }
 
 extension StoreNode {
-  /// Whether the store is a broker whose messages only announce rows in other stores, and a sweeper
-  /// replaces each message that it loses.
+  /// Whether the store is a broker whose messages only point to rows in other stores, and a repair
+  /// job polls those rows and republishes any lost message.
   package var isRefilledBySweeper: Bool {
     guard role == .broker, data.isEmpty,
       messaging.contains(where: { !$0.plan.repairers.timely.isEmpty })

@@ -36,7 +36,8 @@ package struct CallChain {
     return (found, isWhole && call.handlers.isComplete)
   }
 
-  /// Applies `work` to the awaited operations of each alternative for a call.
+  /// Applies `work` to the handlers that the caller waits for. Returns one list of results for each
+  /// set of handlers in `call.handlers.alternatives`.
   mutating func followAlternatives<Found>(
     _ caller: OperationNode, of call: OperationPlan.Call,
     _ work: (OperationNode, inout CallChain) -> Found

@@ -14,7 +14,7 @@ extension OperationNode {
     let (used, optional) = (usedComponents, optionalComponents + ignoredComponents)
     let lock = plan.needsLock ? plan.lock.value?.store : nil
     let locks: [ComponentNode] = lock.map { used.contains(identical: $0) ? [] : [$0] } ?? []
-    // Process memory fails only together with the service.
+    // An in-process store is not a separate dependency, because it fails only with its service.
     return (used + locks).filter { ($0 as? StoreNode)?.isInProcess != true }.map {
       Dependency(
         node: $0, isOptional: optional.contains(identical: $0),
@@ -32,8 +32,9 @@ extension OperationNode {
 
   /// The dependencies that the operation can do without.
   ///
-  /// If the spec does not list them, they are the copies whose source the operation can use instead,
-  /// and whatever a fallback covers: the calls, or else the only dependency.
+  /// If the spec does not list them, a cache or derived store is optional if the operation can use
+  /// its source instead. A `fallback` also makes the called services, or a sole dependency,
+  /// optional.
   package var optionalComponents: [ComponentNode] {
     if value.optionalDependencies.isStated {
       let listed = value.optionalDependencies.values.map(\.text)
@@ -75,8 +76,8 @@ extension OperationNode {
     return unique(ignored).filter { !needed.contains(identical: $0) }
   }
 
-  /// The dependencies whose outage does not fail the operation: the optional and ignored ones, and the
-  /// services that it can wait for.
+  /// The dependencies whose outage does not fail the operation: the optional and ignored ones and,
+  /// if the operation can wait out an outage, the services that it calls.
   package var dispensableComponents: [ComponentNode] {
     unique(optionalComponents + ignoredComponents + (canWait ? calls as [ComponentNode] : []))
   }
@@ -104,8 +105,8 @@ extension OperationNode {
     }
   }
 
-  /// The data, locks, stores and services that the operation or an awaited one uses, and what those
-  /// depend on.
+  /// This operation and those that it waits for, with the data, locks, stores and services that
+  /// they depend on, directly or indirectly.
   package var neededParts: [Node] {
     let operations = [self] + awaitedOperations
     let data = operations.flatMap { $0.reads + $0.writes }

@@ -61,7 +61,8 @@ struct RepeatFlow {
 }
 
 extension OperationPlan.Call {
-  /// Whether a repeated call can get past its service to the handler, and have an effect there.
+  /// Whether a retry can repeat a side effect, because the service is not declared to deduplicate
+  /// calls.
   fileprivate var passesRepeats: Bool {
     mayHaveSideEffect && service.value.idempotencyKeys?.value != true
   }

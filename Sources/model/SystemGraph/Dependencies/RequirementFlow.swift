@@ -6,8 +6,9 @@ import SystemModel
 /// A caller meets a requirement only if its callees do. A callee's own value for a requirement takes
 /// precedence, even if it is weaker, and an optional call or a fallback passes nothing on.
 struct RequirementFlow {
-  /// What each operation states or has inherited. The system's requirements reach every operation
-  /// anyway, and the RPO of an item applies only to the operations that write it.
+  /// The requirements that each operation states or has inherited from callers. They exclude
+  /// system-wide requirements, which apply anyway, and an item's RPO, which applies only to its
+  /// writers.
   private var demands: [ObjectIdentifier: Requirements] = [:]
 
   static func resolve(_ graph: Graph) {
@@ -50,7 +51,8 @@ struct RequirementFlow {
     }
   }
 
-  /// A consumer gets its messages in order only if each operation that relays them keeps that order.
+  /// Passes a consumer's ordering requirement to each operation that relays its messages, because
+  /// any relay could reorder them.
   private static func passOrderingUpstream(in graph: Graph) {
     var relays: [String: [OperationNode]] = [:]
     for operation in graph.operations
@@ -73,8 +75,8 @@ struct RequirementFlow {
     }
   }
 
-  /// A message is the only record of an operation that writes nothing, so an RPO of 0 also applies to
-  /// each operation that relays it.
+  /// Passes an RPO of 0 from a publisher that writes nothing to the operations that relay its
+  /// messages, because a message is then the only record of the request.
   private static func passDataLossDownstream(in graph: Graph) {
     var queue = graph.operations.filter {
       $0.writes.isEmpty && $0.value.requirements?.value.dataLoss?.value.duration == .zero
@@ -95,8 +97,9 @@ struct RequirementFlow {
     }
   }
 
-  /// The handlers that must meet the caller's requirements. If the spec does not identify the handler,
-  /// they are the candidates that use nothing but what all candidates use.
+  /// The handlers that must meet the caller's requirements. If the handler is ambiguous, a
+  /// candidate qualifies only if every other candidate also uses all of its stores, services and
+  /// locks.
   private func recipients(of call: OperationPlan.Call, by caller: OperationNode) -> [OperationNode]
   {
     guard call.handlers.isAmbiguous else { return call.handlers.awaited }
@@ -115,7 +118,7 @@ struct RequirementFlow {
     demands[ObjectIdentifier(operation)] ?? operation.value.requirements?.value ?? Requirements()
   }
 
-  /// Returns whether a requirement of the callee became stricter.
+  /// Passes the caller's requirements to the callee. Returns whether any became stricter.
   private mutating func pass(
     from caller: OperationNode, to callee: OperationNode, through service: ServiceNode,
     failsWithIt: Bool
@@ -132,7 +135,8 @@ struct RequirementFlow {
       (callee.plan.requirements[keyPath: field], inherited[keyPath: field]) = (new, new)
       isChanged = true
     }
-    /// A nonzero bound permits loss or staleness, so pass it on only if every caller has a bound.
+    /// Whether every caller of the service has this requirement. Only then is a nonzero bound
+    /// passed on, because it permits loss or staleness.
     func isBoundByAll<Value>(_ field: KeyPath<Requirements, Stated<Value>?>) -> Bool {
       service.callers.allSatisfy { demands(of: $0)[keyPath: field] != nil }
     }
@@ -180,7 +184,8 @@ extension Requirements {
 }
 
 extension OperationNode {
-  /// A key for each component that the operation uses, and for the way in which it does.
+  /// The components that the operation uses, each with its access mode, for comparing candidate
+  /// handlers.
   fileprivate var uses: Set<[String]> {
     let manner = value.settings == nil ? value.readsFrom?.value.rawValue ?? "" : name
     let changed = ((writtenStores + awaitedBrokers) as [Node]) + (calls as [Node])
@@ -200,7 +205,8 @@ extension Loss {
 extension ModelName {
   private var model: ConsistencyModel? { ConsistencyModel(rawValue) }
 
-  /// Whether a replica cannot provide the model by itself. Stating a weaker model permits stale reads.
+  /// Whether the consistency model requires coordination between replicas. Weaker models are not
+  /// passed to callees, because stating one permits stale reads.
   fileprivate var needsCoordination: Bool { model.map { $0.availability != .total } ?? false }
 
   fileprivate func exceeds(_ other: ModelName) -> Bool {

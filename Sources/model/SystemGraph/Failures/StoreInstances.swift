@@ -42,7 +42,7 @@ package final class StoreInstances: Sendable {
   private let own: [(region: String, instances: [(site: String, instance: Instance)])]
   private let distances: Distances?
 
-  /// - Parameter shape: The store's shape, which must have at least one node.
+  /// Groups the nodes of `shape` by instance. The shape must have at least one node.
   package init(_ shape: StoreShape, _ distances: Distances?) {
     self.shape = shape
     self.distances = distances

@@ -96,11 +96,11 @@ package struct StoreShape: Hashable, Sendable {
   package var cacheSeconds: Double?
   package var invalidation: Invalidation?
 
-  /// - Parameters:
-  ///   - store: The store, with any per-request settings applied.
-  ///   - access: An operation's access pattern. By default, the store's own settings apply.
-  ///   - isHomed: Whether every requested item has a home region.
-  ///   - isOneInstance: Whether to describe all nodes of the smallest instance, and no others.
+  /// Extracts the shape of a store, which must have any per-request settings applied.
+  ///
+  /// `access` is an operation's access pattern, and defaults to the store's own settings. `isHomed`
+  /// says that every requested item has a home region. `isOneInstance` restricts the shape to all
+  /// nodes of the store's smallest instance.
   package init(
     _ store: StoreNode, access: Access? = nil, electionSeconds: Double? = nil,
     isHomed: Bool = false, isOneInstance: Bool = false
@@ -111,7 +111,7 @@ package struct StoreShape: Hashable, Sendable {
     self.electionSeconds = electionSeconds
     let all = isOneInstance ? store.nodes.nodes : Self.sample(of: value.replicas.values)
     let hasLeader = store.scheme.hasLeader
-    // Each block has a different proposer.
+    // In a Byzantine store that produces blocks, leadership rotates with each block.
     let isRotating =
       store.scheme.tolerance == .byzantine && provided[.blockInterval] != nil
     let isLedInParts = isRotating || Self.hasShardLeaders(store, provided)
@@ -180,7 +180,7 @@ package struct StoreShape: Hashable, Sendable {
       provided[.blockInterval].flatMap { SettingType.duration($0) }?.inMilliseconds
     role = store.role
     startsEmpty = role == .cache && provided[.flush] != "each-write"
-    // The remaining nodes take over a failed node's keys and refill them.
+    // Any cache node can hold any key, because survivors take over and refill a failed node's keys.
     if role == .cache { scheme.copies = nil }
     cacheSeconds = value.cache?.timeToLive?.value.inSeconds
     invalidation = value.cache?.invalidation?.value
@@ -289,7 +289,7 @@ package struct StoreShape: Hashable, Sendable {
   /// Whether only the replicas in an item's home region vote on writes to that item.
   package var hasHomeRegionQuorum: Bool { isHomed && scheme.home != nil }
 
-  /// Whether each block has a different proposer.
+  /// Whether the store is a Byzantine ledger in which a different node proposes each block.
   package var isRotating: Bool { scheme.tolerance == .byzantine && blockMilliseconds != nil }
 
   /// The nodes grouped by instance. There is one instance, or one per region or zone.

@@ -9,7 +9,7 @@ package struct StoreTolerance: Sendable {
   private(set) var zoneLossStops: Bool?
   private(set) var regionLossStops: Bool?
 
-  /// Returns `nil` if the store has no location.
+  /// Evaluates the store under each zone and region outage. Returns `nil` if it has no location.
   init?(_ store: StoreNode) {
     guard store.isPlaced else { return nil }
     instances = StoreInstances(StoreShape(store, isOneInstance: true), nil)

@@ -52,9 +52,7 @@ package struct StoreUnderFailure {
 
   // MARK: Availability
 
-  /// - Parameters:
-  ///   - region: The region that sends the request.
-  ///   - client: The region whose items are requested.
+  /// Returns the outcome of a write that is sent from `region` to the items of the `client` region.
   package func write(from region: String?, for client: String?) -> StoreOutcome {
     // Clients queue the writes that they cannot send yet.
     if shape.access.hasClientReplicas { return .unaffected }
@@ -63,8 +61,9 @@ package struct StoreUnderFailure {
     }
   }
 
-  /// - Parameter isOwn: Whether the requested data exists only in the instance where it was
-  ///   written.
+  /// Returns the outcome of a read that is sent from `region` for the items of the `client` region.
+  ///
+  /// - Parameter isOwn: Whether the data exists only in the instance where it was written.
   package func read(from region: String?, for client: String?, isOwn: Bool) -> StoreOutcome {
     let answer = asking(region, for: client, isOwn: isOwn) { read($0, region, client) }
     // Clients can read their local data without the store.
@@ -349,8 +348,9 @@ package struct StoreUnderFailure {
       && !instances.whole.holders.nodes.allSatisfy(isUp)
   }
 
-  /// Whether the failed replicas could acknowledge a write on their own. A primary with standbys
-  /// always takes part, whereas other leaders move between the replicas.
+  /// Whether the failed replicas form a write quorum, and so may hold the only copies of a write.
+  /// This test does not apply to a fixed primary with standbys, because every write includes the
+  /// primary.
   private func hasLostWriteQuorum(_ instance: StoreInstances.Instance) -> Bool {
     let write = shape.access.write
     let hasPrimary =

@@ -3,7 +3,7 @@ import SystemModel
 
 /// What a request waits for after an instance of a service has failed.
 extension ServiceNode {
-  /// The instances that run at the lowest load; `nil` if the spec does not say.
+  /// The number of instances at the lowest load; `nil` if the spec does not say.
   package var minimumInstances: Int? { value.instanceRange?.min }
 
   /// The startup time of a replacement, if the service can be down to a single instance.
@@ -44,7 +44,8 @@ extension OperationNode {
     return Wait(lock.value.lease?.value.timeToLive, "lease.ttl", of: lock)
   }
 
-  /// The times for which a failed worker keeps its lock, row, message or partition.
+  /// The timeouts that must expire before a failed worker's lock, row, message or partition is
+  /// released.
   package var claims: [Wait] {
     let messages = consumes.flatMap { taken -> [Wait?] in
       let stated = Wait(

@@ -95,9 +95,9 @@ package struct Access: Hashable, Sendable {
   /// Whether clients keep working on local replicas while they are disconnected.
   package let hasClientReplicas: Bool
 
-  /// - Parameters:
-  ///   - store: The store with the request's settings applied.
-  ///   - isConditional: Whether the write is a compare-and-set.
+  /// Derives the access pattern for a store that has the request's settings applied.
+  ///
+  /// - Parameter isConditional: Whether the write is a compare-and-set.
   package init(_ store: StoreNode, target: ReadTarget? = nil, isConditional: Bool = false) {
     read = Read(store, target)
     write = Write(store, isConditional: isConditional)
@@ -213,7 +213,8 @@ extension Access.Write {
       quorum.inRegion = nil
     }
     partitionBehavior = Self.partitionBehavior(store, quorum, needsConsensus: needsConsensus)
-    // These replicas use consensus while connected, and continue independently when partitioned.
+    // A store that uses consensus but keeps accepting writes when partitioned needs only one
+    // replica.
     if method == .localWrite, partitionBehavior == .staysAvailable, scheme.isConsensus {
       quorum.least = 1
     }

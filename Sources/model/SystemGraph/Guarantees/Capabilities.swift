@@ -3,8 +3,8 @@ import Knowledge
 import SystemModel
 
 extension StoreNode {
-  /// Whether the store is a managed service in the catalog, whose provider sets its tools and
-  /// timers.
+  /// Whether the catalog identifies the store as a managed service, so that the provider controls
+  /// its tooling and timeouts.
   package var isService: Bool {
     product?.managed == .only
       || product?.setting(named: "service") != nil
@@ -28,7 +28,8 @@ extension StoreNode {
   /// Whether the product has no way to implement the guard.
   package func lacks(_ kind: GuardKind) -> Bool {
     guard let product else { return false }
-    // A conditional write that is unsafe as configured has its own rules.
+    // Count conditional writes as supported even if they are unsafe as configured. Other rules
+    // report that.
     var hasConditions: Bool {
       capability(.conditionalWrites).map { $0.isOffered == true || $0.name != nil } == true
     }
@@ -87,7 +88,7 @@ extension OperationNode {
 
   /// Whether none of the stores that the operation writes can commit the event with that write.
   package func lacksOutbox(for publication: OperationPlan.Publication) -> Bool {
-    // The event of a step that commits separately belongs to that step's writes.
+    // If a step commits separately and publishes the event, consider only that step's writes.
     let step = plan.steps.first { step in
       step.transaction.value == nil && !step.writes.isEmpty
         && step.publishes.contains { $0.entry.nameSpan == publication.entry.nameSpan }

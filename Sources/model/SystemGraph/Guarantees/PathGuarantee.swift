@@ -29,7 +29,8 @@ package enum PathGuarantee {
     {
       common = common.join(ModelSet([.causal]))
     }
-    // A TTL within the stated bound enforces it.
+    // Staleness is bounded if the declared delays, such as a cache TTL, fit within the required
+    // bound.
     if operation.plan.requirements.consistency?.value == .boundedStaleness,
       operation.writes.isEmpty,
       case .atMost? = operation.plan.requirements.staleness?.value,
@@ -143,7 +144,8 @@ package enum PathGuarantee {
     {
       common = common.join(ModelSet([.readCommitted]))
     }
-    // The leader orders the requests, but their timestamps decide which value remains.
+    // Even with one leader, consistency is only eventual if the writers' timestamps decide which
+    // write wins.
     if store.provided.flag(.multiWriter) == false, !store.scheme.isConsensus,
       usesItem(where: \.isOrderedByWriters)
     {
@@ -339,7 +341,7 @@ package enum PathGuarantee {
 
   private static func session(_ operation: OperationNode) -> [ConsistencyModel]? {
     switch operation.value.sessionBy?.value {
-    // A client that stays with one follower still writes to the leader.
+    // A client pinned to a follower gets only monotonic reads, because its writes go to the leader.
     case .sticky?
     where operation.value.readsFrom?.value == .follower
       || operation.value.readsFrom?.value == .nearest

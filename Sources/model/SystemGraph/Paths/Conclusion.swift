@@ -6,7 +6,8 @@ package struct Conclusion: Sendable {
   package enum Status: Comparable, Sendable, CaseIterable {
     /// A named mechanism guarantees the requirement.
     case met
-    /// The requirement depends on an unenforced duration or rate whose default has a 10× margin.
+    /// The requirement holds if an unenforced duration or rate stays within a limit, and its
+    /// typical value is at most a tenth of that limit.
     case metIf
     case notShown
     case notMet
@@ -38,7 +39,7 @@ package struct Conclusion: Sendable {
     case unchecked
   }
 
-  /// Why a premise was not examined.
+  /// Why the analysis could not check a condition that the requirement depends on.
   package enum Unexamined: Hashable, Sendable {
     case omittedKey(String)
     case searchLimit
@@ -46,7 +47,7 @@ package struct Conclusion: Sendable {
   }
 
   package var status: Status
-  /// A clause, with names in backticks.
+  /// The explanation of the status, as a clause with names in backticks.
   package var reason: String
   /// What would meet the requirement, as a sentence.
   package var fix: String?
@@ -54,14 +55,15 @@ package struct Conclusion: Sendable {
   package var causes: [String] = []
   /// The attained value as a multiple of the limit. For equal statuses, a larger ratio is worse.
   package var ratio = 0.0
-  /// The attained value in the words of a spec; empty if there is no such figure.
+  /// The attained value in spec notation; empty if there is no such value.
   package var attained = ""
   package var basis = Basis.mechanism
   package var caveat: Caveat?
   package private(set) var unexamined: Unexamined?
   fileprivate var isOnlyPremise = false
 
-  /// A premise that was examined and holds. It names no mechanism, so `worst` never returns it.
+  /// A necessary condition that holds. It does not prove the requirement by itself, so `worst`
+  /// ignores it.
   package static let satisfied = Conclusion(status: .met, reason: "", isOnlyPremise: true)
 
   package var holds: Bool { status <= .metIf }
@@ -102,12 +104,11 @@ package struct Conclusion: Sendable {
     .init(status: .notMet, reason: reason, fix: fix, causes: causes.compactMap { $0?.name })
   }
 
-  /// The conclusion for a quantity that the spec omits or that nothing enforces.
+  /// The conclusion for a requirement that depends on an unspecified or unenforced quantity. It is
+  /// `metIf` if the `usual` value is at most a tenth of `breakEven`, and otherwise `notShown`.
   ///
-  /// - Parameters:
-  ///   - condition: A clause with the break-even value.
-  ///   - usual: The documented default, in the unit of `breakEven`.
-  ///   - remedy: An imperative clause that would remove the condition.
+  /// `condition` is a clause that states the break-even value, and `remedy` is an imperative clause
+  /// that would remove the condition.
   package static func assuming(
     _ condition: String, usual: Double, breakEven: Double, remedy: String, at cause: Node? = nil
   ) -> Conclusion {
@@ -155,7 +156,7 @@ extension Sequence where Element: Node {
   package var labels: String { codes(unique(map(\.name))) ?? "" }
 }
 
-/// Formats a time for a reason.
+/// Formats a duration for use in `Conclusion.reason`.
 package func durationText(_ seconds: Double) -> String {
   NumberText.time(.seconds(min(seconds, 1e12)))
 }

@@ -17,7 +17,7 @@ package struct CopyAges {
     let age: DataAge
   }
 
-  /// - Precondition: The guarantees of the stores are resolved.
+  /// Sets the age of every data item. The stores' guarantees must already be resolved.
   package static func resolve(_ graph: Graph) {
     var ages = CopyAges(graph: graph)
     for item in graph.data { ages.resolve(item) }
@@ -42,7 +42,8 @@ package struct CopyAges {
       ?? DataAge(lags: [.init(subject: index.label, regions: index.allRegions)])
   }
 
-  /// An item that is not derived lags if its writes are acknowledged early or buffered.
+  /// The age of an item that is not derived. It lags only if writes are acknowledged early or
+  /// buffered.
   private func ageOfOriginal(_ item: DataNode) -> DataAge {
     .oldest(
       item.writers.filter {
@@ -70,7 +71,7 @@ package struct CopyAges {
     let upstream = source?.age ?? ageOfReads(by: handlers) { _ in true }
     guard max(copy.writers.count, source?.writers.count ?? 0, handlers.count) <= DataFlow.edgeLimit
     else { return DataAge(obstacle: .cutShort(DataFlow.edgeLimit, "writers", of: copy)) }
-    // An eviction refreshes nothing by itself.
+    // Skip writers that only evict entries, because an eviction does not bring in the new value.
     let writers = copy.writers.filter { writer in
       writer.plan.writes.contains { $0.item === copy && $0.update.value != .delete }
         || !copy.isOnlyCached && writer.value.every == nil || !writer.consumes.isEmpty
@@ -123,7 +124,7 @@ package struct CopyAges {
       let dropped = workers.filter { !$0.consumes.isEmpty }.map(\.abandonment)
       let carried = upstream + hops + DataAge(obstacle: worst(route.map(\.loss), dropped))
       guard let origin = start.operation else {
-        // The spec does not describe the publisher.
+        // A route can start at an event only if the spec describes no publisher for that event.
         return graph.flow.edges(into: start).isEmpty ? Feed(origin: nil, age: carried) : nil
       }
       if origin.value.every != nil || origin.value.polls != nil, origin.consumes.isEmpty {
@@ -135,7 +136,8 @@ package struct CopyAges {
               || route.isEmpty
                 && source?.writers.contains { !$0.writes.contains(identical: copy) } == true)
         {
-          // A job that also writes the source refreshes both in one run.
+          // Count the job's interval only once if the same run updates both the source and the
+          // copy.
           let isCounted = upstream.waits.contains { $0.owner == origin.name && $0.key == "every" }
           let run = DataAge(
             waits: isCounted ? [] : origin.cycle,
@@ -148,7 +150,7 @@ package struct CopyAges {
         return origin.value.calledBy.isEmpty ? nil : Feed(origin: nil, age: carried)
       }
       if source === copy, route.isEmpty { return nil }
-      // One event can update both the source and the copy.
+      // The source's writer may be another consumer of the event that updates the copy.
       let siblings =
         route.last.map { graph.flow.edges(outOf: $0.to).compactMap(\.to.operation) } ?? []
       let changer = ([origin] + origin.awaitedOperations + siblings).first {

@@ -46,7 +46,8 @@ package struct DataAge: Sendable {
     left.joined(with: right, waits: left.waits + right.waits)
   }
 
-  /// The age of a value that needs all of several paths.
+  /// The age of a value that depends on all of several paths, so that the slowest one determines
+  /// it.
   package static func oldest(_ ages: [DataAge]) -> DataAge {
     ages.reduce(DataAge()) {
       $0.joined(with: $1, waits: $1.waits.seconds > $0.waits.seconds ? $1.waits : $0.waits)
@@ -92,8 +93,8 @@ extension OperationNode {
   /// The age of the oldest value that the operation itself reads.
   package var readAge: DataAge { .oldest(boundedReads.map(age)) }
 
-  /// Whether the declared waits alone keep its reads within its staleness bound; `nil` if a store's
-  /// guarantees are unknown.
+  /// Whether declared delays, such as TTLs, keep the operation's reads within its staleness bound.
+  /// An unbounded lag yields `false`, and a store with unknown guarantees yields `nil`.
   package var enforcesStalenessBound: Bool? {
     guard case .atMost(let bound)? = plan.requirements.staleness?.value else { return true }
     let age = readAge
@@ -102,7 +103,7 @@ extension OperationNode {
     return obstacle.status == .notMet ? false : nil
   }
 
-  /// The item that lags most among those that background work updates, and the waits that add up to
+  /// The stalest asynchronously updated item that the operation reads, and the delays that make up
   /// its lag.
   package var laggingRead: (item: DataNode, waits: [Wait])? {
     guard reads.contains(where: \.age.isDeferred) else { return nil }
@@ -131,12 +132,13 @@ extension OperationNode {
     guard !read.stores.isEmpty else {
       return item.age + DataAge(obstacle: .omitted("store", of: item))
     }
-    // A job that maintains a copy reads what it has written itself.
+    // The copy's lag does not apply to the job that maintains it, which reads its own writes.
     let start = !isRequest && writes.contains(identical: item) ? DataAge() : item.age
     return read.stores.reduce(start) { $0 + age(of: item, in: $1) }
   }
 
-  /// What one store adds to the age of an item.
+  /// The additional staleness from reading the item in this store, such as a TTL or replication
+  /// lag.
   private func age(of item: DataNode, in store: StoreNode) -> DataAge {
     let hasOtherHome = item.stores.contains {
       $0 !== store && (store.role == .cache ? $0.role != .cache : $0.isSourceOfTruth)

@@ -1,6 +1,6 @@
 import SystemModel
 
-/// A place that a change passes on the way from its write to its readers.
+/// A vertex of the data flow graph: an operation, a data item or an event.
 package enum FlowPoint: Hashable, Sendable {
   case operation(OperationNode)
   case item(DataNode)
@@ -22,8 +22,8 @@ package enum FlowPoint: Hashable, Sendable {
   package func hash(into hasher: inout Hasher) { hasher.combine(key.name) }
 }
 
-/// The graph of commits, reads, calls, events, polls and copies. A requirement about data is a fold
-/// over its edges.
+/// The graph of commits, reads, calls, events, polls and copies. Requirements on data are checked
+/// by combining the properties of the edges along a path.
 package struct DataFlow: Sendable {
   /// The edges that a walk has crossed, nearest first.
   package struct Paths: Sendable {
@@ -79,7 +79,7 @@ package struct DataFlow: Sendable {
     }
   }
 
-  /// The edges that trigger an operation or publish an event. A stored item starts a new path.
+  /// The incoming edges of an operation or event. A data item has none, because paths start there.
   package func edges(into point: FlowPoint) -> [FlowEdge] {
     switch point {
     case .operation(let operation):

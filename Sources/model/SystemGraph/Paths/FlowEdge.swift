@@ -2,8 +2,8 @@ import Knowledge
 import SystemModel
 import TextFormatting
 
-/// One hop of a change. Every property switches over all kinds, so that a new kind of edge does not
-/// compile until each fold can understand it.
+/// An edge of the data flow graph. Its properties switch without a `default`, so that a new case
+/// does not compile until each of them handles it.
 package indirect enum FlowEdge: Sendable {
   case commit(OperationNode, OperationPlan.ItemAccess)
   /// A read from the leader, a replica or a cache.
@@ -12,7 +12,7 @@ package indirect enum FlowEdge: Sendable {
   case call(OperationNode, OperationPlan.Call, handler: OperationNode)
   case publish(OperationNode, OperationPlan.Publication)
   case deliver(OperationNode, OperationPlan.Consumption)
-  /// `derived_from`, which says what is copied but not how.
+  /// A `derived_from` relationship, which names an item's source but not how the item is updated.
   case copy(of: DataNode, DataNode)
 
   package var from: FlowPoint {
@@ -55,7 +55,7 @@ package indirect enum FlowEdge: Sendable {
     }
   }
 
-  /// The number of times that one run crosses the edge.
+  /// The number of calls, rows or messages on this edge for one run of the operation.
   package var multiplicity: Int {
     switch self {
     case .call(_, let call, let handler): max(call.count(of: handler), call.fanOut.value ?? 1)
@@ -228,7 +228,7 @@ extension OperationNode {
 }
 
 extension OperationPlan.ItemAccess {
-  /// Whether the spec shows that a later write makes this one unnecessary.
+  /// Whether the write replaces the whole value, so that a later write makes this one unnecessary.
   fileprivate var isReplacement: Bool {
     update.value.map { [.overwrite, .upsert, .delete].contains($0) }
       ?? (guardKind.value == .version || isCopy || !item.value.derivedFrom.isEmpty)

@@ -2,7 +2,7 @@ import Knowledge
 import SystemModel
 import TextFormatting
 
-/// A declared time for which work or data waits.
+/// A delay that the spec declares, such as a TTL, a timeout or a job's interval.
 package struct Wait: Sendable {
   /// The operation or store that declares the time.
   package let owner: String
@@ -31,7 +31,7 @@ extension DataNode {
     let deleters = writers.lazy.filter { writer in
       writer.plan.writes.contains { $0.item === self && $0.update.value == .delete }
     }
-    // Nothing else can use the entries that a job removes from process memory.
+    // If nothing reads an in-process item, treat the job that deletes its entries as the reader.
     let users = readers.isEmpty && stores.allSatisfy(\.isInProcess) ? Array(deleters) : readers
     guard users.count == 1, let job = users.first, job.value.every != nil, writers.count > 1,
       job.writes.count > 1, job.writes.contains(identical: self)
@@ -44,7 +44,8 @@ extension OperationNode {
   package var batchWait: Wait? { Wait(value.batch?.value.wait, "batch.wait", of: self) }
   package var interval: Wait? { Wait(value.every, "every", of: self) }
 
-  /// The batch wait that follows the response; `nil` if the client waits for the batch.
+  /// How long work waits to be batched after the client has its response; `nil` if the client waits
+  /// too.
   package var deferral: Wait? {
     isRequest && value.ack?.value != .beforeProcessing ? nil : batchWait
   }
@@ -75,7 +76,7 @@ extension OperationNode {
       : callees
   }
 
-  /// The wait that a time limit of the store's product imposes.
+  /// A product's time limit, such as its consumer session timeout, as a `Wait`.
   package func wait(for limit: LimitName, of store: StoreNode) -> Wait? {
     let seconds = store.limit(limit, for: self)?.worst
     return Wait(
@@ -92,7 +93,8 @@ extension OperationNode {
       ?? Wait(endless, "retries", of: self)
   }
 
-  /// A finite time that follows from a store's settings.
+  /// A store's duration fact under this operation's settings, or `nil` if it is unset, zero or
+  /// infinite.
   func wait(_ fact: ProvidedFact, of store: StoreNode) -> Wait? {
     let time = effectiveStore(store).time(fact).flatMap {
       $0 < .endless ? Stated($0, at: store.span) : nil

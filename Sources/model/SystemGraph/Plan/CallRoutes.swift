@@ -16,7 +16,8 @@ package struct CallHandlers: Sendable {
   /// Whether the spec leaves open which of the service's operations handles the call.
   package var isAmbiguous: Bool { always.isEmpty && !isComplete }
 
-  /// The sets of operations that the call can run. What holds for each of them holds for the call.
+  /// The possible sets of handlers for the call. A property holds for the call if it holds for
+  /// every set.
   var alternatives: [[OperationNode]] {
     isAmbiguous && !possible.isEmpty ? possible.map { [$0] } : [always]
   }

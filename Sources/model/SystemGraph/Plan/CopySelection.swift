@@ -6,7 +6,7 @@ struct CopySelection: Sendable {
   /// For each item, the operations that copy it from its source of truth to its derived stores.
   private var feeders: [String: Set<String>] = [:]
 
-  /// The derived stores that `feeders` fill. No other writer of a source updates them.
+  /// The derived stores that `feeders` fill. All other writers are assumed to skip these stores.
   private var fedStores: Set<String> = []
 
   init(_ graph: Graph) {
@@ -19,7 +19,8 @@ struct CopySelection: Sendable {
       for writer in item.writers {
         for event in writer.publishes { publishers[event.event, default: []].append(writer) }
       }
-      // A writer that the item's own changes trigger only copies those changes.
+      // If changes to the item trigger one of its writers, assume that this writer only copies
+      // them.
       let names = item.writers.filter { writer in
         if case .poll(let polled, let cursor) = writer.plan.trigger {
           return polled === item && cursor != nil
@@ -67,13 +68,15 @@ struct CopySelection: Sendable {
     return access
   }
 
-  /// Puts the sources of each item that exists only in a cache behind that cache.
+  /// Updates the plan so that an item that exists only in a cache is fetched from its sources on a
+  /// miss.
   func addCacheFills(to plan: inout OperationPlan, of operation: OperationNode, routes: CallRoutes)
   {
     guard !operation.bypassesCaches else { return }
     var caches: [String: StoreNode] = [:]
     for item in operation.reads where item.isOnlyCached {
-      // Under `reads_from: cache`, an item without `derived_from` caches the other reads.
+      // Under `reads_from: cache`, assume that an item without `derived_from` caches the other
+      // items read.
       var sources = item.value.derivedFrom.values
       if sources.isEmpty, operation.value.readsFrom?.value == .cache {
         sources = operation.reads.filter { !$0.isOnlyCached }.map(\.name)

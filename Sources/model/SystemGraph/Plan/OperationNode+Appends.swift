@@ -5,7 +5,7 @@ extension OperationNode {
   package func appends(to item: DataNode, _ update: Resolved<UpdateKind>? = nil) -> Bool {
     let write = plan.writes.first { $0.item === item }
     if let kind = (update ?? write?.update)?.value { return kind == .append }
-    // A transition changes a row that exists.
+    // A write that requires the row to be in some state updates an existing row.
     guard write?.states.isEmpty != false else { return false }
     if let type = item.value.type { return type.value == .log }
     guard item.value.items?.value != 1, !reads.contains(identical: item) else { return false }

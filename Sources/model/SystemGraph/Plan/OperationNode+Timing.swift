@@ -1,7 +1,8 @@
 import SystemModel
 
 extension OperationNode {
-  /// The time between scheduled runs. A loop has none, because it waits only if there is no work.
+  /// The time between scheduled runs; `nil` for a continuous loop, which sleeps only when it is
+  /// idle.
   package var period: Stated<Duration>? { value.firesOn?.value == .loop ? nil : value.every }
 
   /// The longest declared time of one run.
@@ -21,12 +22,13 @@ extension OperationNode {
     return seconds < Duration.endless.inSeconds ? .seconds(seconds) : .endless
   }
 
-  /// The time that a claim on a row must last for one run to finish, or `nil` if it is unknown.
+  /// The longer of `duration` and `callTime`, which a worker's lease on a row must cover; `nil` if
+  /// unknown.
   package var workTime: Duration? {
     callTime > duration ?? .zero ? callTime : duration
   }
 
-  /// Whether `retries` counts the attempts at a polled row, in the row itself.
+  /// Whether the attempt counter for `retries` is stored in the row that the operation polls.
   package var countsAttemptsInRow: Bool {
     guard let poll = value.polls?.value, !poll.state.isEmpty, value.retries != nil,
       value.retries?.value.owner?.value != .operation

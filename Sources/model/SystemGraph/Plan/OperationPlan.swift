@@ -24,14 +24,15 @@ package struct OperationPlan: Sendable {
     /// How a read finds its rows, and the fields that select and then order them.
     package var query = Resolved<QueryKind>.unknown
     package var queryFields: [String] = []
-    /// Whether a list starts with the lowest value, and not with the highest.
+    /// Whether the rows are read in ascending order.
     package var isAscending = false
     /// The rows that one run reads or writes. If unknown, assume one row per item of the batch.
     package var rows = Resolved<Int>.unknown
     /// The states that the row must be in; empty if the access has no state condition.
     package var states: [String] = []
     package var otherwise = MismatchHandling.stop
-    /// The remaining properties describe a write. Every kind of insert is an `append`.
+    /// The state that a write moves the row to. The properties from here on describe writes, and
+    /// `update` is `append` for every kind of insert.
     package var newState: String?
     package var fields: [String] = []
     package var update = Resolved<UpdateKind>.unknown
@@ -137,6 +138,8 @@ package struct OperationPlan: Sendable {
         ? .assumed(.total) : isKeyed.value == true ? .assumed(.perKey) : .unknown
     }
 
+    /// Whether a message is acknowledged before it is processed.
+    ///
     /// - Parameter isAutomatic: Whether the broker is set to acknowledge messages on delivery.
     package func acknowledgesFirst(isAutomatic: Bool) -> Bool {
       ack.value.map { $0 == .beforeProcessing } ?? isAutomatic
@@ -148,7 +151,8 @@ package struct OperationPlan: Sendable {
   package internal(set) var requirements = Requirements()
   /// The steps in order. Unlisted reads come first, and unlisted calls and writes come last.
   package internal(set) var steps: [Step] = []
-  /// The steps that run only after an error. Those that follow the compensations come last.
+  /// The steps that run only after an error. Steps that run after the saga's compensations come
+  /// last.
   package internal(set) var errorSteps: [Step] = []
   /// The reads and calls that fill a cache after a miss, and that the operation does not list.
   package internal(set) var cacheFills: (reads: [ItemAccess], calls: [Call]) = ([], [])
@@ -179,8 +183,8 @@ package struct OperationPlan: Sendable {
   package var calls: [Call] { steps.flatMap(\.calls) }
   package var writeGuard: WriteGuard? { guardKind.value?.writeGuard }
 
-  /// The steps that the spec lists. A single step that the short form could express is omitted, so
-  /// that both spellings are analyzed alike.
+  /// The steps that the spec lists. A single step is omitted if the operation could be written
+  /// without `steps`, so that both forms are analyzed alike.
   package var listedSteps: [Step] {
     if steps.count == 1, let only = steps[0].listed, only.undo == nil, only.retriable == nil,
       only.idempotent == nil, only.runTime == nil, only.onTimeout == nil, only.transaction == nil

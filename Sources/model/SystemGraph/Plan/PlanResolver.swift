@@ -10,7 +10,8 @@ package struct PlanResolver: Sendable {
   private let eventKeys: [String: Resolved<Bool>]
 
   package static func resolve(_ graph: Graph) {
-    // A plan depends on the triggers and events of the other operations.
+    // Resolve all triggers and events first, because each plan depends on those of other
+    // operations.
     _ = Chunks.map(graph.operations) { part in
       for operation in part { resolveTrigger(of: operation, in: graph) }
     }
@@ -87,7 +88,7 @@ package struct PlanResolver: Sendable {
     // The system's latency target applies only if a client waits.
     if !operation.isRequest, value.from.isEmpty { shared.latency = nil }
     if operation.isRequest { shared.deadline = nil }
-    // A scheduled job's results are as old as its period, however fresh its input is.
+    // Exempt a job from the system's staleness bound if its period alone exceeds the bound.
     if let period = operation.period?.value, period > shared.staleness?.value.duration ?? .zero {
       shared.staleness = nil
     }
@@ -168,7 +169,8 @@ package struct PlanResolver: Sendable {
       return all.filter { !named.contains($0.name) }
     }
     let listed = all.filter { $0.listed?.when == nil }
-    // A poll by state reads its row first, even if a later step reads it again.
+    // A job that polls for rows in a given state reads the row first, even if a later step rereads
+    // it.
     let polled = graph.items(value.polls.map { [$0.value.data] } ?? [])
     let selecting = value.polls?.value.state.isEmpty == false ? Array(listed.prefix(1)) : listed
     let reads = rest(graph.items(value.reads.items), listed.flatMap(\.reads).map(\.item))
@@ -216,7 +218,7 @@ package struct PlanResolver: Sendable {
   {
     var most = Resolved(operation.value.connections)
     guard most.value == nil, steps.count > 2 else { return most }
-    // Nested transactions may use separate pools if there are several.
+    // Skip stores with several connection pools, because nested transactions may use separate ones.
     let uses = steps.map { step in
       unique((step.reads + step.writes).compactMap(\.primary)).filter {
         !$0.isInProcess && operation.service?.value.pools[$0.name]?.value.sizes.count ?? 1 == 1
@@ -241,7 +243,7 @@ package struct PlanResolver: Sendable {
   private func resolveSafeguards(_ plan: inout OperationPlan, of operation: OperationNode) {
     let (value, steps) = (operation.value, plan.steps)
     let writing = steps.filter { !$0.writes.isEmpty }
-    // A guard matters most for the steps that write what the operation has read.
+    // Derive the operation's guard from its read-modify-write steps, if it has any.
     let deciding = writing.filter { step in
       step.writes.contains { operation.reads.contains(identical: $0.item) }
     }
@@ -365,8 +367,9 @@ package struct PlanResolver: Sendable {
     for job in graph.operations where !job.value.repairs.isEmpty {
       let waits = [job.period, job.value.polls?.value.olderThan].compactMap { $0?.value.inSeconds }
       for repaired in job.value.repairs.values.compactMap(graph.operation) {
-        // A consumer's deadline counts from the lost event, so it also limits the repair. Outbox
-        // events are exempt: they commit with their write, and so do not exist before the repair.
+        // The repair must also meet the deadlines of the consumers that wait for a lost event.
+        // Outbox events are exempt: they commit with their write, and so do not exist before the
+        // repair.
         let events = repaired.publishes.filter { $0.entry.value.via?.value != .outbox }.map(\.event)
         let waiting = unique(repaired.publishes.compactMap(\.store).flatMap(\.messaging)).filter {
           $0.consumes.contains { events.contains($0.event) }

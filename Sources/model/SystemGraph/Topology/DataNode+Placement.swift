@@ -1,7 +1,7 @@
 import SystemModel
 
 extension StoreNode {
-  /// The regions of all replicas. `nodes` describes only one deployment of a store that has several.
+  /// The regions of all replicas. Unlike `nodes`, this covers every instance of a per-site store.
   package var allRegions: [String] { unique(allPlaces.map(\.region)) }
 
   /// Whether a commit waits for a quorum that no single region holds.
@@ -10,7 +10,8 @@ extension StoreNode {
       && 2 * nodes.largestGroup(by: \.region) <= nodes.voters.count
   }
 
-  /// The separate installations of the store, counting each site or device that a region stands for.
+  /// The number of independent installations of the store. A region with a `count` represents that
+  /// many sites or devices.
   package func deployments(in description: SystemDescription) -> Int {
     let sites: [Place] =
       switch value.per?.value {
@@ -28,7 +29,7 @@ extension StoreNode {
 
 /// Where the copies of an item are.
 extension DataNode {
-  /// The regions that the spec names for the writes.
+  /// The regions in the item's `written_in`.
   package var writingRegions: [String] { unique(value.writtenIn.values.map(\.region)) }
 
   /// The item, and everything that is derived or exported from it.
@@ -40,7 +41,7 @@ extension DataNode {
       [self] + paths.edges.compactMap { if case .item(let copy) = $0.to { copy } else { nil } })
   }
 
-  /// The regions that a resident item must stay in.
+  /// The regions that the item must stay in if data residency applies to it.
   package var homeRegions: [String] {
     writingRegions.isEmpty && value.home != nil
       ? unique(writers.flatMap(\.clientRegions)) : writingRegions

@@ -149,7 +149,7 @@ package struct LatencyFloor {
     in step: OperationPlan.Step, _ operation: OperationNode, at place: Place
   ) -> Duration? {
     var slowest = Duration.zero
-    // The fastest requests hit the cache.
+    // Assume a cache hit, because the result is a lower bound.
     for store in unique(step.reads.flatMap { $0.cache.value.map { [$0] } ?? $0.stores })
     where store.isPlaced {
       guard let time = read(store, operation, at: place) else { return nil }
@@ -158,7 +158,7 @@ package struct LatencyFloor {
     let written = step.writtenStores
     for store in written
     where !store.places.isEmpty
-      // Derived copies are updated asynchronously.
+      // Skip derived copies, which are updated asynchronously.
       && (written.count == 1 || ![.cache, .searchIndex, .derived].contains(store.role))
     {
       guard let time = write(store, operation, at: place) else { return nil }
@@ -275,8 +275,8 @@ package struct LatencyFloor {
 }
 
 extension ByzantineCommit {
-  /// - Parameter trip: The round trip between two locations in milliseconds.
-  /// - Returns: `nil` if a distance is unknown or the leader is not a voter.
+  /// Creates the model from the voters' locations. `trip` returns a round-trip time in
+  /// milliseconds. Returns `nil` if a distance is unknown or the leader is not a voter.
   package init?(among voters: [Place], leader: Place, quorum: Int, trip: (Place, Place) -> Double?)
   {
     var counts: [Place: Int] = [:]

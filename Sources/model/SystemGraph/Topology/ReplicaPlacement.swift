@@ -48,7 +48,7 @@ package enum ReplicaPlacement {
     /// The maximum number of replicas of one item across all nodes.
     package let capacity: Int
 
-    /// - Parameter shares: The replica count of each region, if specified.
+    /// Groups the nodes by location. `shares` is the replica count of each region, if specified.
     @_specialize(where Node == Int)
     package init(_ nodes: [Node], shares: [String: Int] = [:], at place: (Node) -> Place) {
       self.nodes = nodes
