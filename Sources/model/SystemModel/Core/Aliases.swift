@@ -124,7 +124,8 @@ enum Aliases {
     "blob": "file image video", "money": "billing invoice wallet", "unique": "no-overlap",
   ])
 
-  /// A key with a prefix, such as `store.`, applies only in that kind of record.
+  /// Help text for unsupported keys. A prefix such as `store.` limits an entry to that kind of
+  /// record.
   private static let advice: [String: String] = table([
     "for offline use, set `requirements: {on_partition: continue}` on the operation and `conflict: merge` on its data":
       "offline offline-first works-offline",

@@ -18,7 +18,7 @@ extension DescriptionReader {
   mutating func reportUnknownWord(_ text: String, at span: SourceSpan, words: [String]) {
     guard shouldReport(text, at: span) else { return }
     let nearest = Aliases.closestMatch(by: text, among: words)
-    // A long list would bury the suggestion.
+    // Omit a long list of allowed values, which would bury the suggested one.
     let others =
       nearest != nil && words.count > 12
       ? "`dsdesign explain \(key)` lists the other values" : "one of: \(commaSeparated(words))"

@@ -15,7 +15,8 @@ public struct FieldDescriptor: Sendable {
   public let bounds: Bounds
   /// Whether the field is derived from the record and has no key in the file.
   public let isDerived: Bool
-  /// The results that its value can change. A key that only groups other keys has none.
+  /// The requirements whose results the field can change. Empty for a key that only groups other
+  /// keys.
   package let affects: [RequirementKind]
 }
 

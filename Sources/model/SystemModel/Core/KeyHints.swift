@@ -1,20 +1,20 @@
 import Diagnostics
 import YAMLDocument
 
-/// Finds where the format has the fact that an unknown key states.
+/// Suggests how to fix an unknown key in a spec, for example by renaming or moving it.
 struct KeyHints {
   struct Hint {
     let help: String
-    /// The field against which to validate the value, if only one can be meant.
+    /// The intended field, if it is unambiguous. The value is validated against it.
     var meant: FieldPlace?
   }
 
   let key: String
   let pair: YAMLPair
-  /// The kind of record that the key is written in, and its map.
+  /// The record type and the YAML map that contain the unknown key.
   let record: any Record.Type
   let node: YAMLNode
-  /// A reader without diagnostics, for trying the value.
+  /// An empty reader, which is copied to test the value against candidate fields.
   let reader: DescriptionReader
 
   private var here: RecordPlace { RecordPlace(record: record) }
@@ -31,7 +31,8 @@ struct KeyHints {
 
   private func advice(for key: String) -> Hint? { Aliases.advice(for: key).map { Hint(help: $0) } }
 
-  /// A retry budget is a percentage. Any other budget is an amount of money.
+  /// Suggests `constraints.budget` for a `budget` key, unless a percentage shows it is a retry
+  /// budget.
   private var budget: Hint? {
     guard key.lowercased() == "budget", pair.value.scalarText?.hasSuffix("%") != true else {
       return nil
@@ -53,7 +54,7 @@ struct KeyHints {
   }
 
   private var nested: Hint? {
-    // A stray `name` is not meant for an idempotency key.
+    // Do not suggest `idempotency_key.name` for an unknown `name` key.
     let all = here.children.filter { key != "name" || $0.path[0].key != "idempotency_key" }
       .compactMap { FieldPlace(key, in: $0) }
     guard (1...2).contains(all.count) else { return nil }
@@ -80,11 +81,11 @@ struct KeyHints {
     return Hint(help: "did you mean `\(home.field.key)`? \(home.field.doc)", meant: home)
   }
 
-  /// Prefers the places in the same section of the spec.
+  /// Suggests moving the key to one of `homes`, preferring those in the same section of the spec.
   private func moved(_ homes: [FieldPlace]) -> Hint? {
     let section = RecordPlace.all.first { $0.record == record }?.path.first?.key
     let near = homes.filter { $0.place.path.first?.key == section }
-    // Few specs use a blueprint, and a use needs other keys too.
+    // Suggest `uses` only as a last resort: few specs have it, and its entries need other keys too.
     let usual = homes.filter { $0.place.path.first?.key != "uses" }
     let paths = ([near, usual].first { !$0.isEmpty } ?? homes).prefix(3).map {
       $0.place.path.isEmpty ? "the top level" : "`\($0.text)`"
@@ -103,7 +104,7 @@ struct KeyHints {
     return clipped(text) == text && !text.contains("`") ? text : nil
   }
 
-  /// Returns `nil` unless the snippet is valid as it stands.
+  /// A YAML snippet that sets the field to `value`, or `nil` if the snippet would be invalid.
   private func snippet(_ home: FieldPlace, _ value: String?) -> String? {
     guard let text = value.map(home.snippet) else { return nil }
     let file = SourceFile(name: "", text: text)
@@ -115,14 +116,15 @@ struct KeyHints {
     return trial.diagnostics.isEmpty ? "`\(text)`" : nil
   }
 
-  /// Whether a field takes the value as it stands.
+  /// Whether the unknown key's value is valid for the field without changes.
   private func accepts(_ home: FieldPlace) -> Bool {
     var trial = reader
     home.place.record.check(pair, as: home.index, by: &trial)
     return fits(home) && !trial.diagnostics.contains { $0.severity == .error }
   }
 
-  /// Whether the key may state a requirement or a component, which a note would hide from the analysis.
+  /// Whether the key may describe a requirement or a component, so that turning it into an ignored
+  /// note would hide it from the analysis.
   var mayMatter: Bool {
     let isAboutDesign =
       record == Requirements.self || record == Topology.self || record == Constraints.self
@@ -131,7 +133,8 @@ struct KeyHints {
       || ["true", "false"].contains(text)
   }
 
-  /// Whether a field takes the value, apart from a missing unit, a misspelled word or errors further in.
+  /// Whether the value is plausible for the field, allowing for a missing unit, a typo or nested
+  /// errors.
   private func fits(_ home: FieldPlace) -> Bool {
     let isNumber = pair.value.scalarText.flatMap { Double($0) } != nil
     let hasShape = home.field.syntax.choices.contains { syntax in
@@ -145,7 +148,8 @@ struct KeyHints {
     guard !hasShape, pair.value.scalarText != nil else { return hasShape }
     var trial = reader
     home.place.record.check(pair, as: home.index, by: &trial)
-    // A number is valid as a name, but is hardly meant as one.
+    // Reject a number where the field expects a name. It would be valid, but is unlikely to be
+    // intended.
     return trial.diagnostics.allSatisfy { $0.severity != .error || $0.choices?.nearest != nil }
       && !(isNumber && !trial.references.isEmpty)
   }

@@ -12,7 +12,8 @@ struct SpecMerger {
 
   init(_ file: SourceFile) { self.file = file }
 
-  /// - Returns: `nil` if a file has a syntax error.
+  /// Parses the files and merges them into one document. Returns `nil` if a file has a syntax
+  /// error.
   mutating func root(limits: YAMLLimits) -> YAMLNode? {
     var roots: [YAMLNode] = []
     var isComplete = true

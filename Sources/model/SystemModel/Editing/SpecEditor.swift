@@ -93,9 +93,8 @@ package struct SpecEditor: Sendable {
 }
 
 extension YAMLEdit {
-  /// Writes out the aliases of the values on a path, so that an edit there changes nothing else.
-  ///
-  /// - Returns: `nil` if there are none.
+  /// Replaces YAML aliases of the values along a path with copies, so that an edit there changes
+  /// nothing else. Returns `nil` if there are no such aliases.
   fileprivate func expandingAliases(along keys: [String]) -> SourceFile? {
     let shared = keys.indices.compactMap { node(at: Array(keys[...$0])).map(YAMLValue.init) }
     func aliases(in node: YAMLNode) -> [YAMLNode] {
@@ -119,7 +118,7 @@ extension YAMLEdit {
     var reader = DescriptionReader(of: file)
     for component in edit.components {
       let (name, node) = (component.name, node(at: path))
-      // `reads` and `writes` take the details of their items only as a map.
+      // Treat `reads` and `writes` as maps, because only that form can hold per-item details.
       if case .either(let choices) = syntax, case .map(let details)? = choices.last,
         !details.records.isEmpty
       {

@@ -19,7 +19,6 @@ package struct SpecTree: Hashable, Sendable {
 
     package func contains(_ name: String) -> Bool { values[name] != nil }
 
-    /// The entries whose names pass a test.
     package func filter(_ isKept: (String) -> Bool) -> Section {
       names.filter(isKept).reduce(into: Section()) { $0[$1] = self[$1] }
     }
@@ -29,14 +28,15 @@ package struct SpecTree: Hashable, Sendable {
 
   /// The sections that a design adds to, in the order in which they are written.
   private static let sectionKeys = ["services", "stores", "data", "operations", "changes"]
-  /// The limit on the size of the spec times the number of edits in place. Each edit parses the spec.
+  /// The limit on spec bytes × number of edits for editing in place, because each edit reparses the
+  /// spec.
   private static let editLimit = 6_000_000
 
-  /// The top-level keys that are not sections.
+  /// The top-level keys that are not in `sectionKeys`.
   package var rest = YAMLValue.map([])
   private var sections: [String: Section] = [:]
 
-  /// Returns `nil` if the file has a syntax error.
+  /// Parses a spec into its canonical form. Returns `nil` if the file has a syntax error.
   package init?(_ file: SourceFile) {
     var merger = SpecMerger(file)
     guard
@@ -85,7 +85,7 @@ package struct SpecTree: Hashable, Sendable {
     }
     if let changes, changes.count * spec.bytes.count <= Self.editLimit,
       let edited = editor.applying(changes),
-      // A scalar that is set under an anchor also changes its aliases.
+      // Verify the result, because editing a value under a YAML anchor also changes its aliases.
       edits(from: SourceFile(joining: edited.files))?.isEmpty == true
     {
       return (edited, true)
@@ -107,7 +107,8 @@ package struct SpecTree: Hashable, Sendable {
     return Self.edits(from: .map(old.entries), to: .map(new.entries), at: [])
   }
 
-  /// The edits of sections, their entries and the keys of those entries.
+  /// The edits that turn `old` into `new`. Values below `SECTION.ENTRY.KEY` are replaced as a
+  /// whole.
   private static func edits(from old: YAMLValue, to new: YAMLValue, at path: [String]) -> [SpecEdit]
   {
     let before = Dictionary(old.entries.map { ($0.key, $0.value) }) { first, _ in first }
@@ -125,7 +126,7 @@ package struct SpecTree: Hashable, Sendable {
     } + removed
   }
 
-  /// Returns a value with the short forms that people use.
+  /// Rewrites a value in shorthand where possible, such as `reads: [a]` for `reads: {a: {}}`.
   private static func short(_ value: YAMLValue, key: String) -> YAMLValue {
     switch value {
     case .map(let entries)
@@ -185,7 +186,8 @@ package struct SpecTree: Hashable, Sendable {
     }
   }
 
-  /// A null value in a lifecycle stands for an empty list.
+  /// Converts a node, replacing nulls with empty lists, which is their meaning in an item's
+  /// `states`.
   private static func withoutNulls(_ node: YAMLNode) -> YAMLValue {
     guard let pairs = node.pairs else { return node.isNull ? .list([]) : YAMLValue(node) }
     return .map(pairs.map { .init($0.key.scalarText ?? "", withoutNulls($0.value)) })

@@ -47,7 +47,7 @@ struct AmbiguousQuantity {
     }
   }
 
-  /// The number of minutes from which `m` is probably meant as `ms`.
+  /// The smallest number at which the unit `m` (minutes) is probably a typo for `ms`.
   private static func implausibleMinutes(under key: String) -> Double {
     if ["latency", "rtt", "read", "write", "jitter", "max_offset"].contains(key) { return 20 }
     return ["timeout", "call_timeout"].contains(key) ? 100 : .infinity

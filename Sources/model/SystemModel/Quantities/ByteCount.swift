@@ -13,7 +13,7 @@ public struct ByteCount: Quantity {
     return ByteCount(bytes: try bytes(number, symbol, text, as: .size))
   }
 
-  /// - Throws: `UnitError` for an unknown unit, or for more than 2^63 − 1 bytes.
+  /// Converts a number and unit to bytes. Throws for an unknown unit or more than 2^63 − 1 bytes.
   static func bytes(
     _ number: DecimalNumber, _ symbol: Substring, _ text: String, as kind: QuantityKind
   ) throws(UnitError) -> UInt64 {

@@ -159,7 +159,7 @@ private func powerOfTen(_ power: Int) -> Double {
   (0..<power).reduce(1.0) { product, _ in product * 10 }
 }
 
-/// - Precondition: `power` is in `0...18`.
+/// Returns 10 raised to `power`, which must be in `0...18`.
 private func wholePowerOfTen(_ power: Int) -> UInt64 {
   (0..<power).reduce(1) { product, _ in product * 10 }
 }

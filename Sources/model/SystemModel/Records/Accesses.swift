@@ -102,7 +102,7 @@ package enum MismatchHandling: String, Vocabulary {
   case skip = "continue"
 }
 
-/// An anomaly that does no harm to an effect.
+/// A value of `tolerates`, which declares that duplicating or losing an effect is harmless.
 package enum Tolerance: String, Vocabulary {
   case duplicate, loss
 }

@@ -1,13 +1,14 @@
 import YAMLDocument
 
-/// One use of a blueprint. Its other keys answer the blueprint's questions.
+/// An entry of `uses`, which instantiates a blueprint. Keys that are not fields of this record are
+/// the blueprint's parameters, and are kept in `answers`.
 package struct BlueprintUse: Record {
   package var blueprint: Stated<String> = .missing("")
   package var store: Stated<StoreName>?
   package var service: Stated<ServiceName>?
   package var from: StatedList<Place> = .init()
   package var requirements: Stated<Requirements>?
-  /// The keys above, as written.
+  /// The YAML of the keys that every blueprint accepts, such as `store` and `service`.
   package private(set) var common: YAMLValue = [:]
   package private(set) var answers: [YAMLPair] = []
 

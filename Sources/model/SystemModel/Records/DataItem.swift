@@ -193,7 +193,8 @@ public enum Home: String, Vocabulary {
 }
 
 extension DataItem {
-  /// The time after which every row is removed. With transient states, `expires_after` ends only those.
+  /// The time after which every row is deleted. It is `nil` if `expires_after` applies only to the
+  /// rows in `transient` states.
   package var deletedAfter: Stated<Duration>? {
     transient.isEmpty || pruned?.value == true ? expiresAfter : nil
   }

@@ -2,10 +2,12 @@ import YAMLDocument
 
 /// The states of a data item and the legal transitions between them.
 package struct Lifecycle: Statable {
-  /// The names that test for the existence of a row, and that no state can have.
+  /// Reserved state names that test whether a row exists. A spec cannot declare a state with either
+  /// name.
   package static let absent = "absent"
   package static let present = "present"
-  /// The model checker keeps a set of states in 64 bits, one of which stands for `absent`.
+  /// The most states of one item. The model checker uses a 64-bit set, with one bit reserved for
+  /// `absent`.
   package static let maximumStates = 63
 
   /// The states in file order. The first is the initial state.

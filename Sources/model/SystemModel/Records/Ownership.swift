@@ -1,4 +1,5 @@
-/// The row that an object or a row in another store belongs to.
+/// A reference to the row that owns a data item in another store, such as an uploaded file's
+/// metadata row.
 package struct Ownership: Record {
   package var data: Stated<DataName> = .missing(DataName(""))
   package var state: StatedList<String> = .init()

@@ -12,11 +12,11 @@ package enum RequirementKind: String, Sendable, CaseIterable {
   /// The constraints on products, and those in free text.
   case constraints
 
-  /// Whether the steps of an operation decide it, and not its stores.
+  /// Whether meeting the requirement depends on an operation's steps rather than on its stores.
   package var dependsOnProtocol: Bool {
     [.exactlyOnce, .atomicity, .ordering, .deadline, .invariants].contains(self)
   }
 
-  /// The name under which `accepted_risks` accepts that such a requirement is not shown.
+  /// The ID to list in `accepted_risks` to accept a "not shown" result for this requirement.
   package var riskID: String { rawValue.replacing("_", with: "-") + "-not-shown" }
 }

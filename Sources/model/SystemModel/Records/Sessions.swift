@@ -15,7 +15,7 @@ extension Operation {
 }
 
 extension Stated where Value: RawRepresentable<String> {
-  /// The same word in another vocabulary, if that has it.
+  /// Converts the value to the case of another enum with the same raw value, if there is one.
   func converted<Other: RawRepresentable<String>>() -> Stated<Other>? {
     Other(rawValue: value.rawValue).map { Stated<Other>($0, at: span, key: keySpan) }
   }

@@ -1,6 +1,6 @@
 import YAMLDocument
 
-/// A question that the rewriting of a draft has left open.
+/// An entry of `questions`, which was left unanswered when a draft was converted to a spec.
 package struct SpecQuestion: Record {
   package var ask: Stated<String> = .missing("")
   package var keys: StatedList<String> = .init()
@@ -19,7 +19,8 @@ package struct SpecQuestion: Record {
     keys.isEmpty || !keys.values.allSatisfy { Self.isSet($0[...], in: root) }
   }
 
-  /// A name can contain dots, so every key that starts the path is tried.
+  /// Whether a dotted path has a value. Names can contain dots, so every key that is a prefix is
+  /// tried.
   private static func isSet(_ path: Substring, in node: YAMLNode) -> Bool {
     (node.named ?? []).contains { pair in
       guard let key = pair.key.scalarText else { return false }

@@ -15,7 +15,7 @@ public struct SystemDescription: Record {
   public var services: NamedMap<Service> = .init()
   public var stores: NamedMap<Store> = .init()
   package var uses: NamedMap<BlueprintUse> = .init()
-  /// What `uses` has added to the other sections.
+  /// The expanded blueprints of the `uses` section, with the entries that they added to the spec.
   package internal(set) var blueprints = Blueprints()
   public var data: NamedMap<DataItem> = .init()
   public var operations: NamedMap<Operation> = .init()
@@ -29,7 +29,7 @@ public struct SystemDescription: Record {
   package var questions: NamedMap<SpecQuestion> = .init()
   /// The entries of `questions` that have no answer yet.
   package internal(set) var openQuestions: [Named<SpecQuestion>] = []
-  /// The operations whose `from` is an assumption of the analysis.
+  /// The operations whose client regions (`from`) were assumed by the analysis.
   package var assumedClients: Set<String> = []
 
   public init() {}

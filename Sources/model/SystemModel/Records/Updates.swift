@@ -4,7 +4,7 @@ package enum UpdateKind: String, Vocabulary {
   case insertIfAbsent = "insert-if-absent"
   case delete
 
-  /// Rules see both spellings of an insert as `append`.
+  /// The value as rules see it, with `insert` normalized to its synonym `append`.
   package var reflected: FieldValue { .text((self == .insert ? .append : self).rawValue) }
 }
 

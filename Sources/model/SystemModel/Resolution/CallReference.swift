@@ -1,6 +1,7 @@
 import Diagnostics
 
-/// An entry of `caused_by` or `confirms`: the call of one step, or the success of a whole operation.
+/// A reference to one step's call or to a whole operation's success. It names the trigger of a
+/// webhook (`caused_by`) or the call that a lookup checks (`confirms`).
 package struct CallReference: Hashable, Sendable {
   package let operation: Int
   /// The index in the operation's `steps`.
@@ -24,7 +25,8 @@ package struct CallReference: Hashable, Sendable {
     return nil
   }
 
-  /// Reports the entries of an operation that name no call to the right service.
+  /// Checks that each `caused_by` entry names a call to the webhook's sender, and that each
+  /// `confirms` entry names a call to the service that the lookup queries.
   static func check(
     _ operation: Operation, in spec: SystemDescription, reportingTo reader: inout DescriptionReader
   ) {

@@ -9,7 +9,7 @@ public struct FieldRow: Hashable, Sendable {
   /// The value if the field is omitted; `nil` if it is then unknown.
   public let `default`: String?
   public let isRequired: Bool
-  /// The results that its value can change.
+  /// The requirements whose results the field can change.
   package let affects: [RequirementKind]
 }
 

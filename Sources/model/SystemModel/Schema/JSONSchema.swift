@@ -65,7 +65,7 @@ extension Record {
       let owner = isRoot ? "#" : "#/$defs/\(recordName)"
       others.append(pattern, ["$ref": .string("\(owner)/properties/\(key)")])
       guard required.contains(key) else { continue }
-      // A blueprint brings its own operations.
+      // `operations` is optional if the spec has `uses`, because blueprints supply operations.
       let excuse =
         isRoot && key == "operations" ? "|^\(NotationPattern.anySpelling(of: ["uses"]))$" : ""
       conditions.append([

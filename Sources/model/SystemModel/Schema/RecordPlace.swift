@@ -1,9 +1,9 @@
-/// A kind of record, and the fields that lead to it from an outer record.
+/// A position in the spec format: a record type, and the path of fields that leads to it.
 struct RecordPlace: Sendable {
   var path: [FieldDescriptor] = []
   let record: any Record.Type
 
-  /// Every place in a spec, with the outermost first.
+  /// Every position at which a spec can contain a record, outermost first.
   static let all = Array(
     sequence(first: [RecordPlace(record: SystemDescription.self)]) {
       $0.isEmpty ? nil : $0.flatMap(\.children)
@@ -16,7 +16,7 @@ struct RecordPlace: Sendable {
   }
 }
 
-/// One field of the record at a place.
+/// A field of the record at a given position in the spec format.
 struct FieldPlace {
   let place: RecordPlace
   let index: Int
@@ -40,7 +40,7 @@ struct FieldPlace {
     return (outer + [field.key]).joined(separator: ".")
   }
 
-  /// The YAML that gives the field a value, from the outer record on.
+  /// A YAML snippet that sets the field to `value`, nested under the keys of its path.
   func snippet(_ value: String) -> String {
     place.path.reversed().reduce("\(field.key): \(value)") { inner, field in
       switch field.syntax.ofRecords {
@@ -57,6 +57,6 @@ extension Syntax {
     if case .either(let choices) = self { choices.flatMap(\.choices) } else { [self] }
   }
 
-  /// The form in which the value has records.
+  /// The first alternative of this syntax that contains records, or else the syntax itself.
   fileprivate var ofRecords: Syntax { choices.first { !$0.records.isEmpty } ?? self }
 }

@@ -1,7 +1,7 @@
 import Diagnostics
 import YAMLDocument
 
-/// Answers questions about the format for a path of keys, such as `operations`, `buy`, `rate`.
+/// Looks up the valid keys and values at a spec path, such as `["operations", "buy", "rate"]`.
 package enum SpecFormat {
   /// The kind of record at a path; `nil` if no record is there.
   private static func record(at path: some Sequence<String>) -> (any Record.Type)? {
@@ -24,19 +24,19 @@ package enum SpecFormat {
     record(at: path)?.fields.filter { !$0.isDerived }.map(\.key) ?? []
   }
 
-  /// The format's spelling of a key, if the record at a path has it.
+  /// The canonical spelling of a key or alias, or `nil` if the record at `path` has no such field.
   package static func key(_ written: String, under path: [String]) -> String? {
     record(at: path).flatMap { record in record.index(sameAs: written).map { record.fields[$0].key }
     }
   }
 
-  /// The one of some keys that is written in another case, or with other separators.
+  /// The element of `keys` that matches `written`, ignoring case and the style of separators.
   package static func key(_ written: String, among keys: [String]) -> String? {
     keys.first { $0 == written }
       ?? keys.first { Aliases.kebabCased($0) == Aliases.kebabCased(written) }
   }
 
-  /// Whether a value is valid and unambiguous at a path, apart from the names that it refers to.
+  /// Whether a value is valid and unambiguous at a path. Referenced names need not be declared.
   package static func accepts(_ value: YAMLValue, at path: [String]) -> Bool {
     let file = SourceFile(name: "", text: YAMLText.flow(["key": value]))
     guard let record = record(at: path.dropLast()),

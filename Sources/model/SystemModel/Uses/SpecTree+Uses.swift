@@ -1,13 +1,16 @@
 import YAMLDocument
 
-/// A designer places a blueprint's entries as it places any other, and the spec keeps only what it chose.
+/// Adds the entries that blueprints generate to the tree temporarily, so that the designer can
+/// assign them stores and services. Only the designer's changes remain in the spec.
 extension SpecTree {
-  /// The keys of a blueprint's entries that a designer looks at or adds to.
+  /// The keys of generated entries that the designer reads or extends.
   private static let placementKeys = ["store", "stores", "service", "reads_from", "publishes"]
-  /// For each section, the key that a use can give for all of its entries.
+  /// For each section, the key that a `uses` entry can set once for all the entries that it
+  /// generates.
   private static let commonKeys = ["data": "store", "operations": "service"]
 
-  /// Lists the entries of the blueprints, with their placement but without their load.
+  /// Adds the generated entries to the tree. Data items and operations get only their
+  /// `placementKeys`.
   package mutating func listEntries(of blueprints: SystemDescription.Blueprints) {
     Self.forEachEntry(of: blueprints) { section, name, listed in
       var listed = listed
@@ -16,8 +19,8 @@ extension SpecTree {
     }
   }
 
-  /// Removes what `listEntries` has added, and moves a store or a service that a use's entries share
-  /// to the use.
+  /// Removes what `listEntries` added. A store or service that a blueprint's entries share is
+  /// written once, in its `uses` entry.
   package mutating func removeEntries(of blueprints: SystemDescription.Blueprints) {
     for expansion in blueprints.expansions {
       for (section, key) in Self.commonKeys.sorted(by: { $0.key < $1.key }) {

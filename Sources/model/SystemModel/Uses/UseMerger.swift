@@ -1,11 +1,13 @@
 import Diagnostics
 import YAMLDocument
 
-/// Adds the entries of a spec's blueprints to its YAML. They get the location of their use.
+/// Merges the entries that blueprints generate into a spec's YAML, with the source span of their
+/// `uses` entry.
 ///
-/// An entry of the spec that has the name of a blueprint's entry refines it.
+/// A user's entry with the same name as a generated one adds to or overrides its keys.
 struct UseMerger {
-  /// The keys with which a spec can refine an entry. Any other would misdescribe the protocol.
+  /// The keys that a spec may set on a generated entry. Others would misdescribe the blueprint's
+  /// protocol.
   private static let refinements: [String: [String]] = [
     "operations": [
       "requirements", "from", "service", "follows", "reads", "writes", "publishes", "reads_from",
@@ -16,19 +18,19 @@ struct UseMerger {
       "written_in", "resident", "escrow", "largest_tenant", "hottest_key",
     ],
   ]
-  /// The keys of an operation whose entries are combined.
+  /// The operation keys for which the user's list and the blueprint's list are combined.
   private static let accesses: Set = ["reads", "writes", "publishes"]
 
   private(set) var root: YAMLNode
   private(set) var blueprints = SystemDescription.Blueprints()
-  /// The uses that have errors.
+  /// The names of the `uses` entries that failed to expand.
   private(set) var failed: [String] = []
 
   init(_ root: YAMLNode, _ reading: UseReading, reportingTo reader: inout DescriptionReader) {
     self.root = root
     if case .expanding(let expander) = reading { blueprints.expander = expander }
     guard root[anyCase: "uses"] != nil else { return }
-    // The caller reads the merged spec, and reports these errors then.
+    // Discard the errors of this pass. They are reported when the caller reads the merged spec.
     var silent = reader.fresh()
     guard let written = SystemDescription.readFields(root, by: &silent) else { return }
     switch reading {
@@ -51,14 +53,15 @@ struct UseMerger {
         self.root = Self.merge(expansion[keyPath: part], into: self.root, at: span, depth: 0)
       }
     }
-    // The missing operations are only a consequence of the errors.
+    // Add a placeholder, so that a failed expansion does not also cause an error about missing
+    // operations.
     if let name = failed.first {
       self.root = Self.merge(
         ["operations": .map([.init(name, [:])])], into: self.root, at: root.span, depth: 0)
     }
   }
 
-  /// Whether a name may be that of an entry of a use that has errors.
+  /// Whether a name could refer to an entry of a blueprint that failed to expand.
   func isFailed(_ name: String) -> Bool {
     failed.contains { name == $0 || name.hasPrefix($0 + ".") }
   }
@@ -117,7 +120,7 @@ struct UseMerger {
 
   // MARK: Merging
 
-  /// What the node says takes precedence.
+  /// Merges `added` into `node`, whose existing values take precedence.
   ///
   /// - Parameter depth: 0 for the root, 1 for a section and 2 for an entry.
   private static func merge(
@@ -150,7 +153,8 @@ struct UseMerger {
     return YAMLNode(content: .mapping(pairs), span: node.span)
   }
 
-  /// An entry point runs in the transaction of an operation's last write.
+  /// Adds a blueprint's writes to the operation's last unconditional step that writes, because they
+  /// run in that step's transaction. Returns `nil` if there is no such step.
   private static func adding(
     _ writes: YAMLValue, toLastWriteOf steps: YAMLNode, at span: SourceSpan
   )

@@ -169,7 +169,8 @@ extension Settings: Statable {
       guard let key = reader.key(of: pair) else { continue }
       let name = prefix.map { "\($0).\(key)" } ?? key
       reader.enter(name, at: pair.key.span)
-      // A tag such as `Engine` is no setting.
+      // Give resource tags no short name, so that `tags.Engine` is not mistaken for the `engine`
+      // setting.
       let isTag =
         prefix?.lowercased().split { $0 == "." || $0 == "_" }.contains {
           $0 == "tags" || $0 == "labels"
@@ -188,7 +189,8 @@ extension Settings: Statable {
     } else if case .sequence(let nodes) = node.content, nodes.contains(where: \.holdsMapping) {
       // Flatten a list of maps, such as the members of a replica set, by using each index as a key.
       for (index, node) in nodes.enumerated() {
-        // Terraform and the cloud APIs list an engine's parameters as pairs.
+        // Terraform and the cloud APIs list settings as `{name, value}` maps, so use the name as
+        // the key.
         if let key = node["name"] ?? node["ParameterName"], let text = key.scalarText,
           let value = node["value"] ?? node["ParameterValue"]
         {
