@@ -1,4 +1,4 @@
-/// The next event that can happen to a run.
+/// A move of one run: its start, its next instruction, or a fault that hits it.
 enum RunEvent: UInt8, Sendable {
   case start, advance
   /// A read is served by the cache, or by a replica that is one or two writes behind.
@@ -8,13 +8,14 @@ enum RunEvent: UInt8, Sendable {
   case refreshCopy
   /// New work starts. With `overtake`, a poll selects a row whose earlier work is unfinished.
   case arrive, overtake
-  /// A step fails once. After `fail`, in contrast, a retry would fail too.
+  /// A step fails transiently, so a retry can succeed. `fail` is a permanent failure.
   case error
-  /// A callee refuses a call that has an idempotency key.
+  /// A callee rejects a call that has an idempotency key.
   case refuse
-  /// A call times out and is retried, is the last attempt, or never reached the callee.
+  /// A call times out, and it was (in this order) retried, the last attempt, or never received.
   case timeOutAndRetry, timeOutLast, timeOutUnsent
-  /// A lookup finds no call, where the model does not determine the answer.
+  /// A status lookup reports that a call was never made. This move exists only for calls that the
+  /// model does not track.
   case missLookup
   case loseWebhook
 

@@ -4,15 +4,16 @@ import ModelChecking
 struct Occurrence: Sendable {
   enum Kind: Sendable {
     case started, overlapped, arrived, overtook
-    /// A state test failed, and the run acknowledged its work or left it for a retry.
+    /// A row was in the wrong state, so the run stopped (`refused`) or left its work for a retry
+    /// (`postponed`).
     case refused, postponed
-    /// The queue dropped a unique job. The value is the job's program.
+    /// The queue dropped a duplicate of a unique job. `value` is the job's program index.
     case dropped
     case read, readStale, readCache, recognized
     case lockedRows, acquired, acquiredShared, stamped
     case committed, ignoredOlderVersion, deduplicated, conflicted, fenced
     case called, timedOut, rejected, failed, published, compensated
-    /// A lookup has asked about a call. The value is 1 if that call took effect.
+    /// The run asked a callee about an earlier call. `value` is 1 if that call took effect.
     case lookedUp
     case exhausted, webhookLost, releasedOtherLock
     /// A poller's cursor had already passed the committed row.
@@ -35,7 +36,7 @@ struct Occurrence: Sendable {
   /// The rows that a commit wrote, or the row that failed a test.
   let rows: [RowChange]
 
-  /// What a `timedOut` occurrence has as its value.
+  /// The kind of timeout, which a `timedOut` occurrence stores in `value`.
   enum Timeout: UInt8 { case raised, retried, unsent }
 
   var timeout: Timeout? { kind == .timedOut ? Timeout(rawValue: value) : nil }
@@ -55,22 +56,23 @@ struct RowChange: Sendable {
 
 final class OccurrenceLog {
   var occurrences: [Occurrence] = []
-  /// The rows of the next occurrence.
+  /// The row changes to attach to the next occurrence that is logged.
   var rows: [RowChange] = []
 }
 
 /// An execution of a model that violates its property.
 struct Counterexample: Sendable {
   let occurrences: [Occurrence]
-  /// The occurrences of the violating move. Later ones only show that nothing repairs it.
+  /// The range of `occurrences` in which the violation happens. Later occurrences only show that
+  /// nothing repairs it.
   let violation: Range<Int>
   let faultCount: Int
   let cost: Int
-  /// The final value of each cell. In a workflow, that is its state.
+  /// The final value of each cell. In a `Workflow` model, the value is the row's state.
   let cells: [UInt8]
   /// For `convergence`, whether an aggregate has counted a change twice.
   let hasDoubled: Bool
-  /// For `atomicity`, the subject's effects that are in force and those that are missing.
+  /// For `atomicity`, the checked operation's applied and missing effects, as bit masks.
   let applied: UInt64
   let missing: UInt64
 
@@ -79,7 +81,8 @@ struct Counterexample: Sendable {
   /// The violating move, or `nil` if the property is violated from the start.
   var decisive: Occurrence? { occurrences[violation].first }
 
-  /// The last fault, or else the last ordinary hazard, that leads to the violation.
+  /// The last injected fault before the violation or, if there is none, the last timeout, error or
+  /// overlap that needed no fault.
   var cause: Occurrence? {
     let kinds: [Occurrence.Kind] = [
       .overlapped, .overtook, .timedOut, .rejected, .failed, .lostResponse, .leaseExpired, .crashed,
@@ -121,7 +124,8 @@ struct Counterexample: Sendable {
 }
 
 extension Machine {
-  /// Finishes the runs in progress, and starts once each program that could be expected to recover.
+  /// Extends a trace to show that nothing repairs the violation. Finishes the runs in progress, and
+  /// runs each program that might recover once.
   fileprivate func settle(_ words: UnsafeMutablePointer<UInt64>) {
     let state = Self.bytes(words)
     var started: Set<Int> = []

@@ -1,4 +1,4 @@
-/// Arrivals of new work in a workflow.
+/// Starts new requests, webhooks, messages and polls in a `Workflow` model.
 extension Machine {
   /// The bits of a program's arrival flags.
   enum ArrivalFlag {
@@ -6,14 +6,14 @@ extension Machine {
     static var hasArrived: UInt8 { 2 }
     /// The time in which the work could start has passed.
     static var isClosed: UInt8 { 4 }
-    /// The row has no attempt left.
+    /// The polled row has used up its retry attempts.
     static var isExhausted: UInt8 { 8 }
     static var hasRun: UInt8 { 16 }
     /// The work is enabled, but may never arrive.
     static var isOptional: UInt8 { 32 }
   }
 
-  /// Returns the intents that have a run or a waiting message, as bits 1 to 3.
+  /// Returns the logical requests (intents) that have a run or a waiting message, as bits 1 to 3.
   func liveIntents(in state: State) -> UInt8 {
     var live: UInt8 = 0
     var index: Int = 0
@@ -25,7 +25,8 @@ extension Machine {
     return live
   }
 
-  /// Calls `offer` for each piece of new work that can start, with whether it may never arrive.
+  /// Calls `offer` for each piece of new work that can start. `isOptional` means that the work
+  /// might never arrive.
   func forEachArrival(in state: State, _ offer: (Action, _ isOptional: Bool) -> Void) {
     let intent = (~(liveIntents(in: state) | 1)).trailingZeroBitCount
     let isReserve = intent == 3
@@ -60,7 +61,8 @@ extension Machine {
         }
       }
       guard claimants & arrival.waitsFor == 0 else { continue }
-      // After a fault, a retry can come arbitrarily late.
+      // A backlog counts as a fault only if no fault has occurred yet, because after a fault a
+      // retry can come arbitrarily late.
       let isFirstDelay = needsBacklog && state[Global.faults] == 0
       let overtakes =
         needsBacklog || holders != 0 || claimants != 0 && job.pointee.delivery.waitsForAge
@@ -72,7 +74,7 @@ extension Machine {
     }
   }
 
-  /// Whether there is work for the program, as far as its row and the earlier runs are concerned.
+  /// Whether the program's arrival flags and the state of its row allow new work to arrive.
   private func isOpen(_ job: UnsafeMutablePointer<Job>, in state: State) -> Bool {
     let flags = state[arrivals + job.pointee.program]
     guard flags & ArrivalFlag.isClosed == 0,
@@ -83,7 +85,7 @@ extension Machine {
     return condition.test.has(state[statuses + condition.cell])
   }
 
-  /// Whether work that is known to come earlier has yet to end.
+  /// Whether the job must wait for work that the spec orders before it.
   func isPreceded(_ job: UnsafeMutablePointer<Job>, in state: State) -> Bool {
     let awaits = job.pointee.arrival.awaits
     let comesAfter = job.pointee.arrival.comesAfter
@@ -103,7 +105,7 @@ extension Machine {
     return !hasPredecessor
   }
 
-  /// Records that a run has begun, after which earlier work can no longer start.
+  /// Records that a run has begun, and keeps the programs that must precede it from starting later.
   func close(after context: Context) {
     var programs = context.job.pointee.arrival.closes
     while programs != 0 {
@@ -115,7 +117,7 @@ extension Machine {
     }
   }
 
-  /// A row that has left the states of a poll gets new attempts if it returns.
+  /// Resets a row's retry attempts once the row leaves the states that its poll selects.
   func updateArrivals(after context: Context) {
     var program = 0
     while program < programCount {
@@ -157,7 +159,7 @@ extension Machine {
 
   func enable(_ context: Context) {
     var programs = context.instruction.pointee.enables
-    // Each call gets its own webhook, unless the callee recognizes it as a repeat for the entity.
+    // Each call causes a new webhook, unless the callee deduplicates it by a per-entity key.
     let isNewCall =
       context.instruction.pointee.opcode == .call && !context.instruction.pointee.isKeyedByEntity
     while programs != 0 {
@@ -188,7 +190,8 @@ extension Machine {
         timer &+= 1
       }
     }
-    // At most one run remains. All that matters is whether a later lock holder has acted.
+    // Renumber the lock epochs to keep them bounded. At most one run remains, so record only
+    // whether a later lock holder has had an effect.
     var offset = locks
     while offset < queues {
       let lock = state + offset

@@ -1,4 +1,4 @@
-/// The semantics of moves and instructions.
+/// Applies an action, such as a start, an instruction or a fault, to a state.
 extension Machine {
   /// The run that an action is being applied to, and the state that contains the run.
   struct Context {
@@ -35,7 +35,7 @@ extension Machine {
       isApplied || state[Global.acceptedKeys] & instruction.pointee.sharedKey != 0
     }
 
-    /// Whether the callee has stored a refusal under the instruction's idempotency key.
+    /// Whether the callee has stored a rejection under the instruction's idempotency key.
     var isRefused: Bool {
       guard storesRefusal else { return false }
       return state[Global.refusedKeys] & instruction.pointee.sharedKey != 0
@@ -140,7 +140,8 @@ extension Machine {
     case .crash, .crashAndRedeliver, .crashAndGiveUp:
       note(.crashed, context)
       if action.move == .crashAndGiveUp { note(.gaveUp, context) }
-      // A crashed holder releases nothing itself.
+      // Clear the epoch so that `end` cannot release another holder's lock. A crashed process runs
+      // no release code.
       context.run[RunField.epoch] = 0
       end(context, redelivers: action.move == .crashAndRedeliver)
     case .refreshCopy: break

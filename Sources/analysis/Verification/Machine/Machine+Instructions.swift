@@ -202,7 +202,7 @@ extension Machine {
       } else if instruction.pointee.evicted & bit != 0 {
         value.pointee = History.missing
       } else if instruction.pointee.copied & bit != 0 {
-        // A copy in the commit of its source gets the new value.
+        // A copy that commits together with its source gets the source's new value.
         if written & 1 != 0 { registers[0] = context.state[Global.cells] }
         // For an empty cache, compare against the source's version, as if the cache remembered the
         // version that invalidated its entry.
@@ -264,7 +264,7 @@ extension Machine {
     context.state[Global.acceptedKeys] |= instruction.pointee.sharedKey
   }
 
-  /// Updates the sets of the subject's effects.
+  /// Records which of the checked operation's effects the instruction performs or undoes.
   private func record(_ context: Context) {
     let instruction = context.instruction
     let begun = context.begun
@@ -277,7 +277,7 @@ extension Machine {
       (reached.pointee | instruction.pointee.reaches) & ~instruction.pointee.withdraws
     let performs = instruction.pointee.performs
     if property == .oncePerEntity {
-      // Here, `begun` holds the effects that were made under a key of the entity.
+      // For this property, `begun` holds the effects made with a per-entity idempotency key.
       let isKeyed = instruction.pointee.isKeyedByEntity
       let isDropped =
         isKeyed && begun.pointee & performs != 0
@@ -291,7 +291,8 @@ extension Machine {
     done.pointee = (done.pointee | performs) & ~instruction.pointee.reverts
   }
 
-  /// Forbids the second of two decisions that each ignore the other intent's write.
+  /// Flags an invariant violation if two requests each act on a check that missed the other's
+  /// write.
   private func decide(_ context: Context) {
     let instruction = context.instruction
     let intents = context.state + Global.intents
@@ -327,7 +328,8 @@ extension Machine {
   }
 
   private func send(_ context: Context, isRepeat: Bool, payload: UInt8) {
-    // The messages of a run that has created a second entity are about that entity.
+    // If the run inserted a row that the model does not track, drop its messages, which are about
+    // that row.
     if let row = context.job.pointee.arrival.condition,
       context.run[RunField.otherRows] &>> row.cell & 1 != 0
     {
@@ -370,7 +372,7 @@ extension Machine {
     }
   }
 
-  /// Whether a message of any intent waits for the program.
+  /// Whether a message is waiting for the program or, with `includingRuns`, is being processed.
   func hasWork(_ program: Int, includingRuns: Bool = false, in state: State) -> Bool {
     var hasWork = false
     var index = 0

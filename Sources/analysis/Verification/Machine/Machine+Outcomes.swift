@@ -9,7 +9,8 @@ extension Machine {
     }
     let handles = instruction.pointee.handles.rawValue
     guard handles != 0 else { return false }
-    // A selection that finds no attempt left does not know which step failed.
+    // If the outcome is only `exhausted`, ignore `covers`: a poll that finds a row with no attempts
+    // left does not know which step failed.
     return handles & outcome == 0
       || outcome != Outcome.exhausted.rawValue
         && instruction.pointee.covers &>> UInt64(context.run[RunField.failedStep]) & 1 == 0
@@ -42,7 +43,8 @@ extension Machine {
     let failure: Outcome = isCall ? .rejected : .failed
     if context.action.move == .error {
       note(.failed, context)
-      // A lookup that fails leaves the outcome unknown, and so does a call with a key.
+      // An error from a status lookup, or from a call with an idempotency key, leaves the outcome
+      // unknown, so it is not raised as a rejection.
       let error: Outcome = instruction.pointee.mayBeRefused ? .failed : failure
       raise(instruction.pointee.isLookup ? .timedOut : error, context, isTransient: true)
       return true
@@ -59,14 +61,16 @@ extension Machine {
     return true
   }
 
-  /// A refusal is final if the callee stores it under the key.
+  /// Makes the callee reject the call, permanently if it stores the rejection under the idempotency
+  /// key.
   func refuseCall(_ context: Context) {
     context.storeRefusal()
     note(.failed, context)
     raise(.rejected, context, isTransient: !context.isRefused)
   }
 
-  /// A lookup that finds no call is rejected. In an error step, it turns the failure into a rejection.
+  /// Asks a callee whether an earlier call took effect. If it did not, a normal step raises a
+  /// rejection, and an error step treats the failure that it is handling as a rejection.
   func lookUp(_ context: Context, finds: Bool) {
     note(.lookedUp, context, value: finds ? 1 : 0)
     if !finds {

@@ -1,4 +1,5 @@
-/// The properties that depend on a whole state. The others forbid single transitions.
+/// Evaluates the properties that depend on a whole state. Other properties are checked as each
+/// transition is applied.
 extension Machine {
   func isViolation(_ words: UnsafePointer<UInt64>) -> Bool {
     let state = Self.bytes(words)
@@ -14,7 +15,7 @@ extension Machine {
 
   func isGoal(_ words: UnsafePointer<UInt64>) -> Bool {
     let state = Self.bytes(words)
-    // The store ends a deadlock, and `no-deadlock` reports it.
+    // A deadlock does not count as stuck: the store resolves it, and `no-deadlock` reports it.
     if isDeadlocked(state) { return true }
     if property == .atomicity { return words[Word.begun] == 0 || missingEffects(words) == 0 }
     guard let workflow else {
@@ -38,13 +39,14 @@ extension Machine {
       || workflow.precondition.map { !$0.test.has(state[statuses + $0.cell]) } == true
   }
 
-  /// Returns the effects that the subject owes and that nothing has performed.
+  /// Returns the checked operation's required effects that no run has performed.
   func missingEffects(_ words: UnsafePointer<UInt64>) -> UInt64 {
     var missing = owed & ~words[Word.done]
     for milestone in workflow?.milestones ?? [] {
       let state = Self.bytes(words)
       let status = state[statuses + milestone.cell]
-      // A row that has yet to be created is absent too, but has passed no milestone.
+      // An absent row (state 0) satisfies a milestone only if it was deleted, not if it was never
+      // created.
       if milestone.states.has(status),
         status != 0 || state[Global.deleted] &>> milestone.cell & 1 != 0
       {
@@ -54,7 +56,8 @@ extension Machine {
     return missing
   }
 
-  /// The same move at the same instruction is the same violation, whichever run makes it.
+  /// Returns the action without its run's identity, so that the same move at the same instruction
+  /// counts as one violation.
   func violationClass(of encoded: UInt32) -> UInt32 {
     var action = Action(encoded: encoded)
     action.job = jobs[action.job].program

@@ -1,6 +1,7 @@
-/// The states of rows.
+/// Tests and changes the lifecycle states of rows.
 extension Machine {
-  /// Returns whether the instruction's state tests pass. If one fails, the run is redirected.
+  /// Returns whether the rows are in the states that the instruction requires. If not, the run ends
+  /// or jumps to its error handling.
   ///
   /// - Parameter stale: The state that a lagging replica returned.
   func passesTests(_ context: Context, stale: UInt8? = nil) -> Bool {
@@ -22,11 +23,12 @@ extension Machine {
         uncommitted = uncommitted & ~(0xFF &<< shift) | next &<< shift
       } else if access.otherwise != .skip {
         log?.rows.append(RowChange(cell: access.cell, old: status, new: status))
-        // A stale read says nothing about the row.
+        // Only the row's current state, not a stale read, shows that this run's earlier writes were
+        // superseded.
         if status != 0, status == context.state[statuses + access.cell], access.otherwise == .stop {
           context.begun.pointee &= ~access.superseded
         }
-        // The subject need not finish its work on a row that another operation has deleted.
+        // The checked operation need not finish its work on a row that another one has deleted.
         if status == 0, property == .atomicity, context.job.pointee.delivery.isSubject,
           access.test == .present, access.change == .update,
           context.state[Global.deleted] &>> access.cell & 1 != 0
@@ -59,7 +61,7 @@ extension Machine {
     {
       return jump(to: job.pointee.compensation, context)
     }
-    // The row may never become ready, so any postponement can be the last attempt.
+    // The row may never reach the required state, so any retry can be the last attempt.
     if retries, ![.never, .anyFailure].contains(job.pointee.delivery.exhaustion) {
       return raise([], context, isTransient: false, isLast: true)
     }
@@ -115,7 +117,7 @@ extension Machine {
       }
       if access.change == .delete, old != 0 {
         state[Global.deleted] |= bit
-        // A row that is created after this is another entity.
+        // Reset the recorded effects, because a row created after the delete is a new entity.
         if property == .oncePerEntity { (context.begun.pointee, context.done.pointee) = (0, 0) }
       }
       if old != new, context.instruction.pointee.marksDone,

@@ -13,7 +13,8 @@ extension Machine {
       scratch.update(from: words, count: wordsPerState)
       guard apply(action, to: Self.bytes(scratch)) else { return }
       if action.move == .advance { hasAdvanced = true }
-      // A delay keeps its cost after a fault, or else a trace would blame an unrelated fault for it.
+      // Charge for `overtake` even after a fault. If it were free, the cheapest trace would blame
+      // an unrelated fault for the delay.
       let isLate = action.move == .overtake && state[Global.faults] != 0
       frontier.add(
         action: action.encoded, cost: isLate ? action.move.cost : action.cost,
@@ -37,13 +38,13 @@ extension Machine {
     }
   }
 
-  /// A workflow does not interleave the moves that no other run can observe, such as the start of a
-  /// run (partial order reduction).
+  /// Whether no other run can observe the run's next move. A workflow search makes such moves
+  /// first, without interleaving them (partial order reduction).
   func hasPriority(_ run: State, _ job: UnsafeMutablePointer<Job>) -> Bool {
     run[RunField.isFresh] != 0 || job.pointee.code[Int(run[RunField.counter]) &- 1].isUnobservable
   }
 
-  /// Calls `offer` for each run that can start, with whether it may never start.
+  /// Calls `offer` for each run that can start. `isOptional` means that the run might never start.
   func forEachStart(in state: State, _ offer: (Action, _ isOptional: Bool) -> Void) {
     guard state[runs + (runCount - 1) * runSize] == 0 else { return }
     var index = 0

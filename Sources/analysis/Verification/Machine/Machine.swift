@@ -6,8 +6,8 @@ import ModelChecking
 final class Machine: TransitionSystem {
   typealias State = UnsafeMutablePointer<UInt8>
 
-  /// The execution of one program for one intent. A job has one run, or two if deliveries can
-  /// overlap.
+  /// The execution of one program for one logical request (intent). A job has one run, or two if
+  /// deliveries can overlap.
   struct Job {
     let index: Int
     let program: Int
@@ -23,15 +23,17 @@ final class Machine: TransitionSystem {
     let arrival: Arrival
     let offset: Int
     let effectBytes: Int
-    /// The offset of the effects that the program has applied under a key of the entity.
+    /// The offset of the bits for the effects applied with a per-entity idempotency key.
     let entityEffects: Int
     let lock: Int
 
-    /// The job's bit in `Global.owedEvents`. The subject's programs come first, one for each event.
+    /// The job's bit in `Global.owedEvents`. The program index serves as the bit, because the
+    /// checked operation's programs come first, one for each event that it consumes.
     var eventBit: UInt8 { 1 &<< program }
   }
 
-  /// The leading words of a state, which are sets of the subject's effects.
+  /// The indices of a state's first two words, which are bit masks of the checked operation's
+  /// effects.
   enum Word {
     static var begun: Int { 0 }
     static var done: Int { 1 }
@@ -44,21 +46,21 @@ final class Machine: TransitionSystem {
     /// one of them occurs again, it counts as a fault.
     static var hazards: Int { 17 }
     static var isViolated: Int { 18 }
-    /// The offset of the intent that has the earlier stamp. `cursorHasPassed` records whether the
-    /// cursor has moved past that intent.
+    /// The offset of the request that took the earlier timestamp or sequence number.
+    /// `cursorHasPassed` records whether a poller's cursor has moved past that request's row.
     static var firstStamped: Int { 19 }
     static var cursorHasPassed: Int { 20 }
-    /// The intents that decided or approved without seeing the other intent's write.
+    /// The requests that acted on an invariant check without seeing the other request's write.
     static var intents: Int { 21 }
-    /// The events with a message that the subject of a workflow has not handled, as a bit mask.
+    /// The events that the checked operation has been sent but has not handled, as a bit mask.
     static var owedEvents: Int { 22 }
     /// The cells whose row has been deleted.
     static var deleted: Int { 23 }
-    /// The lookups that would find a call in effect.
+    /// The status lookups that would now report that their call took effect, as a bit mask.
     static var reached: Int { 24 }
-    /// Whether the subject has discarded work in the way that the model's concern describes.
+    /// Whether the checked operation has dropped an early event or marked failed work as done.
     static var isDiscarded: Int { 25 }
-    /// The shared idempotency keys whose call has succeeded, and those whose call was refused.
+    /// The shared idempotency keys whose call has succeeded, and those whose call was rejected.
     static var acceptedKeys: Int { 26 }
     static var refusedKeys: Int { 27 }
     static var cells: Int { 28 }
@@ -90,17 +92,18 @@ final class Machine: TransitionSystem {
     static var changed: Int { 5 }
     /// The run's job and slot, as `2 * job + slot + 1`.
     static var id: Int { 6 }
-    /// Whether the run's read of cell 0 lacks a change that its write would overwrite.
+    /// Whether the run's read of cell 0 is stale, so that writing it back would lose an update.
     static var hasMissed: Int { 7 }
     /// Whether the run has done nothing yet that another run could observe.
     static var isFresh: Int { 8 }
     /// Whether the run is handling a transient error, which would not recur on a retry.
     static var hasError: Int { 9 }
-    /// The cells for which the run has inserted a row other than the one that the model follows.
+    /// The cells in which the run has inserted a second row. The model tracks only one row per
+    /// cell.
     static var otherRows: Int { 10 }
-    /// The cells that the run has put into a state that a poll selects after some time.
+    /// The cells that the run has put into a state that a poll with `older_than` selects.
     static var claimed: Int { 11 }
-    /// The `Outcome` that the run is handling, and the step that had it.
+    /// The `Outcome` that the run is handling. `failedStep` is the step that failed.
     static var outcome: Int { 12 }
     static var failedStep: Int { 13 }
     static var registers: Int { 14 }
@@ -121,7 +124,8 @@ final class Machine: TransitionSystem {
   /// The offsets of each program's queue of intents and of its arrival flags.
   let queues: Int
   let arrivals: Int
-  /// The offset of the unfinished intent, if any, that started each cell's `older_than` timer.
+  /// The offset of the timers. For each cell, they hold the unfinished request, if any, that put
+  /// the row into a state that a poll selects by age (`older_than`).
   let timers: Int
   /// The offset of the runs, which are sorted by descending ID.
   let runs: Int

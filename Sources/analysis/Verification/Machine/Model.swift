@@ -1,10 +1,11 @@
 import SystemModel
 
-/// One search problem: a few programs over a few cells, a fault budget and a property.
+/// One search problem: a few programs (compiled operations) over a few cells (data items in a
+/// store), a fault budget and a property.
 ///
 /// A model contains no names, so operations with the same structure produce equal models and are
-/// searched only once. Cell 0 is the property's subject or the source of a copy. In the second
-/// case, cell 1 is the copy.
+/// searched only once. Cell 0 is the checked item or the source of a copy. In the second case, cell
+/// 1 is the copy.
 struct Model: Hashable, Sendable {
   static let maximumCells = 8
   static let maximumPrograms = 16
@@ -17,7 +18,8 @@ struct Model: Hashable, Sendable {
   var roots: [Int]
   var cellCount: Int
 
-  /// How many of the first cells the invariant is about. The others only carry locks and versions.
+  /// The number of leading cells that the invariant spans. The other cells matter only for their
+  /// locks and versions.
   var constrainedCells = 1
   var property: Property
   var faultBudget: Int
@@ -26,7 +28,8 @@ struct Model: Hashable, Sendable {
   var copyIsAggregate = false
   /// Whether expiry or a periodic rebuild corrects the copy soon enough.
   var copyIsRefreshed = false
-  /// For `atomicity`, the effects that must follow once the subject has begun.
+  /// For `atomicity`, the effects that must all happen once the checked operation has had an
+  /// effect.
   var owed: UInt64 = 0
   var workflow: Workflow?
   var concern: Concern?
@@ -34,9 +37,10 @@ struct Model: Hashable, Sendable {
 
 /// A kind of violation that needs a separate search.
 enum Concern: Sendable {
-  /// An event is discarded because its row has yet to reach the state that it needs.
+  /// An event is discarded because it arrives before the row is in the state that its handler
+  /// requires.
   case earlyEvent
-  /// An error step leaves the mark by which a retry recognizes finished work.
+  /// An error step writes the same state as a successful run, so a retry skips the work.
   case failureMarkedDone
   /// A former holder releases the lock of its successor.
   case foreignRelease
@@ -52,7 +56,7 @@ struct Outcome: OptionSet, Hashable, Sendable {
   static var failed: Outcome { Outcome(rawValue: 4) }
   /// No attempt is left.
   static var exhausted: Outcome { Outcome(rawValue: 8) }
-  /// The operation has steps for an unknown outcome, so it compensates nothing.
+  /// The operation has its own timeout steps, so its compensations are skipped.
   static var keepsEffects: Outcome { Outcome(rawValue: 16) }
 }
 
@@ -85,7 +89,7 @@ struct Program: Hashable, Sendable {
   var arrival = Arrival()
 
   func hash(into hasher: inout Hasher) {
-    // The fields of an instruction are ordered by size, so there is no padding between them.
+    // Hashing the raw bytes is safe: the fields are ordered by size, so there is no padding.
     for instruction in code { withUnsafeBytes(of: instruction) { hasher.combine(bytes: $0) } }
     hasher.combine(accesses)
     withUnsafeBytes(of: delivery) { hasher.combine(bytes: $0) }
@@ -104,16 +108,17 @@ struct Delivery: Equatable, Sendable {
     case always
   }
 
-  /// Which failure is the last attempt, and when the steps for that case run.
+  /// How retries run out, and when the `when: exhausted` steps run.
   enum Exhaustion: UInt8, Sendable {
     case never
-    /// The operation has already retried, so every failure that it raises is the last.
+    /// The operation retries internally, so any failure that it raises has exhausted the retries.
     case anyFailure
-    /// The last delivery runs the steps.
+    /// The `when: exhausted` steps run when the last delivery fails.
     case lastDelivery
-    /// The row counts its attempts, and the next selection runs the steps.
+    /// The row stores an attempt count, and the poll after the last attempt runs the `when:
+    /// exhausted` steps.
     case nextSelection
-    /// The row counts its attempts, and is not selected again.
+    /// The row stores an attempt count, and polls skip it after the last attempt.
     case abandonsRow
   }
 
@@ -144,18 +149,21 @@ struct Delivery: Equatable, Sendable {
   var handlesErrors = false
   var exhaustion = Exhaustion.never
   var unique: JobUniqueness?
-  /// Whether every run sends the same messages, so that one pending message represents them all.
+  /// Whether a timer starts the program. Its runs all send the same messages, so one pending
+  /// message represents them all.
   var isPeriodic = false
-  /// Whether the program is a poll with `older_than`.
+  /// Whether the program is a poll that selects only rows of a minimum age (`older_than`).
   var waitsForAge = false
   /// Whether the property is about this program's operation.
   var isSubject = false
   var hasFaults = true
   /// Whether the sender of a webhook can give up before it is delivered.
   var mayBeLost = false
-  /// Whether a change that the program makes cannot be what an early event was waiting for.
+  /// Whether the program is independent of the checked event. An event that arrives before this
+  /// program changes the row does not count as early.
   var isUnrelated = false
-  /// The cells in which another row means that the run is about another entity.
+  /// The cells that identify the entity. A run that inserts a second row in one of them works on
+  /// another entity, so its effects are not counted.
   var identifying: UInt8 = 0
   /// The cells whose reads a later instruction depends on.
   var recalled = UInt8.max
@@ -194,13 +202,14 @@ struct Instruction: Equatable, Sendable {
     case ignored, retry, undo
     /// The timeout is an error of the whole run.
     case raise
-    /// The operation has steps for a timeout in particular.
+    /// The operation handles the timeout in `when: timeout` steps.
     case handle
   }
 
   /// What happens to the effect of a former lock holder.
   enum Fencing: UInt8, Sendable {
-    /// The effect is conditional or deduplicated, or the lock does not protect its target.
+    /// No token is needed: the effect is conditional or deduplicated, or the lock does not protect
+    /// its target.
     case exempt
     case token, unfenced
   }
@@ -208,7 +217,7 @@ struct Instruction: Equatable, Sendable {
   /// Which responses a callee replays for a repeated idempotency key.
   enum KeyMemory: UInt8, Sendable {
     case nothing
-    /// A refusal rolls the key back, so a later attempt can succeed.
+    /// Only a success is replayed. A rejection rolls the key back, so a later attempt can succeed.
     case success
     case outcome
   }
@@ -216,16 +225,19 @@ struct Instruction: Equatable, Sendable {
   /// The value of an index field that refers to nothing.
   static var absent: UInt8 { .max }
 
-  /// The subject's effects that the instruction performs, begins the obligation for, or reverts.
-  /// For `once-per-entity`, `begins` holds the effects that it must not repeat.
+  /// The checked operation's effects that the instruction performs. `begins` holds the effects
+  /// after which the operation must finish (for `once-per-entity`, the effects that must not
+  /// repeat), and `reverts` holds the effects that the instruction undoes.
   var performs: UInt64 = 0
   var begins: UInt64 = 0
   var reverts: UInt64 = 0
-  /// The effects that stay in force, but no longer oblige the subject to finish.
+  /// The effects that remain applied after this instruction, but no longer require the checked
+  /// operation to finish.
   var excuses: UInt64 = 0
   /// For an instruction of an error step, the values of `step` whose failures it handles.
   var covers: UInt64 = 0
-  /// The programs that the instruction triggers, and those whose work can arrive after it.
+  /// The programs that the instruction sends a message to. `enables` holds the programs whose
+  /// outside work, such as a webhook, can arrive after the instruction.
   var sends: UInt16 = 0
   var enables: UInt16 = 0
   /// The programs in `enables` whose work may never arrive.
@@ -242,12 +254,13 @@ struct Instruction: Equatable, Sendable {
   var cell = absent
   var cache = absent
   var mayLag = false
-  /// Whether the read must see the write that was made by the same intent.
+  /// Whether the read must see the write that the same logical request made (read-your-writes).
   var expectsWrite = false
 
-  /// The cells that a `commit` updates by appending this intent to their current value.
+  /// The cells that a `commit` updates in place, by appending this request to their `History`.
   var appended: UInt8 = 0
-  /// The cells that a `commit` updates by appending this intent to the value that the run read.
+  /// The cells that a `commit` updates by read-modify-write, appending this request to the
+  /// `History` that the run read.
   var modified: UInt8 = 0
   /// The cells that a `commit` overwrites with the run's view of cell 0.
   var copied: UInt8 = 0
@@ -264,11 +277,11 @@ struct Instruction: Equatable, Sendable {
   var isSkippedOnRestart = false
   /// Whether the commit relies on the run's earlier reads to preserve the invariant.
   var decides = false
-  /// Whether the instruction forwards work that the run approved after reading a bounded item.
-  /// `takesApproved` says whether it consumes from that item based on an earlier approval.
+  /// Whether the instruction sends a message after checking a bounded amount, such as stock.
+  /// `takesApproved` says whether it consumes the amount in reliance on that earlier check.
   var approves = false
   var takesApproved = false
-  /// Whether `lockRows` stands for a write, which also locks the key of an absent row.
+  /// Whether `lockRows` models an uncommitted write, which also locks the key of an absent row.
   var locksAbsentRows = false
   var releasesRows = false
   var releasesLock = false
@@ -281,10 +294,10 @@ struct Instruction: Equatable, Sendable {
   var onRepeat = Repetition.harmless
   /// Whether the machine records that the effect was applied.
   var isRemembered = true
-  /// Whether the effect's idempotency key is the same for all intents.
+  /// Whether all requests for the entity use the same idempotency key for this effect.
   var isKeyedByEntity = false
   var keyMemory = KeyMemory.nothing
-  /// The bit of a key that other programs send too.
+  /// The bit that identifies the call's idempotency key if other programs send it too, or else 0.
   var sharedKey: UInt8 = 0
   /// Whether the operation distinguishes the rejection of a call with an idempotency key from other
   /// errors. `effect + 1` records that rejection.
@@ -307,13 +320,14 @@ struct Instruction: Equatable, Sendable {
   var step: UInt8 = 0
   /// Whether the commit of an error step makes a retry treat the work as done.
   var marksDone = false
-  /// The lookups that find a call after this instruction, and those that no longer do.
+  /// The status lookups that report their call as applied after this instruction. `withdraws` holds
+  /// the lookups whose call the instruction undoes.
   var reaches: UInt8 = 0
   var withdraws: UInt8 = 0
   var isLookup = false
   /// Whether no other run can tell when the instruction is executed.
   var isUnobservable = false
-  /// The bit of a lookup, or 0 if the model has no call that it asks about.
+  /// For a status lookup, its bit in `reaches`, or 0 if the call that it asks about is not modeled.
   var asks: UInt8 = 0
   /// Whether the process can crash just before this instruction. After a crash, it resumes at
   /// `recovery` if that is set.
@@ -325,7 +339,8 @@ struct Instruction: Equatable, Sendable {
   var isEffect: Bool { opcode == .commit || opcode == .call || opcode == .publish }
 }
 
-/// The value of a cell: the intents applied to it, in order, as in Elle's list-append model.
+/// The value of a cell: the logical requests (intents) applied to it, in order, as in Elle's
+/// list-append model.
 ///
 /// Intents are numbered 1 and 2. Each occupies two bits, with the latest in the lowest bits.
 enum History {

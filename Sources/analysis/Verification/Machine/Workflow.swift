@@ -23,8 +23,9 @@ struct Transition: Hashable, Sendable {
   let new: UInt8
 }
 
-/// The part of a model that follows one row of each entity. In such a model, work keeps arriving,
-/// and an intent is reused once its work has ended.
+/// The settings of a model that tracks one row of each entity, such as an order, through its
+/// lifecycle. In such a model, new requests keep arriving, and reuse the intent numbers of finished
+/// ones.
 struct Workflow: Hashable, Sendable {
   /// Effects that count as done while a row is in one of the states.
   struct Milestone: Hashable, Sendable {
@@ -39,18 +40,21 @@ struct Workflow: Hashable, Sendable {
   var successors: [StateSet] = []
   var transient: StateSet = []
   var milestones: [Milestone] = []
-  /// The subject's first state test. A message that would fail it is not lost.
+  /// The checked operation's first test of a row's state. An unhandled message does not count as
+  /// lost if it would fail this test anyway.
   var precondition: RowAccess?
-  /// The test that an early event fails.
+  /// The state test that an event fails if it arrives too early.
   var awaited: RowAccess?
-  /// The states in which the owner (cell 1) needs the row of cell 0, and the owner's transient
-  /// states.
+  /// For `no-orphan`, the states of the owning row (cell 1) in which the owned row (cell 0) must
+  /// exist. `ownerTransient` holds the owner's transient states.
   var ownerNeeds: StateSet = []
   var ownerTransient: StateSet = []
   var concurrentRuns: Int
-  /// Whether messages can circulate indefinitely. Recovery then gets an intent of its own.
+  /// Whether messages can circulate indefinitely. If so, a third concurrent request (intent) is
+  /// reserved so that recovery jobs can still start.
   var hasEndlessWork = false
-  /// The cells that are read from a lagging replica. Each holds its previous state plus 1.
+  /// The cells that are read from a lagging replica. The machine stores each one's previous state,
+  /// plus 1, as the cell's value.
   var lagging: UInt8 = 0
 }
 
@@ -60,14 +64,15 @@ struct RowAccess: Hashable, Sendable {
     case unchanged, update, upsert, insert, delete
     /// An insert with a generated key, which never creates the same row again.
     case insertNew
-    /// A delete that only gives up a claim.
+    /// A delete that only undoes or releases an insert, so the row may be created again.
     case release
   }
 
   var test = StateSet.any
-  /// The subject's effects that this access performs unless it is skipped.
+  /// The checked operation's effects that this access performs unless it is skipped.
   var performs: UInt64 = 0
-  /// The subject's earlier changes of state that another operation has replaced if the test fails.
+  /// The checked operation's earlier state changes on this row. If the test fails, another
+  /// operation has overwritten them.
   var superseded: UInt64 = 0
   /// The states in which a failed test means that the work has come too early.
   var early: StateSet = []
@@ -82,9 +87,9 @@ struct RowAccess: Hashable, Sendable {
   var raises = false
   /// Whether the write leaves a deleted row deleted.
   var heedsTombstone = false
-  /// Whether the write stores the state that the run read.
+  /// Whether the write saves the whole row, and so writes back the state that the run read.
   var restores = false
-  /// Whether a poll with `older_than` selects the new state.
+  /// Whether a poll selects the new state once the row is old enough (`older_than`).
   var startsTimer = false
 
   var creates: Bool { change == .upsert || change == .insert || change == .insertNew }
@@ -96,7 +101,7 @@ struct Arrival: Hashable, Sendable {
 
   var first = Certainty.never
   var later = Certainty.never
-  /// The states of a row in which work arrives.
+  /// The states that a row must be in for work to arrive.
   var condition: RowAccess?
   /// Whether work arrives only after an instruction has enabled the program.
   var needsEnabling = false
@@ -104,21 +109,26 @@ struct Arrival: Hashable, Sendable {
   var needsQuiescence = false
   /// The deleted cells that this work may create again.
   var recreates: UInt8 = 0
-  /// The programs that finish before `older_than` has passed, and those that might not.
+  /// The programs that always finish before the row is old enough for this poll (`older_than`).
+  /// `mayOvertake` holds the programs that a pause can delay past that age.
   var waitsFor: UInt16 = 0
   var mayOvertake: UInt16 = 0
-  /// Whether the jobs that follow a row's change normally finish before `older_than` has passed.
+  /// Whether the jobs that a row's change triggers normally finish before the row is old enough for
+  /// this poll.
   var outwaitsJobs = false
-  /// The programs that claim the polled row with a lease, and those of them that outlast it.
+  /// The programs that lease the polled row. `outlastLease` holds the programs that run longer than
+  /// their lease.
   var leaseholders: UInt16 = 0
   var outlastLease: UInt16 = 0
-  /// The programs that must have no work left, and those that cannot start afterward.
+  /// The programs that must finish before this work starts. `closes` holds the programs that can no
+  /// longer start after this work has.
   var awaits: UInt16 = 0
   var closes: UInt16 = 0
   /// At least one of these programs must have run before the work arrives.
   var comesAfter: UInt16 = 0
-  /// Whether another program comes after this one.
+  /// Whether to record that this program has run, because another lists it in `comesAfter`.
   var isRecorded = false
-  /// The cells whose rows the work is about.
+  /// The cells that the work refers to. A run that inserts a second row in one of them does not
+  /// enable the work.
   var subjects: UInt8 = 0
 }
