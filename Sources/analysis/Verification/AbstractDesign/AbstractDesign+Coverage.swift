@@ -1,6 +1,6 @@
 import SystemModel
 
-/// The fields of a key, regardless of their spelling. It is empty if the spec declares no key.
+/// The field names of a key, ignoring case and punctuation. Empty if the spec declares no key.
 struct KeyFields: Sendable {
   private var names: Set<String> = []
   /// Whether the spec says that there is no key.
@@ -54,8 +54,8 @@ extension AbstractDesign {
     }
   }
 
-  /// Whether only a guard on another item protects a read-modify-write of the operation, and no keys
-  /// show that its requests share that row.
+  /// Whether a read-modify-write is protected only by a guard on another item, and the declared
+  /// keys do not show whether concurrent requests use the same row of that item.
   func reliesOnSharedRow(_ operation: Operation) -> Bool {
     let guarded = operation.guardedCells
     return operation.steps.flatMap(\.writes).contains { cell in

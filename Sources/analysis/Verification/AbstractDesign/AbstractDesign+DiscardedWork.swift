@@ -9,8 +9,8 @@ extension AbstractDesign {
     let early: StateSet
   }
 
-  /// Returns the first test that makes the operation discard an early event. If the row would
-  /// then stay in a transient state, `no-stuck-state` reports it.
+  /// Returns the first state test that makes the operation discard an event that arrives too early.
+  /// Skips a test that accepts only transient states, because `no-stuck-state` covers it.
   func awaitedState(of operation: Operation) -> AwaitedState? {
     let steps = operation.steps.filter { !$0.isErrorHandler }
     let changed = steps.flatMap { step in step.writes.filter { step.details(of: $0).to != 0 } }

@@ -5,24 +5,25 @@ extension AbstractDesign {
     var states: StateSet
     var otherwise = MismatchHandling.stop
 
-    /// Whether the test can end a run although the row exists.
+    /// Whether the test rejects some states of an existing row, and ends the run when it does.
     var isSelective: Bool { !states.isSuperset(of: .present) && otherwise != .skip }
   }
 
   /// How a step writes one cell.
   struct WriteDetails: Sendable {
-    /// Every kind of insert is an `append`.
+    /// The kind of update. Every insert is represented as `append`.
     var update: UpdateKind?
     var guardKind: GuardKind?
     var hasOwnGuard = false
-    /// Whether the spec gives the write a map of details, which a fix can add to.
+    /// Whether the spec declares the write as a YAML map, to which a fix can add keys.
     var isDetailed = false
     var from: StateSet?
     var otherwise = MismatchHandling.stop
     /// The new state, or 0 if the write names none.
     var to: UInt8 = 0
     var fields: [String] = []
-    /// Whether only a unique index tests for the row, so that the spec does not name its key.
+    /// Whether the "row is absent" condition is inferred from a unique index alone, so the row's
+    /// key is unknown.
     var hasImpliedKey = false
 
     var test: StateTest? { from.map { StateTest(states: $0, otherwise: otherwise) } }
@@ -31,7 +32,8 @@ extension AbstractDesign {
       to != 0 && fields.isEmpty && update != .increment && update != .decrement
     }
     var creates: Bool { update == .append || update == .upsert }
-    /// Whether the spec says that the write changes an existing row. A bare overwrite can create a key.
+    /// Whether the spec says that the write changes an existing row. An overwrite with no fields or
+    /// state does not count, because it can create the row.
     var changesExistingRow: Bool {
       !creates && (![nil, .overwrite].contains(update) || to != 0 || !fields.isEmpty)
     }
@@ -41,12 +43,12 @@ extension AbstractDesign {
     var isExclusive: Bool { from.map { to != 0 ? !$0.has(to) : $0 == .absent } ?? false }
   }
 
-  /// Determines the entities, the operations that are searched as part of a workflow, and the steps
-  /// that are meant to happen once for each entity.
+  /// Finds the entities (items whose row state controls operations), the operations in their
+  /// workflows, and the steps that must happen once per entity.
   mutating func linkEntities() {
     for step in operations.lazy.flatMap(\.steps) {
       let deleted = step.writes.filter { step.details(of: $0).update == .delete }
-      // A cache entry is evicted and filled again without becoming another entity.
+      // A cache entry is not an entity, because evicting and refilling it creates nothing new.
       for cell in step.testedCells + deleted where !isCache(cell) {
         items[cells[cell].item].isEntity = true
       }
@@ -106,9 +108,9 @@ extension AbstractDesign {
       && !operation.steps.contains { $0.tests(of: cell).contains { $0.states.has(0) } }
   }
 
-  /// The unique rows that an operation inserts after a row with a generated key. Their keys are taken
-  /// to derive from that key, unless they are names that a user claims, or another operation inserts
-  /// them without that row.
+  /// The unique rows whose keys are assumed to derive from the generated key of `parent`, because
+  /// the operation inserts them after it. Excludes names that users claim, and rows that another
+  /// operation inserts without `parent`.
   func children(of parent: Int, in operation: Operation) -> [Int] {
     guard item(of: parent).isEntity, generatesKey(of: parent, in: operation) else { return [] }
     let later = operation.steps.drop { step in
@@ -138,7 +140,8 @@ extension AbstractDesign {
       {
         details.update = .append
       }
-      // Storing an object creates it.
+      // A plain write of an object that another row owns creates the object, so treat it as an
+      // upsert.
       if item(of: cell).owner != nil, !details.creates, !details.changesExistingRow {
         details.update = .upsert
       }
@@ -235,7 +238,7 @@ extension AbstractDesign.Step {
     [readTests[cell], writeDetails[cell]?.test].compactMap(\.self)
   }
 
-  /// Whether both steps run after the same outcomes.
+  /// Whether both steps are normal steps, or both handle the same failures.
   func runs(with other: Self) -> Bool {
     condition == other.condition && handledSteps == other.handledSteps
   }
@@ -258,7 +261,8 @@ extension AbstractDesign.Operation {
   var handlesErrors: Bool { steps.last?.isErrorHandler == true }
   var statesOneTransaction: Bool { coordination?.isOneTransaction == true }
 
-  /// An isolation level or a row lock only suggests that several writing steps share a transaction.
+  /// Whether several writing steps might commit separately, because only an isolation level or a
+  /// row lock suggests that they share a transaction.
   var mayCommitEachStep: Bool {
     !statesOneTransaction && steps.allSatisfy { $0.isInTransaction && $0.transaction == nil }
       && steps.count { !$0.writes.isEmpty } > 1

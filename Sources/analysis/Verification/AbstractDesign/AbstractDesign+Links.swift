@@ -48,7 +48,7 @@ extension AbstractDesign {
     }
   }
 
-  /// A call that causes a webhook has an effect.
+  /// Marks the calls that cause the webhook as having a side effect.
   private mutating func markCauses(of webhook: Operation) {
     guard case .webhook(let sender) = webhook.trigger else { return }
     for cause in webhook.causes where cause.step != nil {

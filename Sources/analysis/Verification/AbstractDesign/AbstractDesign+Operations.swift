@@ -46,15 +46,15 @@ extension AbstractDesign {
     /// The name of the step's idempotency key, if the key is derived from an entity.
     var entityKey: String?
     var tolerates: [Tolerance] = []
-    /// The item for each row of which the step must take effect at most once.
+    /// The item that limits the step to one effect per row, as in one charge per order.
     var oncePer: Int?
-    /// The failure after which the step runs. Such steps come last.
+    /// For an error step, the failure that it handles. Error steps come after all normal steps.
     var condition: StepCondition?
     /// The steps whose failures this error step handles. An empty array means all steps.
     var handledSteps: [Int] = []
     var ignoresErrors = false
     var isLookup = false
-    /// The calls that a lookup asks about. An empty array means any call to the service.
+    /// The calls whose outcome this step looks up. An empty array means any call to the service.
     var confirms: [CallReference] = []
     /// Whether a run skips the calls if a cache has the answer.
     var callsOnlyOnMiss = false
@@ -109,7 +109,8 @@ extension AbstractDesign {
     var causes: [CallReference] = []
     /// The longest time that the spec allows between an event and a run's write.
     var longestDelay = Duration.zero
-    /// The operations that have responded to the same user before this one runs, through any calls.
+    /// The operations that finish for the same user before this one runs: those under `follows`,
+    /// and their synchronous callees. A callee inherits its caller's predecessors.
     var predecessors: [Int] = []
     var coordination: StepCoordination?
     var progress: ProgressStorage?
@@ -117,10 +118,11 @@ extension AbstractDesign {
     var repairers: [Int] = []
     /// The repairers that cannot run within this operation's deadline. They are not in `repairers`.
     var lateRepairers: [Int] = []
-    /// Whether one of the `repairers` is trusted to complete the partial work. If it tests a state, the search
-    /// determines that instead.
+    /// Whether a repair operation is assumed to complete any partial work. One that tests a row's
+    /// state is model-checked instead.
     var isRepaired = false
-    /// A poll that sends this operation's events, although the spec does not say for which rows.
+    /// A poll that may repair this operation by resending its events. The spec does not say which
+    /// rows the poll selects.
     var likelyRepairer: Int?
     var isInWorkflow = false
     /// The item inferred for `oncePer` from the operation's state tests, if the spec declares none.
@@ -132,8 +134,8 @@ extension AbstractDesign {
     var olderThan: Duration?
     var lease: Duration?
     var countsAttemptsInRow = false
-    /// The operations that run earlier for the same entity, with the least and the most time
-    /// until this one starts.
+    /// The operations that run earlier for the same entity, each with the minimum time until this
+    /// one starts. `notAfter` has the maximum times.
     var notBefore: [(operation: Int, gap: Duration)] = []
     var notAfter: [(operation: Int, window: Duration)] = []
     var tolerates: [Tolerance] = []
@@ -141,7 +143,8 @@ extension AbstractDesign {
     var statesIsolation = false
     var readsFrom: ReadTarget?
     var sessionBy: SessionKind?
-    /// Whether its settings choose the replicas of a leaderless store, which has no primary to read from.
+    /// Whether the operation's settings choose the read level of a leaderless store, which has no
+    /// primary to read from.
     var choosesReadLevel = false
     var lock: Int?
     /// The lock that protects the data that this operation writes, if no operation declares `holds`
@@ -149,7 +152,7 @@ extension AbstractDesign {
     var likelyLock: Int?
     /// Whether the spec says that its runs give the same result in any order.
     var isCommutative = false
-    /// Whether its calls lead to more operations than are followed.
+    /// Whether the operation's call chain is longer than the analysis follows.
     var hasDistantCallees = false
     var isIdempotent: Bool?
     var hasKey = false
@@ -187,14 +190,15 @@ extension AbstractDesign {
 
     var retries: Bool { (attempts ?? 1) > 1 }
 
-    /// The operations whose calls cause this one, or that its lookups ask about.
+    /// The operations whose calls cause this webhook, or whose call outcomes this operation looks
+    /// up.
     var namedCallers: [Int] { (causes + steps.flatMap(\.confirms)).map(\.operation) }
 
     var isWebhookSentOnce: Bool {
       if case .webhook = trigger { attempts == 1 && !acknowledgesFirst } else { false }
     }
 
-    /// What each write, call and event tolerates.
+    /// For each step with an effect and each event, the anomalies that it tolerates, such as loss.
     var tolerances: [[Tolerance]] {
       let effects =
         steps.filter { !$0.isErrorHandler && !($0.writes.isEmpty && $0.calls.isEmpty) }.map(

@@ -94,7 +94,8 @@ struct AbstractDesign: Sendable {
     /// Whether the product rejects the specified configuration.
     var isMisconfigured = false
 
-    /// Whether the store is not a copy of another. Unlike a source of truth, it can be a broker.
+    /// Whether the store holds original data, as a source of truth or a broker does, and not
+    /// derived data.
     var holdsOriginals: Bool { ![.cache, .searchIndex, .derived].contains(role) }
   }
 
@@ -159,7 +160,8 @@ struct AbstractDesign: Sendable {
     /// rejected instead.
     var merges = false
     var rejectsConflicts = false
-    /// Whether several replicas accept writes and abort a commit only if another changed its rows.
+    /// Whether the store uses certification: several replicas accept writes, and a commit aborts
+    /// only if a concurrent one wrote the same rows.
     var isCertified = false
     /// Whether a writer evicts this cached copy before it commits the source.
     var isEvictedEarly = false
@@ -181,16 +183,18 @@ struct AbstractDesign: Sendable {
     var transient: StateSet = []
     /// Whether the state or the existence of the item's row decides what operations do.
     var isEntity = false
-    /// Whether some write says that it inserts, which suggests that the others update.
+    /// Whether some write is declared as an insert, which suggests that the other writes are
+    /// updates.
     var hasDeclaredInsert = false
-    /// The row that this item belongs to, and the states in which that row needs it.
+    /// The row that owns this item, and the owner's states in which the item must exist.
     var owner: (cell: Int, states: StateSet)?
     /// The items whose rows reserve a part of this item.
     var reservations: [Int] = []
 
     var cell: Int { cells.lowerBound }
 
-    /// Whether each row claims a value. A counter that hands out unique numbers is a single row instead.
+    /// Whether each row claims a unique value, such as a username. A counter that issues unique
+    /// numbers does not count, because it is a single row.
     var holdsClaims: Bool {
       dataClass == .uniqueness && type != .counter && invariants != [.sequentialID]
     }
@@ -275,7 +279,8 @@ struct AbstractDesign: Sendable {
     !cells[cell].sources.isEmpty && stores[cells[cell].store].role == .cache
   }
 
-  /// Whether a sweep repeats the operation's calls only after the service has forgotten their keys.
+  /// Whether a poll repeats the operation's calls only after their idempotency keys have expired at
+  /// the service.
   func outlivesKeys(_ index: Int, of service: Int) -> Bool {
     guard let window = services[service].keyWindow else { return false }
     let sweeps = [index] + operations[index].consumes.flatMap { pollingPublishers[$0.event] ?? [] }

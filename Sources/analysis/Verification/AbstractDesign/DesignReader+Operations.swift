@@ -36,7 +36,8 @@ extension DesignReader {
     for (position, step) in steps.enumerated() {
       guard let names = step.listed?.handledSteps.values, !names.isEmpty else { continue }
       let handled = steps.indices.filter { operation.steps[$0].name.map(names.contains) == true }
-      // A step that does nothing is omitted, and cannot fail.
+      // If all the named steps were omitted as empty, none can fail. Name the error step itself,
+      // because an empty list would mean all steps.
       operation.steps[position].handledSteps = handled.isEmpty ? [position] : handled
     }
     operation.listedSteps = stated.steps.count
@@ -144,7 +145,8 @@ extension DesignReader {
     let retries = (attempts ?? 1) > 1
     operation.attempts = owner == .operation ? nil : attempts
     operation.countsAttemptsInRow = node.countsAttemptsInRow
-    // No caller waits for a consumer or job, so it does not matter which side retries.
+    // If the spec does not say who retries, assume that a consumer or job retries its own calls. No
+    // caller waits for it, so the choice does not matter.
     operation.retriesCalls =
       retries ? owner.map { $0 == .operation } ?? (node.isRequest ? nil : true) : false
   }
@@ -216,14 +218,14 @@ extension DesignReader {
       isRetriable: listed?.retriable?.value, onTimeout: listed?.onTimeout?.value)
     for read in planned.reads where !read.states.isEmpty {
       let item = design.items[position(read.item)]
-      // A test of a cache entry only tells a hit from a miss.
+      // Ignore a state test of a cache entry, which only distinguishes a hit from a miss.
       guard !design.isCache(item.cell) else { continue }
       step.readTests[item.cell] = AbstractDesign.StateTest(
         states: item.stateSet(named: read.states), otherwise: read.otherwise)
     }
     for write in planned.writes where write.isDetailed || write.update.value != step.update {
       let item = design.items[position(write.item)]
-      // A guard that the product lacks protects nothing.
+      // Treat the write as unguarded if the product does not support its guard.
       let guardKind = write.guardKind.value.map {
         write.primary?.lacks($0) == true && !write.isCopy ? GuardKind.unguarded : $0
       }
@@ -261,7 +263,8 @@ extension DesignReader {
     return step
   }
 
-  /// Reads what a call causes downstream. The callee's operations are not part of the caller's model.
+  /// Records a summary of a call's downstream effects in the step, because the callee's operations
+  /// are not part of the caller's model.
   private func read(
     _ call: OperationPlan.Call, holdsLock: Bool, into step: inout AbstractDesign.Step
   ) {

@@ -35,7 +35,8 @@ struct DesignReader: Sendable {
     {
       return true
     }
-    // These guards select a product's isolation level or its conditional writes.
+    // Replacing one of these guards changes the facts, because they select a product's isolation
+    // level or its conditional writes.
     return keys.last == .key("guard")
       && design.operations.contains {
         keys[1] == .key($0.name)
@@ -106,7 +107,8 @@ struct DesignReader: Sendable {
       item.merges =
         [.merge, .application].contains(stated.conflict?.value)
         || stated.conflict == nil && (conflicts == "merge" || conflicts == "siblings")
-      // With escrow, a site's own store has the only copy of its share.
+      // With escrow, each site writes only its own share of the amount, so the sites' writes do not
+      // conflict.
       let hasOwnShare =
         stated.escrow?.value == true && item.isBounded && !item.isUnique
         && facts.graph.data[index].stores.allSatisfy {
@@ -135,7 +137,8 @@ struct DesignReader: Sendable {
       design.add(item, in: stores)
     }
     for (index, entry) in spec.data.entries.enumerated() {
-      // State that its only writer replays from a log cannot fall behind that log.
+      // Do not treat an item as a copy if its writers rebuild it by replaying a log, because it
+      // cannot lag behind that log.
       let node = graph.data[index]
       let isReplayed = !node.writers.isEmpty && node.writers.allSatisfy { $0.replays(node) }
       for source in entry.value.derivedFrom.values where !isReplayed {
@@ -157,8 +160,8 @@ struct DesignReader: Sendable {
     }
   }
 
-  /// Whether several sites each check the item's invariant against their own store. Other data in such
-  /// a store is usually partitioned by site.
+  /// Whether several sites each check the item's bound or uniqueness against their own store. Data
+  /// without such an invariant is excluded, because it is usually partitioned by site.
   private func isCheckedPerSite(_ item: AbstractDesign.Item, _ stated: DataItem, in store: Int)
     -> Bool
   {

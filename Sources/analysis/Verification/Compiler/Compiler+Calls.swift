@@ -58,7 +58,7 @@ extension Compiler {
   }
 
   private mutating func isDeduplicated(by service: Int, step: AbstractDesign.Step) -> Bool {
-    // Nothing that the caller declares can stop its callee from acting again.
+    // If a repeat is known to reach a non-idempotent operation, ignore what the caller declares.
     if step.repeatTargets[service]?.isCertain == true { return false }
     if step.isIdempotent == true { return true }
     guard step.hasKey || operation.hasKey && step.isIdempotent == nil else {

@@ -31,7 +31,7 @@ extension Compiler {
       action.instruction.onTimeout = .retry
       action.instruction.timeout = .fault
     }
-    // A store checks a declared token even if the commit would be safe without it.
+    // A store checks a declared fencing token even if the commit would be safe without it.
     let (isSafe, hasToken) = (
       isSafeWithoutLock(unit), plan.lock.flatMap { design.locks[$0].isFenced } == true
     )
@@ -139,8 +139,8 @@ extension Compiler {
     let level =
       asksForSerializable && !operation.statesIsolation && !mixedLevels.contains(store)
       ? .serializable : isolation(at: store, step: unit.step)
-    // A new row has no version to compare, so a condition cannot limit the number of rows. A log has
-    // one version for all of its entries.
+    // A version check cannot limit the number of rows, because a new row has no version to compare.
+    // A log is exempt, because it has one version for all its entries.
     let unversioned = global.filter { read in
       let item = design.item(of: read.cell)
       return isConditional(read) && kind(read) == .insert && item.isBounded && item.type != .log
@@ -200,7 +200,8 @@ extension Compiler {
     } else if operation.hasKey, !step.hasKey, (step.isIdempotent ?? operation.isIdempotent) == nil,
       step.hasOwnGuard, unit.writes.allSatisfy(isUniqueInsert)
     {
-      // The index rejects a replay before the last commit has stored the key.
+      // The idempotency key is stored only by the last commit, so the unique index rejects a retry
+      // first.
       return .stops
     } else if step.hasKey || operation.hasKey && step.isIdempotent != false
       || isTransactionalConsumer
@@ -247,7 +248,7 @@ extension Compiler {
         }
       }
       if mode == .stream { commit.streams.append(copy) }
-      // A writer can invalidate only its own process's copy.
+      // Add no invalidation for per-process copies, because a writer can reach only its own.
       guard mode == .beforeAck, !design.stores[store].hasSeparateCopies else { continue }
       var action = PlannedAction(.commit, step: commit.step)
       action.isImplicit = true

@@ -39,7 +39,8 @@ extension Compiler {
     if step?.isRetriable == true || step?.tolerates.contains(.loss) == true && !isHandled {
       return instruction
     }
-    // A callee is expected to fail now and then. The operation's own store is not.
+    // A handled error from a callee is routine, and uses no fault budget. An error from the
+    // operation's own store counts as a fault.
     instruction.expectsError = isHandled && isCall
     if operation.ignoresErrors {
       instruction.mayFail = true
@@ -60,7 +61,8 @@ extension Compiler {
         instruction.onTimeout = .raise
       }
     }
-    // Throttling and "in progress" say nothing about the outcome, so only a general handler gets them.
+    // Separate a rejection from errors such as throttling or "in progress". Those errors leave the
+    // outcome unknown, so only a `when: error` step handles them.
     if instruction.keyMemory != .nothing, instruction.mayError,
       handlers.contains(.rejected) || handlers.contains(.afterUndo)
     {
@@ -77,8 +79,8 @@ extension Compiler {
     return instruction
   }
 
-  /// Whether the action claims a row by changing its state. Error steps are assumed to cover only
-  /// the actions after a claim, so an action whose step they name does not count.
+  /// Whether the action claims a row by changing its state, and no error step names the action's
+  /// step. Error steps are assumed to cover only the actions after such a claim.
   private func isClaim(_ action: PlannedAction) -> Bool {
     action.writes.contains { design.item(of: $0.cell).isEntity && $0.details.changesState }
       && !operation.steps.contains { step in action.step.map(step.handledSteps.contains) == true }
@@ -88,7 +90,7 @@ extension Compiler {
   mutating func markErrorSteps() {
     guard operation.handlesErrors else { return }
     let isScoped = operation.steps.contains { !$0.handledSteps.isEmpty }
-    // Step 0 stands for the actions that no step lists.
+    // `covers` needs one bit for each step, plus bit 0 for the actions that belong to no step.
     if isScoped, operation.steps.count >= UInt64.bitWidth { return plan.fitsModel = false }
     for (position, action) in plan.actions.enumerated() where action.compensates == nil {
       guard let index = action.step else { continue }
@@ -133,7 +135,8 @@ extension Compiler {
       stated: operation.consumes[consumption].hasDeadLetter ?? design.practices.deadLetters)
   }
 
-  /// Whether whatever deduplicates the step also does so across the requests for one entity.
+  /// Whether the step is deduplicated across all requests for one entity, and not only across the
+  /// retries of one request.
   mutating func isKeyedByEntity(step position: Int) -> Bool {
     let step = operation.steps[position]
     if let stated = step.keyCoversEntity { return stated }
@@ -147,8 +150,8 @@ extension Compiler {
 }
 
 extension AbstractDesign.Operation {
-  /// Returns the conditions of the error steps that cover an action. Only a call is rejected or
-  /// times out.
+  /// Returns the `when` conditions of the error steps that cover an action. `rejected` and
+  /// `timeout` apply only to calls.
   func handlers(of action: PlannedAction) -> [StepCondition] {
     steps.filter { $0.handledSteps.isEmpty || action.step.map($0.handledSteps.contains) == true }
       .compactMap(\.condition).filter { action.service != nil || $0 != .rejected && $0 != .timeout }

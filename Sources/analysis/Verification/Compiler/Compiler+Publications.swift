@@ -5,7 +5,7 @@ extension Compiler {
   mutating func compilePublications() {
     for (position, publication) in operation.publishes.enumerated() {
       plan.effectCount += 1
-      // The event follows the transaction of its step.
+      // Place the event after the last step of the transaction that contains its own step.
       let last = publication.step.flatMap { transactions.lastIndex(of: transactions[$0]) }
       let section =
         last.map { operation.steps[$0].isErrorHandler } == true
@@ -14,7 +14,7 @@ extension Compiler {
       let commits = (section.lowerBound..<end).filter { position in
         let action = plan.actions[position]
         guard action.instruction.opcode == .commit, !action.isImplicit else { return false }
-        // An error step cannot share the commit of one that handles another failure.
+        // An error step's event cannot join the commit of a step that handles a different failure.
         guard let last, let step = action.step else { return true }
         return operation.steps[step].runs(with: operation.steps[last])
       }
@@ -32,7 +32,8 @@ extension Compiler {
       action.publication = position
       action.events = [publication.event]
       action.instruction.isRequired = true
-      // A consumer can recognize a redelivery, but not a second event from a second run.
+      // Count the event as a duplicate if a second run publishes it. A consumer can deduplicate a
+      // redelivery, but not a new event.
       let startsTwice =
         operation.trigger == .schedule && operation.firesOn != nil
         && plan.delivery.overlap == .ordinary

@@ -13,8 +13,8 @@ extension Compiler {
     let cannotViolate =
       details.update == .increment && item.invariants == [.nonNegative]
       || details.update == .decrement && item.invariants == [.upperBound]
-    // Without a guard, a bound or a unique value is violated whether or not it was read, unless the
-    // runs exclude each other.
+    // An unguarded write can violate a bound or uniqueness with or without a prior read, so the
+    // read matters only if the runs exclude each other.
     let dependsOnRead =
       !item.isBounded && !item.isUnique || plan.lock != nil || plan.mutex != nil
       || details.update == .upsert
@@ -37,20 +37,22 @@ extension Compiler {
     }
   }
 
-  /// Whether the step replaces an item that the operation has read only from a copy of it.
+  /// Whether the step overwrites an item that the operation has read only from a copy, such as a
+  /// cache.
   func isWrittenBack(_ cell: Int, step: AbstractDesign.Step) -> Bool {
     let details = step.details(of: cell)
     return details.update == .overwrite && (details.fields.isEmpty || details.writesAllFields)
       && !details.writesOnlyState && !operation.reads(cell)
       && design.cells[cell].copies.contains { copy in
-        // The copy has no change of its own that the write could be saving.
+        // Exclude a copy that the operation also writes, because the step could be saving that
+        // change.
         operation.reads(copy) && !operation.writes(copy)
           && design.item(of: copy).dataClass == design.item(of: cell).dataClass
       }
   }
 
-  /// Adds the earlier read that filled a copy which this run writes back. No lock or transaction of
-  /// this run covers that read.
+  /// Adds the earlier read that filled the cache whose value this run writes back to the source. No
+  /// lock or transaction of this run covers that read.
   mutating func compileCachedRead(of cell: Int, step: Int) {
     plan.inferences.append(.writtenBack(operation: index, item: design.cells[cell].item))
     var action = PlannedAction(.read, step: step)
@@ -60,7 +62,7 @@ extension Compiler {
   }
 
   mutating func compileRead(of listed: Int, step: Int) {
-    // A transaction that reads its own write learns nothing about other runs.
+    // Omit a read of the transaction's own uncommitted write, which shows nothing about other runs.
     if units.contains(where: {
       $0.writes.contains {
         $0.cell == listed && ($0.kind == .modify || design.item(of: listed).isEntity)
@@ -76,7 +78,7 @@ extension Compiler {
     } else if operation.steps[step].cachedReads.contains(listed),
       operation.readsFrom == .cache || isReadOnlyRequest
     {
-      // A cache that operations write is read directly, and is not filled from itself.
+      // Exclude the cell itself: a cache that operations write is read directly, not read through.
       action.cache = design.item(of: cell).cells.first { $0 != cell && design.isCache($0) }
     }
     let store = design.cells[cell].store
@@ -91,7 +93,8 @@ extension Compiler {
     if lags || action.cache != nil || isCopy, !operation.writes(listed), waitsForOwnWrites() {
       lags = false
       action.cache = nil
-      // The leader of a separate view still lags behind the view's source.
+      // Model the read as a read of the source, unless it goes to the leader of a separate view,
+      // which still lags behind the source.
       if isCopy,
         operation.sessionBy != .leader || design.isCache(cell)
           || design.cells[cell].sources.contains(where: operation.reads)
@@ -99,7 +102,8 @@ extension Compiler {
         cell = design.cells[cell].sources[0]
       }
     }
-    // The read before a write can still miss the writes of other users.
+    // A session guarantee covers only the client's own writes, so the read can still lag behind
+    // other users' writes.
     action.seesOwnWrites =
       !design.item(of: cell).isSplit && operation.sessionBy != nil && waitsForOwnWrites()
     // If each process has its own copy, a read can be stale unless sessions are sticky, because one
@@ -143,12 +147,14 @@ extension Compiler {
       && operation.access(to: design.cells[cell].store).seesWritesInRegion
   }
 
-  /// Reads through a cache that the plan only assumes are modeled only for read-only requests.
+  /// Whether the operation is a request that writes nothing. Only such requests are assumed to read
+  /// through a cache if the spec does not say so.
   private var isReadOnlyRequest: Bool {
     operation.trigger == .request && operation.steps.allSatisfy(\.writes.isEmpty)
   }
 
-  /// Whether a read goes to the primary, or waits for the write that it follows.
+  /// Whether reads see the client's earlier writes, by going to the primary or waiting for a
+  /// replica.
   private mutating func waitsForOwnWrites() -> Bool {
     if let session = operation.sessionBy {
       return session == .leader || session == .position

@@ -29,10 +29,10 @@ extension Compiler {
     markErrorSteps()
     guard operation.progress == .durable else { return }
     for position in plan.actions.indices.dropFirst() {
-      // A workflow repeats the step whose result it had not yet recorded when it crashed.
+      // After a crash, a workflow engine repeats the step whose result it had not yet recorded.
       let previous = plan.actions[position - 1]
       guard previous.instruction.opcode != .acknowledge else { continue }
-      // The callee or a person says what has happened, so the call is not repeated.
+      // A call is not repeated if a status lookup or an operator determines its outcome.
       let reconciles =
         previous.service != nil
         && [.reconcile, .escalate].contains(previous.step.flatMap { operation.steps[$0].onTimeout })
@@ -40,7 +40,7 @@ extension Compiler {
         previous.step.flatMap { step in
           plan.actions.firstIndex { $0.step ?? -1 >= transactions[step] }
         } ?? position - 1
-      // A step that has changed a state finds that change when it is repeated.
+      // Resume after a committed state change, because a repeat would find the change already made.
       let isRecorded =
         previous.instruction.opcode == .commit
         && previous.writes.contains { $0.details.to != 0 || $0.details.from != nil }
@@ -76,7 +76,7 @@ extension Compiler {
         plan.actions[position].instruction.isKeyedByEntity =
           plan.actions[checked].instruction.isKeyedByEntity
       }
-      // A resumed workflow continues with its next step.
+      // After it finds a step already done, a durable workflow continues with the next step.
       var resumes = isDurable && action.instruction.opcode != .checkKey
       if !resumes, action.cell != nil, let checked { resumes = continuesAfterFinding(checked) }
       plan.actions[position].instruction.target =
@@ -86,7 +86,7 @@ extension Compiler {
 
   /// Returns whether a retry that finds its commit already made still publishes the events after it.
   private mutating func continuesAfterFinding(_ commit: Int) -> Bool {
-    // A job selects only the work that is due.
+    // A periodic job never republishes, because it does not select finished work again.
     guard keyCell == nil, !operation.isPeriodic,
       operation.isIdempotent != true
         || !plan.actions[commit].writes.contains(where: { $0.kind == .modify }),
@@ -100,7 +100,8 @@ extension Compiler {
 
   /// Returns whether reading the cell tells a retry that an earlier attempt has already written it.
   private mutating func recognizesFinishedWork(in cell: Int) -> Bool {
-    // A poll that leaves its row in the selected state must mark it in a field, such as a due time.
+    // If a poll does not change the selected row's state, assume that it marks the row as done in
+    // another field, such as a due time.
     let marksField =
       operation.selection?.cell == cell
       && !operation.steps.contains { $0.writes.contains(cell) && $0.details(of: cell).changesState }
@@ -113,19 +114,19 @@ extension Compiler {
     if claimsValue || operation.isPeriodic && !design.item(of: cell).isCounter {
       return true
     }
-    // A read-modify-write is often idempotent only because it returns early.
+    // An idempotent read-modify-write often just returns early on a retry, and so skips its event.
     guard operation.isIdempotent == true, !operation.testsState, plan.modifies(cell),
       let publication = plan.actions.lazy.compactMap(\.publication).first
     else { return false }
     return !has(.republishing(operation: index, publication: publication))
   }
 
-  /// Marks the crash points from which the operation is still completed, by a mechanism other than
-  /// a workflow that the spec declares.
+  /// Marks the crash points after which an assumed recovery mechanism completes the operation. A
+  /// declared durable workflow is compiled separately.
   private mutating func markRepairs() {
     guard operation.progress != .durable, !plan.isRepaired else { return }
-    // If the workflow is only assumed, it does not cover an event that is published directly,
-    // because that problem has a separate fix.
+    // Assumed recovery does not cover a directly published event, because a dual write has its own
+    // fix.
     let covered = plan.actions.indices.filter {
       plan.actions[$0].instruction.isRequired
         && plan.actions[$0].publication == nil
@@ -141,8 +142,9 @@ extension Compiler {
     for position in first + 1...last { plan.actions[position].isRepaired = true }
   }
 
-  /// A person finds an unknown outcome by the row that was committed before the call, and resolves it
-  /// until the next commit records the result.
+  /// Marks the crash points that an operator resolves under `on_timeout: escalate`. They lie
+  /// between the commit before the call, whose row the operator finds, and the commit that records
+  /// the result.
   private mutating func markEscalations() {
     let actions = plan.actions.prefix(plan.finish)
     let commits = actions.indices.filter {

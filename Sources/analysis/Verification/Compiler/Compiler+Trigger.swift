@@ -35,7 +35,7 @@ extension Compiler {
     case .message: compileMessage(consumption)
     case .schedule, .poll: compileSchedule(isLocked: lock != nil)
     }
-    // A workflow engine, a single writer and a unique job run one execution for each request.
+    // A workflow engine, a single writer and a unique job never run one request twice concurrently.
     if plan.mutex == .singleWriter || operation.progress == .durable || operation.isSaga
       || plan.delivery.unique == .untilDone
     {
@@ -64,7 +64,8 @@ extension Compiler {
     outlasts(operation.timeout) || operation.retriesCalls == false && !operation.lateCallees.isEmpty
   }
 
-  /// Whether an interrupted request leaves an external call that still looks due.
+  /// Whether a user might repeat an interrupted request, because it records its external call only
+  /// after making it.
   private var mayBeRerun: Bool {
     operation.marksWorkAfterCall && !operation.isInWorkflow
       && operation.steps.flatMap(\.calls).contains { design.services[$0].isExternal }
@@ -132,7 +133,7 @@ extension Compiler {
     plan.delivery.retriesErrors = broker?.retriesFailedJobs == true && operation.attempts != 1
     if consumption.unique == .untilDone { plan.mutex = plan.mutex ?? .operation(index) }
     let isHeldTooLong = isDelayedPastTimeout(consumption, by: broker)
-    // Process memory keeps no copy of a message that a consumer has taken.
+    // An in-process queue cannot redeliver, so treat it as acknowledging before processing.
     if consumption.acknowledgesFirst || broker?.isInProcess == true {
       if isHeldTooLong { plan.delivery.overlap = .ordinary }
       plan.actions.append(PlannedAction(.acknowledge))
@@ -209,8 +210,8 @@ extension Compiler {
     } else if store?.forgetsWrites == true, lock.scope == nil, !lock.expires {
       plan.delivery.leaseExpiry = .fault
     } else if store?.poolsTransactions == true {
-      // A session lock belongs to a server connection, which the pooler also lends to other
-      // clients.
+      // With transaction pooling, other clients share the connection that holds a session lock, so
+      // they can acquire the lock too.
       plan.delivery.lockIsShared =
         !has(.transactionScope(lock: index), stated: lock.scope.map { $0 == .transaction })
     }

@@ -5,7 +5,7 @@ extension Compiler {
   /// Writes that are applied atomically.
   struct CommitUnit {
     let transaction: Int
-    /// `nil` if a distributed transaction spans all stores.
+    /// The store that commits, or `nil` if a distributed transaction spans all stores.
     let store: Int?
     /// Whether later writes to the same store can join this commit.
     let isOpen: Bool
@@ -158,7 +158,7 @@ extension Compiler {
       if details.update == .delete, design.isCache(cell) {
         return Write(cell: cell, kind: .evict, isIdempotent: true)
       }
-      // A compare-and-set may or may not compare the source's version.
+      // A compare-and-set may or may not compare the source's version, so treat it as unspecified.
       let stated = details.guardKind.flatMap { $0 == .compareAndSet ? nil : $0 == .version }
       return Write(
         cell: cell, kind: .copy, isIdempotent: true,
@@ -167,7 +167,8 @@ extension Compiler {
     }
     let isHarmless = details.isExclusive || step.tolerates.contains(.duplicate)
     if isInsert(cell, step: step) {
-      // Only the data class suggests that this write is an insert, which has no row to lock.
+      // Record a guess: only the data class suggests that this write is an insert, which the
+      // declared row lock cannot protect.
       if details.update == nil, details.guardKind == .rowLock, operation.reads(cell),
         item.holdsClaims,
         item.invariants.isEmpty, item.type == nil
@@ -177,7 +178,8 @@ extension Compiler {
       return Write(cell: cell, kind: .insert, isIdempotent: isHarmless)
     }
     if details.writesAllFields, plan.actions.contains(where: { $0.cell == cell }) {
-      // Two deliveries of the event that ends a lifecycle save the same values.
+      // Two deliveries of an event that sets a final state write the same values, so they cannot
+      // lose each other's update.
       let isFinal = details.to != 0 && item.successors[Int(details.to)].isEmpty
       return Write(
         cell: cell, kind: .modify, isIdempotent: true,
@@ -236,7 +238,7 @@ extension Compiler {
     }
   }
 
-  /// Returns the action that stands for writes whose commit comes later. It locks and tests their rows.
+  /// Returns the action that locks rows and tests their states for writes that commit later.
   func locks(for writes: [Write], rows: [Int], step: Int?) -> [PlannedAction] {
     var action = PlannedAction(.lockRows, step: step)
     action.rows = rows.uniqued()

@@ -9,12 +9,13 @@ struct Compiler {
   let design: AbstractDesign
   let index: Int
   let operation: AbstractDesign.Operation
-  /// Which of the operation's events triggers it.
+  /// The index in `operation.consumes` of the event that triggers the operation.
   let consumption: Int
   private let assumption: Assumption
   var plan = Plan()
 
-  /// The stores in which a concurrent writer reduces serializable to snapshot isolation.
+  /// The stores in which serializable degrades to snapshot isolation, because a concurrent writer
+  /// uses a weaker level.
   private(set) var mixedLevels: [Int] = []
 
   /// For each step, the index of the first step in the same transaction.
@@ -107,7 +108,7 @@ struct Compiler {
           openReads[openReads.count - 1].transaction = nil
         }
       }
-      // A write waits for a lock too.
+      // A write also waits for a row lock, so move later reads of the same snapshot ahead of it.
       if readsFirst
         || step.writes.contains(where: { isolation(of: design.cells[$0].store) == .snapshot })
       {
@@ -135,7 +136,7 @@ struct Compiler {
     return steps.indices.filter { $0 > position && transactions[$0] == transactions[position] }
       .flatMap { later in
         steps[later].reads.filter { cell in
-          // A state test can end the run, so it must stay behind a call.
+          // Do not move a read with a state test ahead of a call, because the test can end the run.
           isolation(of: design.cells[cell].store) == .snapshot
             && !steps[position..<later].contains {
               $0.writes.contains(cell) || !$0.calls.isEmpty && steps[later].readTests[cell] != nil
@@ -170,7 +171,7 @@ struct Compiler {
           && $0.runs(with: step)
       } ?? position
     }
-    // A step that only reads joins the writing step after it.
+    // A step that only reads joins the transaction of the writing step after it.
     var precedesWrite = false
     for (position, step) in steps.enumerated().reversed() {
       let joins =

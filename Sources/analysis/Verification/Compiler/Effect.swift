@@ -18,7 +18,8 @@ struct Effect: Sendable {
   let identity: Identity
   /// The position of the action in the plan.
   let position: Int
-  /// Whether the effect must follow the operation's other effects, and whether they must follow it.
+  /// Whether atomicity requires this effect once the operation has begun. `obliges` says whether
+  /// this effect, once applied, requires the others.
   var isOwed = false
   var obliges = false
   var isOncePerEntity = false
@@ -48,7 +49,8 @@ struct Effect: Sendable {
 }
 
 extension AbstractDesign.WriteDetails {
-  /// An entry in a log can itself be a reversal, so only the insert of an entity has a direction.
+  /// Returns 1 if the write adds to the item, -1 if it subtracts, and otherwise 0. An insert counts
+  /// only for an entity, because a log entry can itself be a reversal.
   fileprivate func direction(in item: AbstractDesign.Item) -> Int {
     switch update {
     case .increment?: 1
@@ -72,7 +74,8 @@ extension Plan {
         effects.append(
           Effect(
             identity: identity, position: position, isOwed: counts && !tolerates.contains(.loss),
-            // A call that may be repeated needs no record. Stored data still needs its follow-up.
+            // A call that tolerates duplicates can just be repeated, so it does not require the
+            // later effects. A commit always does.
             obliges: counts
               && (!tolerates.contains(.duplicate) || action.instruction.opcode == .commit),
             isOncePerEntity: accumulates && step?.oncePer != nil && !tolerates.contains(.duplicate))
@@ -115,8 +118,8 @@ extension Plan {
           effects[effects.count - 1].obliges = false
         }
         guard item.transient.has(state) else { continue }
-        // `no-stuck-state` checks the effects after this write. If the row was already in a
-        // transient state, it also detects the loss of the write itself.
+        // The write sets a transient state, so leave the later effects to `no-stuck-state`. If the
+        // row was already transient, that check also detects the loss of this write.
         let wasTransient =
           operation.steps.contains {
             $0.tests(of: write.cell).contains { $0.states.isSubset(of: item.transient) }
@@ -143,8 +146,8 @@ extension Plan {
     return effects
   }
 
-  /// Whether a request's next action is a call, and a later state of the row records its success. If
-  /// the call fails, the row's state is still true.
+  /// Whether a request's next action is a call whose success a later state of the row records. If
+  /// so, the row's current state stays accurate when the call fails.
   private func recordsOutcomeLater(
     of cell: Int, after position: Int, _ operation: AbstractDesign.Operation,
     _ design: AbstractDesign
@@ -167,8 +170,9 @@ extension [Effect] {
     indices.reduce(0) { isIncluded(self[$1]) ? $0 | 1 << $1 : $0 }
   }
 
-  /// Returns the entries that a commit reverses. An entry is never deleted. It is reversed by a commit
-  /// that inserts another entry of its class, and makes the opposite change to the total beside it.
+  /// Returns the ledger-style entries that a commit reverses. Entries are never deleted, so a
+  /// reversal inserts another entry of the same data class and makes the opposite change to the
+  /// balance.
   func entries(reversedBy commit: [Effect]) -> UInt64 {
     mask { entry in
       entry.entryClass != nil && commit.contains { $0.entryClass == entry.entryClass }

@@ -16,7 +16,8 @@ extension ModelBuilder {
     let triggered = closure { $0.sends }
     let caused = closure { $0.sends | $0.enables }
     for role in programs.indices {
-      // Work comes from outside unless a program that does not depend on this one provides it.
+      // Find the programs that cause this one, ignoring cycles. If there are none, its work arrives
+      // from outside the workflow.
       let sources = programs.indices.filter {
         caused[$0] >> role & 1 != 0 && caused[role] >> $0 & 1 == 0
       }
@@ -72,7 +73,8 @@ extension ModelBuilder {
         }
       }
     }
-    // Unlisted code that sets a state may also trigger the work that leaves it.
+    // A state that code outside the spec sets does not count as stuck, because that code may also
+    // trigger the next transition.
     for case .transition(let cell, _, let state) in group.roles where cell == group.cells[0] {
       workflow.transient.subtract(StateSet(states: [state]))
     }
@@ -94,8 +96,8 @@ extension ModelBuilder {
     return workflow
   }
 
-  /// Delays the work of all other operations forever. That adds no behavior, so every trace is also one
-  /// of the whole workflow.
+  /// Keeps the operations outside `active` from ever running. This equals delaying them forever, so
+  /// every trace is also a trace of the whole workflow.
   func restrict(_ programs: inout [Program], to active: [Int]) {
     let running = self.programs { group.roles[$0].operation.map(active.contains) ?? true }
     for role in programs.indices {
@@ -134,7 +136,8 @@ extension ModelBuilder {
         design.operations[$0.operation].writes(cell) && $0.window + (other.workTime ?? .zero) <= age
       }
     }
-    // A client's timeout does not stop the work, so it needs a tenfold margin.
+    // A request keeps running after its client times out, so treat it as finished only after ten
+    // times as long.
     let abandoned = self.programs { other in
       operation(other)?.clientSpan.map { $0 * 10 + design.longestPause <= age } == true
     }
@@ -160,7 +163,8 @@ extension ModelBuilder {
 
   private func arrival(of program: Program, role: Int, needsEnabling: Bool) -> Arrival {
     guard let operation = operation(role) else {
-      // Nothing is known about the safeguards of unlisted code, so it takes no part in races.
+      // Code outside the spec has unknown safeguards, so run it only between runs, where it cannot
+      // race.
       return Arrival(
         first: .optional, later: .optional, condition: program.accesses.first, needsQuiescence: true
       )
@@ -175,15 +179,17 @@ extension ModelBuilder {
     case .webhook: if group.property != .noLostUpdate { arrival.later = .never }
     case .message: break
     case .schedule, .poll:
-      // The spec does not say which rows a job selects if that job only publishes.
+      // A job that only publishes might never select this row, because the spec does not say which
+      // rows it selects.
       let isLate = group.operations.contains {
         design.operations[$0].lateRepairers.contains { $0 == group.roles[role].operation }
       }
       arrival.first =
         program.accesses.isEmpty || isLate || abandonsWebhook(role) ? .optional : .certain
       arrival.later = arrival.first
-      // A heartbeat has no input, so it carries no data from before a delete. A job that inserts the
-      // missing rows works from a list of them.
+      // A job with no input, such as a heartbeat, may upsert a deleted row, because it has no data
+      // from before the delete. A job that inserts missing rows is not exempt, because it works
+      // from a list.
       if operation.trigger == .schedule,
         operation.steps.allSatisfy({ $0.reads.isEmpty && $0.calls.isEmpty })
       {
@@ -193,7 +199,8 @@ extension ModelBuilder {
       }
     }
     guard let first = program.accesses.first else {
-      // Without a row in common, the effects of a second request have nothing to do with the first.
+      // Allow only one request: with no shared row, a second one's effects are unrelated to the
+      // first.
       if group.property == .atomicity, program.delivery.isSubject, !operation.isPeriodic,
         !program.code.contains(where: \.isKeyedByEntity)
       {
@@ -206,7 +213,7 @@ extension ModelBuilder {
       group.property == .atomicity && first.change == .insertNew
       && !program.code.contains(where: \.isKeyedByEntity)
     if needsEnabling, !first.creates { arrival.subjects = 1 << first.cell }
-    // A second request would create another owner, with an object of its own.
+    // Allow only one request: a second would create another owning row, with its own object.
     if group.property == .noOrphan,
       program.accesses.contains(where: { $0.cell == 1 && $0.creates }),
       !operation.isPeriodic
@@ -243,7 +250,8 @@ extension ModelBuilder {
           .allSatisfy { $0 == group.cells[first.cell] }
       })
     {
-      // A second request would create another entity.
+      // Allow only one request: a second would create another entity, which the model does not
+      // track.
       arrival.condition = RowAccess(test: .absent, cell: first.cell)
       arrival.later = .never
     } else if !needsEnabling, !created.contains(first.cell) {

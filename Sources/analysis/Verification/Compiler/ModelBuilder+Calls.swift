@@ -1,8 +1,9 @@
 import SystemModel
 
-/// Links a call to the other calls with its key, to the lookups that ask about it, and to its webhooks.
+/// Links a call to other calls with the same idempotency key, to the status lookups that ask about
+/// it, and to the webhooks that it causes.
 extension ModelBuilder {
-  /// A call with an effect, in one role of the group.
+  /// A call with a side effect, and the participant (role) that makes it.
   struct Call {
     let role: Int
     let action: PlannedAction
@@ -50,7 +51,8 @@ extension ModelBuilder {
       || records[0] != nil && records[0] == records[1]
   }
 
-  /// The state that records the success of a call, if no other call comes first.
+  /// The first state that the run writes between this call and its next call, which records the
+  /// call's success.
   private func recordedState(after call: Call) -> Effect.Identity? {
     let later = plans[call.role].actions.prefix(plans[call.role].finish)
       .drop { $0.step != call.action.step || $0.service != call.action.service }.dropFirst()
@@ -84,8 +86,8 @@ extension ModelBuilder {
     }
   }
 
-  /// Gives a bit to each lookup whose answer the group determines. Outside a workflow, two intents are
-  /// about different entities.
+  /// Assigns a bit to each status lookup that asks about a call in this group. Skips a non-workflow
+  /// model with several requests, because they concern different entities.
   func linkLookups(of action: PlannedAction, role: Int, into instruction: inout Instruction) {
     guard group.isWorkflow || group.roots.count == 1,
       action.service != nil || [.compensate, .finish].contains(instruction.opcode)
@@ -116,7 +118,7 @@ extension ModelBuilder {
 
   // MARK: Webhooks
 
-  /// Whether work for the other role can arrive after the action.
+  /// Whether the action makes work for `other` possible, such as a webhook or a follow-up request.
   func enables(_ action: PlannedAction, of role: Int, _ other: Int) -> Bool {
     guard let index = group.roles[role].operation, let enabled = operation(other) else {
       return false

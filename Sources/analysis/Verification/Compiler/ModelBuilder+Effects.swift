@@ -1,8 +1,9 @@
 import SystemModel
 
-/// Links the effects that a property watches to the instructions that perform, undo or excuse them.
+/// Links the effects that a property tracks to the instructions that perform them, undo them, or
+/// make the remaining work unnecessary.
 extension ModelBuilder {
-  /// The subject's effects that the property is about. A model refers to them by their index.
+  /// The checked operation's effects that the property tracks. A model refers to them by index.
   var watchedEffects: [Effect] {
     guard [.atomicity, .oncePerEntity].contains(group.property),
       let subject = operation(group.subject)
@@ -21,7 +22,8 @@ extension ModelBuilder {
       return
     }
     let isAtomicity = group.property == .atomicity
-    // The effects of an operation that never names the entity belong to its other rows.
+    // For `once-per-entity`, skip an operation that never refers to the entity, because its effects
+    // concern other rows.
     guard
       isAtomicity
         || subject.steps.compactMap(\.oncePer).contains(where: {
@@ -34,7 +36,7 @@ extension ModelBuilder {
       let position = effect.position
       let siblings = effects.filter { $0.position == position }
       let isErrorStep = program.delivery.isSubject && position > plans[role].finish
-      // An error step that sets the same state as a repair is that repair.
+      // An error step counts as a repair if it sets the same state as a declared repair operation.
       let repairs =
         isAtomicity && subject.repairers.contains(index)
         || isErrorStep && siblings.contains { repaired.contains($0.identity) }
@@ -47,7 +49,7 @@ extension ModelBuilder {
       if program.delivery.isSubject && !isErrorStep || !isAtomicity && program.delivery.isSubject {
         if effect.obliges || !isAtomicity { program.code[position].begins |= same }
       } else if isAtomicity {
-        // Marking the work as done promises that it was done.
+        // Setting the state that marks the work as done requires the remaining effects too.
         if effect.identity.state != 0, isErrorStep || onlyMarksRows(design.operations[index]) {
           program.code[position].begins |= same & watched.mask(where: \.obliges)
         }
@@ -61,7 +63,8 @@ extension ModelBuilder {
             $0.identity.target == effect.identity.target && $0.direction >= 0
           }
         }
-        // Another operation undoes this one's work only as part of settling the same row.
+        // Another operation's opposite effect counts as a compensation only if it is a repair, a
+        // call, or committed with a state change.
         let settles = effect.isCall || siblings.contains { $0.identity.state != 0 }
         let undone =
           watched.mask { $0.obliges && $0.opposes(effect) } | watched.entries(reversedBy: siblings)
@@ -91,7 +94,8 @@ extension ModelBuilder {
     }
   }
 
-  /// Whether the effect deletes an object, in an operation that also moves the row that owns it.
+  /// Whether the effect deletes an object, in an operation that also changes the owning row's
+  /// state.
   private func cleansUp(_ effect: Effect, among effects: [Effect], role: Int) -> Bool {
     plans[role].actions[effect.position].writes.contains { write in
       guard effect.identity.target == .cell(write.cell), write.details.update == .delete,
@@ -138,7 +142,7 @@ extension ModelBuilder {
     }
   }
 
-  /// The final states in which the subject's declared repairs leave a row.
+  /// The final states that the checked operation's declared repair operations set.
   private var repairedStates: [Effect.Identity] {
     let repairers = operation(group.subject)?.repairers ?? []
     return plans.indices.flatMap { role -> [Effect.Identity] in
@@ -167,8 +171,8 @@ extension ModelBuilder {
     return finalStates(among: unknown).filter { !others.map(\.identity).contains($0) }
   }
 
-  /// The states in which a job escalates a row to an operator without undoing anything. The subject
-  /// can still record a success or a rejection from these states, so they imply neither outcome.
+  /// The states in which a job escalates a row to an operator without undoing anything. The checked
+  /// operation can still record a success or a rejection from these states, so they imply neither.
   private func unknownOutcomes(of cell: Int) -> StateSet {
     let steps = operation(group.subject)?.steps.filter { $0.details(of: cell).isExclusive } ?? []
     guard let success = steps.last(where: { !$0.isErrorHandler })?.details(of: cell).from,
@@ -207,7 +211,8 @@ extension ModelBuilder {
       slot, cell -> [Workflow.Milestone] in
       let item = design.item(of: cell)
       let own = watched.map(\.identity).filter { $0.target == .cell(cell) && $0.state != 0 }
-      // A delete that is bound to happen would excuse every failure.
+      // Deleting the row does not count as finishing if a job or the checked operation deletes it.
+      // Such a delete always happens, so it would hide every failure.
       let deletes = plans.indices.contains { role in
         (role == group.subject || operation(role)?.trigger != .request)
           && plans[role].actions.flatMap(\.writes).contains {

@@ -1,6 +1,6 @@
 import SystemModel
 
-/// Links the parts of a program that only a workflow has.
+/// Adds the row state tests and state changes that a program needs in a `Workflow` model.
 extension ModelBuilder {
   func linkWorkflow(into program: inout Program, role: Int) {
     if case .transition(let cell, let from, let state) = group.roles[role],
@@ -56,10 +56,11 @@ extension ModelBuilder {
         program.code[position].opcode = .skip
       }
     }
-    // Unfinished work is blamed on the operation that failed, which has a check of its own.
+    // For unfinished work, inject faults only into the checked operation. Every other operation has
+    // its own check.
     program.delivery.hasFaults =
       program.delivery.isSubject || ![.atomicity, .noLostMessage].contains(group.property)
-    // What follows the insert of a row with a generated key is about that row.
+    // After a run inserts a row with a generated key, its effects belong to that new entity.
     let entities =
       operation.steps.compactMap(\.oncePer)
       + (self.operation(group.subject)?.steps.compactMap(\.oncePer) ?? [])
@@ -75,7 +76,8 @@ extension ModelBuilder {
     program.delivery.waitsForAge = operation.olderThan != nil
     program.delivery.isOrdered = false
     program.delivery.hasCursor = false
-    // Later runs and other instances arrive as new work.
+    // Disable overlap and redelivery, because later runs and other instances already arrive as new
+    // work.
     if !isWatched {
       program.delivery.overlap = .never
       if operation.testsState {
@@ -148,7 +150,8 @@ extension ModelBuilder {
       default: access.change = .update
       }
       access.test = details.from ?? (access.change == .update ? .present : .any)
-      // Code that has just found no row does not expect the unique index to reject its insert.
+      // If the run has just read that no row exists, a unique violation is unexpected, so it raises
+      // an error.
       access.raises =
         write.acceptedStates == .absent && access.test == .absent && details.otherwise == .stop
         && !operation.handlers(of: action).isEmpty

@@ -53,11 +53,12 @@ struct ModelBuilder {
     if let mutex = plan.mutex {
       delivery.mutex = UInt8((plans.firstIndex { $0.mutex == mutex } ?? role) + 1)
     }
-    // The handlers of two approved requests need not overlap to take the same unit.
+    // Run one program at a time: two approved requests can consume the same unit without
+    // overlapping.
     if group.isApproval { delivery.mutex = 1 }
-    // Do not overlap deliveries of a write. Two concurrent intents already cover that behavior.
+    // Do not overlap deliveries of a write. Two concurrent requests already cover that behavior.
     if group.property.tracksCopies, group.roots.contains(role) { delivery.overlap = .never }
-    // Only the messages for one key are handled one at a time.
+    // Per-key ordering does not serialize messages with different keys.
     if group.hasSeparateKeys { delivery.isOrdered = false }
     delivery.lock = UInt8(
       plan.lock.flatMap { plans.compactMap(\.lock).uniqued().firstIndex(of: $0) } ?? 0)
@@ -83,20 +84,22 @@ struct ModelBuilder {
     where group.isWorkflow || program.code[position].opcode == .finish {
       program.code[position].isUnobservable = isUnobservable(program.code[position], in: program)
     }
-    // A webhook that is sent once is used up when it arrives.
+    // A webhook that is never redelivered can be lost by a crash even before the first effect.
     var followsEffect =
       group.property == .noLostMessage && operation(role)?.isWebhookSentOnce == true
     for (position, instruction) in program.code.enumerated() where instruction.opcode != .skip {
       let isRepaired =
         plan.isRepaired && group.property.isEventual
         || plan.actions[position].isRepaired && group.property == .atomicity
-      // A crash just after a read or a lock is equivalent to a crash just before it.
+      // Allow a crash only after an effect. A crash after a read or a lock equals a crash before
+      // it.
       program.code[position].mayCrash =
         followsEffect && group.roles[role].operation != nil && !isRepaired
       if plan.actions[position].awaitsOperator, group.property.isEventual {
         program.code[position].mayCrash = false
       }
-      // The last commit of a poll completes its row, so a later selection is new work.
+      // Allow no crash after a poll's last commit. The row is complete, so selecting it again is
+      // new work and not a retry.
       if instruction.opcode == .finish, completesPolledRow(role) {
         program.code[position].mayCrash = false
       }
@@ -140,7 +143,8 @@ struct ModelBuilder {
       (group.isWorkflow || $0 > role) && triggers(action, of: role, $0)
     }
     instruction.approves = group.isApproval && role == 0 && instruction.sends != 0
-    // Outside a workflow, two intents are about different entities.
+    // Outside a workflow, two requests concern different entities, so they share no idempotency
+    // key.
     if !group.isWorkflow { instruction.isKeyedByEntity = false }
     var isRelevant = true
     let tracksEffects =
@@ -205,7 +209,8 @@ struct ModelBuilder {
     for write in writes {
       let bit = bit(write.cell)
       guard bit != 0 else { continue }
-      // A copy must match the stored value of its source, regardless of how that value was written.
+      // Model every write to a source as an in-place update. A copy must match the stored value,
+      // however it was written.
       let isSource = group.property.tracksCopies && bit == 1
       switch write.kind {
       case .modify where !isSource: instruction.modified |= bit
@@ -256,7 +261,8 @@ struct ModelBuilder {
 }
 
 extension Plan {
-  /// Creates the plan for a role that is not in the spec. The plan is one write that never fails.
+  /// Creates the plan for a participant that the spec does not list, such as a change stream. The
+  /// plan is one write that never fails.
   init(writing write: Write, isOrdered: Bool) {
     var commit = PlannedAction(.commit)
     commit.writes = [write]

@@ -1,5 +1,5 @@
 /// An operation, compiled to instructions that still refer to the design's cells and events.
-/// Linking turns the plans of a group into a `Model`.
+/// `ModelBuilder` links several plans into a `Model`.
 struct Plan: Sendable {
   var actions: [PlannedAction] = []
   var delivery = Delivery()
@@ -60,7 +60,7 @@ struct Plan: Sendable {
 
 /// An instruction, together with the parts of the design that it refers to.
 struct PlannedAction: Sendable {
-  /// The instruction. The linker fills in its cell masks and `sends`.
+  /// The instruction. `ModelBuilder` fills in its cell masks and `sends`.
   var instruction: Instruction
   /// The index of the action's step in `AbstractDesign.Operation.steps`.
   var step: Int?
@@ -75,12 +75,14 @@ struct PlannedAction: Sendable {
   var writes: [Write] = []
   var rows: [Int] = []
 
-  /// The `rows` that are new keys in a unique index. Two runs may insert the same key and deadlock, but need not, so these locks protect nothing.
+  /// The `rows` that are new keys in a unique index. Two runs may insert different keys, so these
+  /// locks count only in the deadlock check.
   var keys: [Int] = []
   var validated: [Int] = []
   /// The state tests of a read, or of the writes for which rows are locked.
   var tests: [(cell: Int, test: AbstractDesign.StateTest)] = []
-  /// For a call, the bounded cells that the operation checks before the call and consumes after it.
+  /// For a call, the bounded amounts, such as stock, that the operation checks before the call and
+  /// consumes after it.
   var reliesOn: [Int] = []
   /// The callee of a call, or of a read from a service.
   var service: Int?
@@ -138,7 +140,7 @@ struct Write: Sendable {
       || details.fields.contains(where: other.details.fields.contains)
   }
 
-  /// Whether this write erases the other one if it was computed from an earlier read.
+  /// Whether this write, if computed from a read that missed `other`, erases the change of `other`.
   func overwrites(_ other: Write) -> Bool {
     guard kind == .modify, other.kind != .insert, other.details.update != .delete else {
       return false
@@ -147,7 +149,7 @@ struct Write: Sendable {
       ? details.writesAllFields && details.to == 0 : sharesFields(with: other)
   }
 
-  /// Whether the write takes a unit that the operation has seen to be free.
+  /// Whether the write claims a unit, such as a seat, that the operation has read as free.
   func allocates(_ item: AbstractDesign.Item) -> Bool {
     item.isAllocatedByState && details.to != 0 && acceptedStates.has(1)
       && !acceptedStates.has(details.to)
@@ -167,7 +169,8 @@ struct Write: Sendable {
     if !details.fields.isEmpty, details.update == .overwrite || item.invariants == [.unique] {
       return false
     }
-    // After a read, `increment` can stand for any atomic change.
+    // After a read, the spec's `increment` can mean any atomic change, so its direction is not
+    // trusted.
     return followsRead
       || !(details.update == .increment && item.invariants == [.nonNegative]
         || details.update == .decrement && item.invariants == [.upperBound])

@@ -28,7 +28,7 @@ enum Protection: Hashable, Sendable {
   case recovery(operation: Int, by: Int)
   /// A redelivery publishes the event again, although it finds its write already made.
   case republishing(operation: Int, publication: Int)
-  /// Two requests that share the subject's row also share another row that this operation writes.
+  /// Two requests for the same row of the checked item also use the same row of `cell`.
   case sharedRow(operation: Int, cell: Int)
 }
 
