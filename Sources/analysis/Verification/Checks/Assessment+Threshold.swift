@@ -2,8 +2,9 @@ import SystemModel
 
 /// Decides whether a violation becomes a finding.
 extension Assessment {
-  /// A violation that follows from the spec is reported unless the spec accepts it. One that presumes
-  /// a missing safeguard must be worth the time that the user needs to verify it.
+  /// Whether to report the violation. One that follows from the spec is reported unless the spec
+  /// tolerates it. One that presumes a missing safeguard must be likely and important enough to
+  /// verify.
   func passesThreshold(_ impact: Impact, faults: Int) -> Bool {
     if witness.isStated { return !isTolerated(impact) }
     let isLikely = faults <= 1 || witness.kind == .dualWrite && impact.matters
@@ -25,7 +26,8 @@ extension Assessment {
     return (isSpecific || isConspicuous) && (!impact.isNegligible || countsTwice)
   }
 
-  /// Whether the violation follows from a statement that is specific to this system's spec.
+  /// Whether the violation follows from something that this spec declares, such as a lifecycle or a
+  /// timeout, and is not a generic risk.
   var isSpecific: Bool {
     guard witness.inferences.isEmpty else { return false }
     switch property {
@@ -46,7 +48,8 @@ extension Assessment {
     }
   }
 
-  /// Whether the spec shows the hazard itself, so that it is worth a question whatever the data.
+  /// Whether the spec shows the hazard so directly that the user should verify it even if the data
+  /// is not valuable.
   private var isConspicuous: Bool {
     if witness.hasMisplacedSafeguard || witness.repeatTarget(in: design) != nil { return true }
     switch property {
@@ -79,7 +82,7 @@ extension Assessment {
     witness.action(occurrence).service.map { design.services[$0].isExternal } == true
   }
 
-  /// Returns whether a periodic operation may start only once per period. Even if it has several
+  /// Whether the spec leaves open that a job starts just once per period. Even with several
   /// instances, a single scheduler often starts it.
   private func mayFireOnce(_ operation: AbstractDesign.Operation) -> Bool {
     operation.isPeriodic && operation.firesOn == nil && operation.lock == nil
@@ -105,8 +108,8 @@ extension Assessment {
     return actors[0].listedSteps < 2 || targets.count < 2
   }
 
-  /// Whether the blamed operation already follows the usual advice: it records a call first, and
-  /// makes the call with an idempotency key.
+  /// Whether the blamed job already follows the usual advice: it writes a record before its call,
+  /// and sends an idempotency key.
   var hasAdvisedSafeguard: Bool {
     guard property == .atomicity, let operation = actors.first,
       let call = operation.steps.firstIndex(where: { !$0.calls.isEmpty && $0.hasKey })
@@ -128,7 +131,7 @@ extension Assessment {
     case .noLostUpdate, .invariant:
       return !witness.group.isApproval
         && actors.prefix(1).allSatisfy {
-          // A workflow engine may allow only one run for each key.
+          // A durable workflow with a key counts too, because its engine may allow one run per key.
           isGuarded($0) || $0.statesIsolation || $0.likelyLock != nil
             || $0.progress == .durable && $0.hasKey
         }
@@ -140,7 +143,8 @@ extension Assessment {
         || [.compareAndSet, .uniqueIndex, .version].contains(actors[0].guardKind)
     case .atomicity:
       guard !witness.isDualWrite else { return false }
-      // Neither a retry nor resuming a saga supplies a compensation that it lacks.
+      // A saga that lacks a compensation is unprotected, because retrying or resuming cannot add
+      // one.
       let isSaga = actors[0].isSaga && (isRequired || actors[0].coordination != nil)
       if isSaga, trace.contains(.rejected) { return false }
       let isFinishedByRetry = expectsRepeats(actors[0]) && !(isRequired && actors[0].isSaga)
@@ -148,7 +152,7 @@ extension Assessment {
     case .convergence:
       return actors.contains { $0.writes(witness.group.cells[1]) && isGuarded($0) }
     case .mutualExclusion:
-      // A token covers the writes to a store, but no call to a third party.
+      // A fencing token protects writes to a store, but not a call to a third party.
       let isCall = trace.decisive?.kind == .called && trace.contains(.leaseExpired)
       return design.locks[check.subject].isFenced == true && !isCall
     default: return false

@@ -9,13 +9,13 @@ struct Assessment {
   let weights: FindingWeights
   /// The rule that reports each kind of violation.
   let labels: [ViolationKind: FindingRule]
-  /// The stale write to report as the cause, in place of the witness's `culprit`.
+  /// A stale write to report as the root cause, instead of the operation that the trace blames.
   var blamed: Witness.StaleWrite?
 
-  /// The weight of money, orders and other business records.
+  /// The `stake` weight in `weights.yaml` of money, orders and other business records.
   private static let businessStake = 6
 
-  /// The rate, per second, from which requests are likely to hit a window of milliseconds.
+  /// The requests per second at which a race window of a few milliseconds is likely to be hit.
   private static let frequentRate = 1.0
 
   /// Data that is approximate by nature or can be rebuilt, so that one wrong value does little harm.
@@ -45,7 +45,8 @@ struct Assessment {
     return name ?? check.id.subject
   }
 
-  /// The violation, preceded by the stale write of another operation if that starts the race.
+  /// The violation to report. If a stale write started the race, a root-cause violation for that
+  /// write comes first.
   var violations: [PropertyViolation] {
     guard let start = witness.raceStart else { return [violation(causedBy: nil)] }
     var root = self
@@ -62,7 +63,7 @@ struct Assessment {
     let isReported = !isQuestion && passesThreshold(impact, faults: faults)
     let isEveryday = (witness.isStated || isSpecific) && trace.cost == 0 && !isCoincidence
     let rating = isReported ? severity(impact, faults: faults, isEveryday: isEveryday) : .low
-    // One race is one serious finding, however many operations it harms.
+    // Cap a consequence at medium, so that one race yields only one serious finding.
     let severity = cause == nil ? rating : min(rating, .medium)
     let discount = discount(faults: faults)
 
@@ -89,7 +90,7 @@ struct Assessment {
     var level = impact.isNegligible ? 0 : impact.isSerious ? 2 : 1
     if isEveryday { level += 1 }
     if faults > 1 || isCoincidence || needsRareFault || needsSecondRequest { level -= 1 }
-    // A violation that needs no fault stays visible, however narrow its window is.
+    // Keep a violation that needs no fault at medium or above, however narrow its race window is.
     let floor = isCoincidence && !impact.isNegligible && faults == 0 ? 1 : 0
     let ceiling = min(rule?.severity ?? .high, !isRequired && isNuisance ? .medium : .critical)
     return min(levels[max(level, floor)], ceiling)
@@ -97,8 +98,8 @@ struct Assessment {
 
   // MARK: Likelihood
 
-  /// The faults that make the trace less likely. Retries hide partial work only until the client
-  /// gives up, which clients often do, so that does not count as a fault.
+  /// The number of faults that count toward the trace's rarity. Clients often stop retrying, so
+  /// giving up is not counted if atomicity is required or a request makes an important dual write.
   private func countedFaults(_ impact: Impact) -> Int {
     guard property == .atomicity, trace.contains(.gaveUp) else { return trace.faultCount }
     let isAbandoned =
@@ -157,7 +158,8 @@ struct Assessment {
       || property == .legalTransition && areInfrequent
   }
 
-  /// Whether the operation is a sweep of old rows, or an infrequent request that nothing prompts.
+  /// Whether the operation starts independently of the others: it polls for old rows, or is an
+  /// infrequent request that no other operation leads to.
   private func startsAtRandom(_ operation: AbstractDesign.Operation) -> Bool {
     guard operation.trigger == .request else { return operation.olderThan != nil }
     let promptsWebhook = operation.steps.flatMap(\.calls).contains { callee in
@@ -189,7 +191,8 @@ struct Assessment {
     let canBeRebuilt = affectsOnlyCopies && stake != .money && !isAboutCall
     let isLowValue = Self.negligibleClasses.contains(stake) || canBeRebuilt
     let repeatsCountedCall = stake == .counter && property == .atMostOnce && isAboutCall
-    // The data says little about what a call does, unless it is a business record.
+    // A repeated or missing call is serious only for business records, because other data classes
+    // say little about what the call does.
     let seriousWeight = isAboutCall ? Self.businessStake : FindingWeights.seriousStake
     return Impact(
       stake: stake, weight: weight, matters: isRequired || weight >= FindingWeights.seriousStake,
@@ -207,7 +210,7 @@ struct Assessment {
     }
   }
 
-  /// Whether nothing is missing but a status, and perhaps the call that it would record.
+  /// Whether the only missing effects are status updates and calls.
   private var lacksOnlyStatus: Bool {
     witness.effects.missing.allSatisfy {
       $0.publication == nil && $0.writes.allSatisfy(\.details.writesOnlyState)
@@ -237,8 +240,8 @@ struct Assessment {
     return design.operations[operation].steps[step].reverses
   }
 
-  /// Whether the operation has no data of its own and handles no money, and its callee offers no
-  /// lookup of its records.
+  /// Whether the call looks like a notification: the operation writes nothing and handles no money,
+  /// and the external callee has no status lookup.
   private var isNotification: Bool {
     guard let service = trace.decisive.flatMap({ witness.action($0).service }) else { return false }
     let callee = design.services[service]
@@ -266,7 +269,8 @@ struct Assessment {
         + steps.compactMap(\.oncePer).map { design.items[$0].cell }
       let cells = written.isEmpty ? steps.flatMap(\.reads) : written
       guard cells.isEmpty, property != .mutualExclusion else { return cells }
-      // An operation that only passes messages on affects the data on both sides of it.
+      // An operation that only forwards messages affects the data that its publishers and consumers
+      // write.
       let consumers = actors[0].publishes.flatMap { design.consumers[$0.event] ?? [] }
       return (design.upstream(of: check.subject) + consumers).prefix(Planner.maximumGroups).flatMap
       {
@@ -288,7 +292,8 @@ struct Assessment {
     if let lock = property == .mutualExclusion ? check.subject : witness.expiredLock {
       return design.locks[lock].name
     }
-    // A duplicate arises where the effect is repeated, whatever has failed before.
+    // Attribute a duplicate to the component that repeats the effect, not to the one that failed
+    // earlier.
     let isRepeat = property == .atMostOnce || property == .oncePerEntity
     let event = isRepeat ? trace.decisive ?? witness.failure : witness.failure ?? trace.decisive
     let service = event.flatMap { witness.action($0).service }
@@ -306,7 +311,8 @@ struct Assessment {
     switch property {
     case .noLostMessage where actors[0].mayLoseNothing && witness.kind == .acknowledgedEarly: true
     case .atMostOnce, .oncePerEntity, .noLostMessage:
-      // An idempotency key requires a single effect, but the spec declares a non-idempotent callee.
+      // An idempotency key also counts as a requirement, if the spec declares a non-idempotent
+      // callee.
       actors[0].requiresExactlyOnce
         || actors[0].hasKey && witness.repeatTarget(in: design)?.isCertain == true
     case .mutualExclusion: isLeaseOutlasted

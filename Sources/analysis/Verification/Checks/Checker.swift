@@ -3,7 +3,7 @@ import Parallel
 
 /// Runs the checks of one design.
 struct Checker: Sendable {
-  /// The number of undecided searches after which a check gives up on its other groups.
+  /// The number of searches that may hit a limit before a check skips its remaining searches.
   private static let failuresPerCheck = 3
 
   let planner: Planner
@@ -25,8 +25,8 @@ struct Checker: Sendable {
     return Chunks.map(deepened, smallest: 1) { $0.map(addingSmallSearches) }.flatMap(\.self)
   }
 
-  /// Adds the results of searching small parts of an incomplete check's workflow. These searches do
-  /// not count against the budget.
+  /// For a check that hit a limit, adds the violations found in small subsets of its operations.
+  /// These searches do not count against the budget.
   private func addingSmallSearches(to check: Check) -> Check {
     guard !check.isComplete, var planned = planner.check(check.id) else { return check }
     var check = check
@@ -108,8 +108,8 @@ struct Checker: Sendable {
           search = sliced
         }
       }
-      // After one search hits its limit, a larger search of another group cannot decide the check.
-      // Every caller uses the same limits, so that they share the cached searches.
+      // Raise the limit in fixed steps, so that all callers share cached searches. Do not raise it
+      // if another group has hit its limit, because the check can no longer pass.
       while !search.outcome.isDecided, reached == nil, group.stateLimit < limit, spent < allowance {
         group.stateLimit = budget.limit(after: group.stateLimit)
         search = self.search(group, assuming: .allAbsent)
@@ -146,7 +146,8 @@ struct Checker: Sendable {
             Transition(actor: group.roles[$0.actor].operation ?? -1, old: $0.old, new: $0.new)
           })
       }
-      // These properties have one finding, and no later group can be more certain or need fewer faults.
+      // Stop early: these properties yield one finding, and no later group can improve on a certain
+      // violation with no faults.
       if check.id.property.tracksCopies,
         best.values.contains(where: { $0.basis == .stated && $0.faults == 0 })
       {
@@ -168,7 +169,8 @@ struct Checker: Sendable {
     let unknowns: [Protection]
     let outcome: SearchCache.Outcome
 
-    /// A row that is stuck although every webhook arrives violates `no-stuck-state` instead.
+    /// The counterexamples with their context. For `reconciliation`, omits those without a lost
+    /// webhook, which `no-stuck-state` reports.
     var witnesses: [Witness] {
       outcome.counterexamples.filter {
         linker.group.property != .reconciliation || $0.contains(.webhookLost)
@@ -199,8 +201,8 @@ struct Checker: Sendable {
       let copy = group.cells[1]
       linker.copyIsRefreshed = design.isRebuilt(copy, from: source)
       if let timeToLive = design.timeToLive(of: copy) {
-        // An eviction shows that the copy must stay current. If the eviction comes too early, only
-        // a stated staleness bound makes the TTL acceptable.
+        // A writer that evicts the entry wants it current. So if it evicts before its commit,
+        // accept the TTL only within a declared staleness bound, not the default one.
         let limit =
           design.staleness(of: copy)
           ?? (design.item(of: copy).isEvictedEarly ? .zero : AbstractDesign.defaultStaleness)
@@ -216,7 +218,8 @@ struct Checker: Sendable {
       outcome: cache.outcome(of: linker.link(), limit: group.stateLimit))
   }
 
-  /// Returns the stores in which the operation is serializable, but not with respect to a writer in the group.
+  /// Returns the stores in which the operation loses serializability, because another writer in the
+  /// group uses a weaker isolation level.
   private func mixedLevels(of index: Int, in group: Group) -> [Int] {
     guard group.roles.count > 1 else { return [] }
     func isSerializable(_ index: Int, at store: Int) -> Bool? {
@@ -261,14 +264,15 @@ struct Checker: Sendable {
     }
   }
 
-  /// Searches again with all unspecified protections present, to determine which violations are
-  /// stated and which are presumed.
+  /// Searches again with all unspecified protections present. A violation that remains follows from
+  /// the spec (stated), and one that disappears is only presumed.
   private func witnesses(_ group: Group, _ absent: Search) -> [Witness] {
     let ordinary = absent.witnesses
     guard !ordinary.isEmpty else { return [] }
     let present = absent.unknowns.isEmpty ? absent : search(group, assuming: .allPresent)
     var certain = present.witnesses
-    // An assumed protection can have violations of its own, which matter only if no other remains.
+    // Assuming a protection can introduce new violations. Keep those only outside a workflow, and
+    // only if none of the original violations remains.
     let shared = certain.filter { ordinary.contains(where: $0.hasSameLabel) }
     if !shared.isEmpty || group.isWorkflow { certain = shared }
     // If two traces have the same cause, the one without assumed protections is easier to read.
@@ -282,7 +286,8 @@ struct Checker: Sendable {
       return witness
     }
     guard found.contains(where: \.needsDefaultLag) else { return found }
-    // The shortest trace can use a stale read although the violation does not depend on one.
+    // The shortest trace may use a stale read that the violation does not need, so search again
+    // without the lag of default settings.
     var current = group
     current.ignoresDefaultLag = true
     return witnesses(current, search(current, assuming: .allAbsent)).filter(\.isStated) + found
@@ -290,16 +295,16 @@ struct Checker: Sendable {
 
   private func inferences(of witness: Witness) -> [Inference] {
     let group = witness.group
-    // The last transition of a row implies the earlier ones.
+    // List only a row's last assumed transition, which implies the earlier ones.
     var transitions: [Int: Inference] = [:]
     for case .transition(let cell, _, let state) in witness.roles {
       transitions[cell] = .transition(item: design.cells[cell].item, to: state)
     }
     let given = group.inferences.filter {
       switch $0 {
-      // An explicit eviction shows that the old value is not wanted, whatever the TTL.
+      // Drop this guess if the writer evicts the entry, which shows that a stale value is unwanted.
       case .defaultStaleness: witness.kind != .evictedBeforeCommit
-      // One request is enough to cross a bound that nothing checks.
+      // Drop this guess if nothing checks the bound, because a single request can then exceed it.
       case .sharedByEntities: witness.kind != .uncheckedBound
       default: true
       }
@@ -323,7 +328,8 @@ struct Checker: Sendable {
       }
   }
 
-  /// The webhooks whose arrival in the trace depends on which call causes them.
+  /// Returns an inference for the webhooks in the trace that any of several calls could have
+  /// caused.
   private func webhookCauses(in witness: Witness) -> [Inference] {
     let (group, trace) = (witness.group, witness.counterexample)
     guard group.isWorkflow, ![.atMostOnce, .reconciliation].contains(group.property) else {
@@ -347,8 +353,9 @@ struct Checker: Sendable {
     return webhooks.isEmpty ? [] : [.webhookCause(operations: webhooks)]
   }
 
-  /// Returns the inference that an event can arrive early, unless the spec implies that. For a
-  /// webhook, it does if the webhook follows a call or competes with another webhook.
+  /// Returns the guess that an event can arrive early, unless the spec implies it. For example, the
+  /// spec implies it if a webhook races with the operation that called its sender, or with another
+  /// webhook.
   private func earlyArrival(in witness: Witness) -> [Inference] {
     guard witness.kind == .earlyEventDiscarded, let subject = witness.culprit,
       let mover = witness.counterexample.decisive.flatMap({
@@ -373,8 +380,8 @@ struct Checker: Sendable {
       !search(witness.group, assuming: .present(protections)).witnesses.contains(
         where: witness.hasSameLabel)
     }
-    // Try disclaimers last. Declaring that a call has no effect rules out many violations, but it
-    // is the least likely explanation.
+    // Try last the protections that only deny a hazard. Declaring that a call has no effect rules
+    // out many violations, but is the least likely explanation.
     let likely =
       (witness.plans[witness.culpritRole].unknowns.filter(witness.unknowns.contains)
       + witness.unknowns).uniqued()

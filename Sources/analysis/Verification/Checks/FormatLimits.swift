@@ -1,7 +1,7 @@
 import TextFormatting
 
-/// A spec has no branches or amounts, and the model has one row of each item. These extensions say
-/// where a result depends on that.
+/// Describes the simplifications that a result depends on: a spec has no branches or amounts, and
+/// the model tracks one row of each item.
 extension Witness {
   /// A sentence for each guess about the spec, and one for what the format cannot express.
   func assumptions(in design: AbstractDesign) -> [String] {
@@ -12,7 +12,8 @@ extension Witness {
       + (limits.isEmpty ? [] : [sentence])
   }
 
-  /// Names the default without which a repeated write would be harmless.
+  /// Returns a sentence if a duplicate write is harmful only because it is assumed to be an insert
+  /// or an increment.
   private func defaults(in design: AbstractDesign) -> [String] {
     guard [.atMostOnce, .oncePerEntity].contains(group.property),
       let last = counterexample.decisive,

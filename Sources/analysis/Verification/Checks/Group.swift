@@ -8,7 +8,7 @@ struct Group: Sendable {
     case stream(copy: Int)
     /// The unknown writer of a source that no operation writes, such as an external service.
     case owner(source: Int)
-    /// The unknown code that sets a state that the operations do not reach.
+    /// Code outside the spec, assumed to set a state that no listed operation reaches.
     case transition(cell: Int, from: StateSet, to: UInt8)
 
     init(_ operation: Int) { self = .operation(operation, consumption: 0) }
@@ -26,39 +26,44 @@ struct Group: Sendable {
   var cells: [Int] = []
   var faultBudget = 0
   var faults: Faults = []
-  /// Whether the subject is the next request that the same user makes after the first role.
+  /// Whether the checked operation is the same user's next request after the first role responds.
   var subjectFollows = false
   /// For the `invariant` property, the number of leading cells that the invariant spans.
   var constrainedCells = 0
   var inferences: [Inference] = []
   var concern: Concern?
-  /// The cells whose rows count as part of cell 0, because they reserve some of its amount.
+  /// The cells that hold reservations of the checked amount. The model treats them as part of cell
+  /// 0.
   var reservations: [Int] = []
-  /// Whether the first role checks a bounded item, and the subject later consumes from that item.
+  /// Whether the first role checks a bounded amount, such as stock, and a later message handler
+  /// consumes it.
   var isApproval = false
-  /// The rows that serialize the two requests only if both requests happen to use the same row.
+  /// The other items that the two requests lock or validate. They serialize the requests only if
+  /// both happen to use the same row.
   var incidentalRows: [Protection] = []
   /// The cells in which the two requests use different rows.
   var separateRows: [Int] = []
-  /// Whether a declared guard is on an item whose key differs from that of the subject.
+  /// Whether a declared guard is on an item with a different key than the checked item.
   var hasSeparateGuard = false
-  /// Whether the two messages can have different keys, and so are in no order.
+  /// Whether the two messages can have different partition keys, and so can be reordered.
   var hasSeparateKeys = false
-  /// Whether each of the two roles writes what only the other reads.
+  /// Whether the group checks for write skew: each of the two roles writes an item that the other
+  /// reads.
   var isSkew = false
-  /// For a workflow, the limit on runs in progress and the number of leading cells that are entities.
+  /// The maximum number of concurrent runs in a workflow, or `nil` for other groups. `entities` is
+  /// the number of leading cells whose row state is tracked.
   var concurrentRuns: Int?
   var entities = 0
-  /// The operations that stand for everything upstream of a workflow. They may start at any time,
-  /// or never.
+  /// The operations whose upstream triggers were removed from the workflow. They may start at any
+  /// time, or never.
   var inputs: [Int] = []
   /// Whether the rows exist from the start, even if the workflow can create them.
   var startsWithRow = false
   /// Whether to treat a read as current if only the product's default settings let it lag.
   var ignoresDefaultLag = false
-  /// Whether a status may skip states on its way forward.
+  /// Whether a row may skip intermediate states of its lifecycle.
   var allowsSkippedStates = false
-  /// Whether the workflow lacks the operations that the spec does not link to the subject. Such a
+  /// Whether the workflow has only the operations that the spec links to the checked one. Such a
   /// group is searched only if the others have no violation.
   var isAlone = false
 
@@ -69,7 +74,7 @@ struct Group: Sendable {
 
   var isWorkflow: Bool { concurrentRuns != nil }
 
-  /// Whether the subject reads what it has itself just written.
+  /// Whether the checked operation reads back its own write within one run.
   var readsBack: Bool { property == .readYourWrites && roles.count == 1 }
 
   var operations: [Int] { roles.compactMap(\.operation) }

@@ -1,10 +1,10 @@
 /// Keeps an operation's failure from being hidden by operations that merely write the same items.
 ///
-/// A workflow follows one row, so every member works on it. In the real system, a job or a webhook
-/// may never get to the row that a failed run has left.
+/// The model tracks one row, so every operation works on that row and may repair it by accident. In
+/// the real system, an unrelated job or webhook may never touch the row of a failed run.
 extension Planner {
-  /// Returns the subject's workflow with only the operations that the spec links to it, or nothing if
-  /// that removes none.
+  /// Returns the workflow reduced to the operations that the spec links to `subject`, or no groups
+  /// if all of them are linked.
   func aloneGroups(for groups: [Group], subject: Int) -> [Group] {
     guard let whole = groups.first(where: { $0.isWorkflow && $0.concern == nil }),
       whole.property.subjectKind == .operation
@@ -41,7 +41,7 @@ extension Planner {
     case .message: return design.upstream(of: other).contains(index)
     case .webhook(let sender): return operation.steps.contains { $0.calls.contains(sender) }
     case .schedule, .poll:
-      // A job finds the row only if it selects by that row's state.
+      // A job counts as linked only if it selects by the state of a row that the operation uses.
       let selected =
         candidate.selection.map { [$0.cell] } ?? candidate.steps.flatMap(\.testedCells)
       return selected.contains { operation.writes($0) || operation.reads($0) }

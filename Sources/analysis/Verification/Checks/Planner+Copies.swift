@@ -5,7 +5,7 @@ extension Planner {
   /// The maximum length of a chain of events that carries a change to a copy.
   static let maximumHops = 3
 
-  /// Returns the roles that an operation triggers directly.
+  /// Returns the consumers and pollers that an operation triggers directly.
   func downstream(of operation: Int) -> [Group.Role] {
     var roles: [Group.Role] = []
     for action in plans[operation].actions {
@@ -22,8 +22,7 @@ extension Planner {
     return roles.filter { $0.operation != operation }.uniqued()
   }
 
-  /// Returns the roles that carry a writer's change to the copy. Each role precedes the roles that
-  /// it triggers.
+  /// Returns the consumers and pollers that carry a writer's change to the copy, in trigger order.
   private func path(from writer: Int, to copy: Int) -> [Group.Role] {
     guard !design.cells[copy].writers.isEmpty else { return [] }
     var levels: [[Group.Role]] = []
@@ -95,7 +94,8 @@ extension Planner {
     guard !operation.predecessors.isEmpty || operation.trigger == .message || isInferred else {
       return []
     }
-    // The client corrects what it shows, but not what the server decides from a stale read.
+    // With `session_by: overlay`, the client shows its own writes over stale results. That protects
+    // a read-only request, but not one that acts on its read.
     if operation.sessionBy == .overlay, operation.trigger == .request,
       plans[reader].effectCount == 0
     {
@@ -134,7 +134,8 @@ extension Planner {
     return groups
   }
 
-  /// Whether the writer changes only the state, and the reader does the same for the old and the new one.
+  /// Whether a stale read is harmless: the writer changes only the row's state, and the reader
+  /// accepts both the old and the new state.
   private func acceptsOldState(_ reader: Int, of cell: Int, before writer: Int) -> Bool {
     guard !design.operations[reader].requiresReadYourWrites,
       let accepted = design.operations[reader].steps.first(where: { $0.reads.contains(cell) })?
@@ -227,7 +228,8 @@ extension Planner {
       if connected.contains(writer) {
         for start in starts(of: writer) { add(roots: [start], path: path) }
       } else if !connected.isEmpty, fillers.isEmpty, design.item(of: source).type != .log {
-        // A view of a log need not show every kind of entry.
+        // This writer's change never reaches the copy. Logs are exempt, because a view of a log
+        // need not show every kind of entry.
         add(
           roots: [.init(writer)], path: [],
           inferences: [.unpublishedChange(operation: writer, copy: copy)])
@@ -237,7 +239,8 @@ extension Planner {
       let one = starts(of: pair.0)
       let other = starts(of: pair.1)
       for roles in one.flatMap({ first in other.map { [(pair.0, first), (pair.1, $0)] } }) {
-        // A role can trigger only later roles.
+        // If one writer triggers the other, list it first, because a role can trigger only later
+        // roles.
         let orders = [roles, roles.reversed()].filter { downstream(of: $0[0].0).contains($0[1].1) }
         for order in orders.isEmpty ? [roles] : orders {
           add(roots: order.map(\.1), path: order.flatMap { paths[$0.0] ?? [] })

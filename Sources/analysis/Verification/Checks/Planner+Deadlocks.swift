@@ -31,7 +31,8 @@ extension Planner {
     }
   }
 
-  /// Returns the groups in which two earlier operations lead from the wanted row back to the held one.
+  /// Returns the three-way deadlocks in which two operations listed earlier complete a cycle with
+  /// this lock order.
   private func triangles(closedBy operation: Int, in order: LockOrder) -> [Group] {
     (lockedAfter[order.wanted] ?? []).compactMap { between in
       guard let second = lockOrders[LockOrder(held: order.wanted, wanted: between)]?.first,

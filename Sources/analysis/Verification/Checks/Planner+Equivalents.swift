@@ -9,7 +9,8 @@ extension Planner {
     let lock: Int?
     let mutex: Plan.Mutex?
     let fields: [[String]]
-    /// The operation's index, if its state tests or deliveries make it unique.
+    /// The operation's index if it must not be equivalent to any other, because it tests a state or
+    /// its events are delivered in different ways.
     let identity: Int?
     let unknowns: Int
   }
@@ -21,7 +22,8 @@ extension Planner {
     return equivalents(operations, cell: cell, byReads: byReads).flatMap { $0.prefix(2) }.sorted()
   }
 
-  /// Returns copies of the witnesses' groups for each operation that is equivalent to a culprit.
+  /// Returns the groups that repeat each violated search for the skipped operations that are
+  /// equivalent to the blamed one.
   func groupsOfEquivalents(to witnesses: [Witness]) -> [Group] {
     guard let first = witnesses.first?.group, [.noLostUpdate, .invariant].contains(first.property),
       design.cells[first.cells[0]].writers.count > 2

@@ -74,8 +74,8 @@ extension Planner {
     return [pair(.invariant, guarded, guarded, cells: [cell])]
   }
 
-  /// Returns the groups in which one operation reads some rows and then closes the item, while another
-  /// finds the item open and changes those rows.
+  /// Returns the groups that check for write skew. For example, one operation sums an invoice's
+  /// lines and closes the invoice, while another finds it open and adds a line.
   func skewGroups(item index: Int) -> [Group] {
     let item = design.items[index]
     guard item.isEntity else { return [] }
@@ -110,7 +110,7 @@ extension Planner {
     return groups
   }
 
-  /// Whether the operation writes the rows only after a test of the cell that the closed state fails.
+  /// Whether the operation checks that `cell` is not in the closed `state` before it writes `rows`.
   private func testsOpen(_ index: Int, _ cell: Int, closedBy state: UInt8, before rows: Int) -> Bool
   {
     let operation = design.operations[index]

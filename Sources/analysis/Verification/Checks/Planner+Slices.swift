@@ -3,9 +3,9 @@ extension Planner {
   /// Returns the workflow without the entities and operations that only decide when one of its
   /// inputs runs, or `nil` if that removes nothing.
   ///
-  /// An input is an operation that creates a row or sends an event in one action, and has no other
-  /// contact with the workflow. In the slice, it can do so at any time, so the slice has every
-  /// behavior of the workflow and more. Only a pass carries over.
+  /// An input is an operation whose only link to the workflow is one action that creates a row or
+  /// sends an event. In the slice it can run at any time, so the slice over-approximates the
+  /// workflow: a pass is valid for the whole workflow, but a violation may be spurious.
   func slice(of group: Group) -> Group? {
     guard group.isWorkflow, group.operations.count == group.roles.count else { return nil }
     let hasDataSubject = group.property.subjectKind == .data

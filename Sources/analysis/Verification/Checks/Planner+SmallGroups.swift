@@ -1,11 +1,14 @@
-/// Finds the small parts of a workflow that is too large to search, so that its size hides no simple bug.
+/// Splits a workflow that is too large to search into small parts, so that simple bugs are still
+/// found.
 extension Planner {
-  /// Returns a group for each operation that can violate the property, with only what it needs to run.
-  /// A violation in such a group counts, but a pass shows nothing.
+  /// Returns a group for each operation that can violate the property, together with its
+  /// prerequisites. A violation in such a group is reported, but a pass proves nothing about the
+  /// whole workflow.
   func smallGroups(of check: PlannedCheck) -> [Group] {
     let property = check.id.property
     let isAboutData = property.subjectKind == .data
-    // A row would be stuck merely because the operations that move it are left out.
+    // Skip liveness properties of data: a row would look stuck merely because the operations that
+    // advance it are omitted.
     guard !isAboutData || !property.isEventual else { return [] }
     let workflows = check.groups.filter { $0.isWorkflow && !$0.isAlone && $0.concern == nil }
     return [1, 2].compactMap { runs in workflows.first { $0.concurrentRuns == runs } }.flatMap {
@@ -27,7 +30,8 @@ extension Planner {
     var group = whole
     var repairers = omitted.filter { isEventual && mayRepair($0, culprit) }
     if whole.roles.count > Model.maximumPrograms || whole.cells.count > Model.maximumCells {
-      // The full workflow has no model, so the trace is not known to be possible there.
+      // The full workflow is too large to model, so build a smaller one, and record that any
+      // omitted operation might prevent the violation.
       let cell = whole.property.subjectKind == .data ? whole.cells[0] : nil
       let groups = workflowGroups(whole.property, seeds: [culprit], cell: cell, among: active)
       (group, repairers) = (groups[whole.concurrentRuns == 1 ? 0 : 1], omitted)
@@ -39,7 +43,8 @@ extension Planner {
     return group
   }
 
-  /// Whether an operation that needs no request touches the data or the events of another.
+  /// Whether a background operation might repair the failed one, because it writes that operation's
+  /// data or publishes its events.
   private func mayRepair(_ index: Int, _ failed: Int) -> Bool {
     let (operation, failed) = (design.operations[index], design.operations[failed])
     let events = failed.publishes.map(\.event) + failed.consumes.map(\.event)
@@ -61,7 +66,8 @@ extension Planner {
     return members
   }
 
-  /// For each thing that an operation waits for, the operations that provide it, in spec order.
+  /// For each event, predecessor, row or state that an operation needs, the operations that provide
+  /// it, in spec order.
   private func prerequisites(of index: Int) -> [[Int]] {
     let operation = design.operations[index]
     var all = operation.consumes.map { design.publishers[$0.event] ?? [] }

@@ -1,7 +1,8 @@
 /// Covers the states that an operation waits for and that only code outside the spec sets. Without
 /// that code, the operation would never run and all of its checks would hold vacuously.
 extension Planner {
-  /// Returns the group and, if it waits for such states, a second group in which they are set.
+  /// Returns the group and, if its operations need states that none of them sets, a second group in
+  /// which code outside the spec sets them.
   func withUnlistedTransitions(_ group: Group) -> [Group] {
     var extended = group
     for cell in group.cells.prefix(group.entities) {
@@ -10,8 +11,8 @@ extension Planner {
     return extended.roles == group.roles ? [group] : [group, extended]
   }
 
-  /// Follows the operations from the initial state. Whenever they can reach no further state, adds
-  /// the declared transitions that lead toward a test that has not passed.
+  /// Returns the declared transitions that no operation makes, but that are needed to reach a state
+  /// that some operation requires.
   private func unlistedTransitions(of cell: Int, in group: Group) -> [Group.Role] {
     let item = design.item(of: cell)
     var roles: [Group.Role] = []

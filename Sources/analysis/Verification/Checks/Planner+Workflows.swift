@@ -27,7 +27,7 @@ extension Planner {
       case .noStuckState: !item.transient.isEmpty
       default:
         !writers(of: item.cell) { $0.update == .delete }.isEmpty
-          // A marker that expires is meant to be created again.
+          // Skip coordination data that expires, because it is meant to be created again.
           && (item.expiresAfter == nil || item.dataClass != .coordination)
       }
     guard applies, !changers.isEmpty else { return [] }
@@ -37,7 +37,8 @@ extension Planner {
     return groups + [existing]
   }
 
-  /// Returns the workflow with a lost webhook as its only fault. That needs no concurrency.
+  /// Returns a group that runs the workflow one run at a time, with a lost webhook as its only
+  /// fault.
   func reconciliationGroups(item index: Int) -> [Group] {
     let item = design.items[index]
     guard !item.transient.isEmpty,
@@ -102,8 +103,8 @@ extension Planner {
   /// Returns the workflow with one run at a time, and then with two. The first search finds the
   /// violations that need no overlap, which a fix for a race would leave in place.
   ///
-  /// - Parameter cell: The subject, if it is a data item. Otherwise it is the only seed.
-  /// - Parameter allowed: The only operations that may take part, if there is such a limit.
+  /// The check is about `cell` or, if that is `nil`, about the single operation in `seeds`. If
+  /// `allowed` is set, only those operations take part.
   func workflowGroups(
     _ property: Property, seeds: [Int], cell: Int? = nil, among allowed: [Int]? = nil
   ) -> [Group] {
@@ -113,7 +114,8 @@ extension Planner {
         Group.Role.operation(member, consumption: $0)
       }
     }
-    // A row that is locked or validated on purpose protects the entities too.
+    // Also model the rows with a declared guard, because locking or validating them can protect the
+    // entities.
     let guarded = members.flatMap { design.operations[$0].guardedCells }
     let modified = property == .atMostOnce ? soloCells(of: seeds[0]) : []
     let cells = (entities + guarded + modified).uniqued().prefix(

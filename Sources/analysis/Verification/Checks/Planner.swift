@@ -11,13 +11,14 @@ struct Planner: Sendable {
   let design: AbstractDesign
   /// Every operation, compiled with all unspecified protections absent.
   let plans: [Plan]
-  /// `plans` has each consumer's first event. These are its other events that are delivered differently.
+  /// For each consumer, the plans for events that are delivered differently from its first event,
+  /// which `plans` covers.
   let variants: [[(consumption: Int, plan: Plan)]]
-  /// For each order in which a transaction locks two rows, the first operations that use it.
+  /// For each order in which a transaction locks two rows, the first two operations that use it.
   let lockOrders: [LockOrder: [Int]]
   /// For each row, the rows that some transaction locks while it holds that row's lock.
   let lockedAfter: [Int: [Int]]
-  /// The operations of workflows that have each effect.
+  /// For each effect, the workflow operations that perform it.
   let performers: [Effect.Identity: [Int]]
 
   init(_ design: AbstractDesign) {
@@ -101,9 +102,10 @@ struct Planner: Sendable {
       isTruncated: groups.count > Self.maximumGroups)
   }
 
-  /// Returns a copy of the group for each delivery variant of its intents.
+  /// Returns the group, and a copy for each differently delivered event that can start its
+  /// operations.
   private func withEachDelivery(_ group: Group) -> [Group] {
-    // `soloGroups` already covers every event.
+    // A group with one request needs no copies, because `soloGroups` already covers every event.
     guard group.roles.count > 1 || group.roots.count > 1 else { return [group] }
     return group.roots.uniqued().reduce([group]) { groups, root in
       guard case .operation(let index, 0) = group.roles[root] else { return groups }
@@ -139,7 +141,7 @@ struct Planner: Sendable {
   }
 
   /// Returns one group for each event that can trigger the operation, or a single group if it
-  /// consumes no events. Each group has one intent.
+  /// consumes no events. Each group models one request and its retries.
   func soloGroups(_ property: Property, operation: Int) -> [Group] {
     let cells = soloCells(of: operation)
     return (0..<max(design.operations[operation].consumes.count, 1)).map { consumption in
@@ -224,8 +226,8 @@ struct Planner: Sendable {
 
   // MARK: Two conflicting operations
 
-  /// Returns a group in which two intents run concurrently. The only possible fault is a pause that
-  /// outlasts a lease, and only if the operations share a lock.
+  /// Returns a group in which two requests run concurrently. The only possible fault is a pause
+  /// that outlasts a lease, and only if the operations share a lock.
   func pair(_ property: Property, _ first: Int, _ second: Int, cells: [Int]) -> Group {
     var cells = cells
     var incidental = [Protection]()
@@ -254,7 +256,8 @@ struct Planner: Sendable {
         }
       }
     }
-    // An operation that claims an entity races only with the runs for other entities.
+    // If both operations claim an entity with a conditional write, they can race only for different
+    // entities. Record the guess that those entities share the checked row.
     let claimed = [first, second].map {
       plans[$0].actions.flatMap(\.writes).filter(\.details.isExclusive).map(\.cell)
     }
@@ -276,10 +279,12 @@ struct Planner: Sendable {
       property: property, roles: first == second ? [.init(first)] : [.init(first), .init(second)],
       roots: first == second ? [0, 0] : [0, 1], cells: cells, faultBudget: sharesLock ? 1 : 0,
       faults: .leaseExpiry, inferences: inferences, incidentalRows: incidental)
-    // A lock must exclude the runs that per-key ordering does not already serialize.
+    // Check a lock with different message keys, because per-key ordering would otherwise do the
+    // lock's job.
     group.hasSeparateKeys = hasOtherKey || property == .mutualExclusion
     group.hasSeparateGuard = separate.contains(where: guarded.contains)
-    // The other row could still be a parent, unless the subject has `guard: none`.
+    // An item with a different key could still be a shared parent row, so treat its rows as
+    // certainly separate only if the checked write has `guard: none`.
     let isUnguarded = [first, second].contains { operation in
       subjects.contains { plans[operation].write(of: $0)?.details.guardKind == .unguarded }
     }
@@ -319,8 +324,8 @@ struct Planner: Sendable {
       plans[$0].write(of: cell)?.kind != .insert || plans[$0].modifies(cell)
     }
     let pairs = pairs(of: updaters) { plans[$0].modifies(cell) }.filter {
-      // Do not pair a write-back with itself, because the copy includes the operation's own
-      // changes.
+      // Do not pair an operation that writes back a cached value with itself, because the cached
+      // value includes its own changes.
       ($0 != $1 || !plans[$0].inferences.contains(.writtenBack(operation: $0, item: item)))
         && (!design.items[item].isEntity || !areSeparated($0, $1) && !areSeparated($1, $0))
     }
@@ -328,7 +333,8 @@ struct Planner: Sendable {
       return plans[any].modifies(cell) && !design.operations[any].reads(cell)
         ? [] : [pair(.noLostUpdate, any, any, cells: [cell])]
     }
-    // State tests can keep two operations apart, which only their workflow shows.
+    // State tests can keep two operations from racing, so search such pairs in a workflow model,
+    // which tracks row states.
     let tested = pairs.filter {
       design.items[item].isEntity
         && (design.operations[$0].testsState || design.operations[$1].testsState)
@@ -344,7 +350,7 @@ struct Planner: Sendable {
   private func exclusionGroups(lock: Int) -> [Group] {
     guard design.locks[lock].isForCorrectness else { return [] }
     let stated = design.locks[lock].holders
-    // If no holder has an effect, the check would pass even though the lock excludes nobody.
+    // Skip the check if no holder has an effect, because even a broken lock would pass.
     guard stated.isEmpty || stated.contains(where: { plans[$0].effectCount > 0 }) else { return [] }
     let holders =
       stated.isEmpty

@@ -7,7 +7,7 @@ final class SearchCache: Sendable {
     let states: Int
     let isDecided: Bool
     let counterexamples: [Counterexample]
-    /// The explored states, weighted by their size as they are for the limit.
+    /// The cost of the search: the explored states, with large states counting several times.
     let work: Int
     /// The programs that reached their end in some run, as a bit mask.
     let finished: UInt16
@@ -36,7 +36,8 @@ final class SearchCache: Sendable {
   /// The number of distinct models searched so far.
   var count: Int { outcomes.withLock { $0.count } }
 
-  /// Two threads may search the same model at the same time; they get the same outcome.
+  /// Returns the cached outcome, or searches the model. Two threads may search the same model at
+  /// once, and get the same outcome.
   func outcome(of model: Model?, limit: Int) -> Outcome {
     guard let model else { return Outcome(states: 0, isDecided: false) }
     if let known = outcomes.withLock({ $0[model]?[limit] }) { return known }

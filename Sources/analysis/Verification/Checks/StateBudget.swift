@@ -7,11 +7,14 @@ import Parallel
 struct StateBudget: Sendable {
   static let defaultTotal = 2_000_000
   private static let freeLimit = 10_000
-  /// The maximum total states of the large checks that are repeated in full for each fix.
+  /// The large checks are rerun in full for each fix only if their states total at most this
+  /// number.
   private static let repeatedStates = 200_000
-  /// With this factor, the searches that a later round repeats add at most a third to its cost.
+  /// The factor by which the state limit grows in each round. At 4, all earlier rounds together
+  /// cost at most a third of the last.
   private static let growth = 4
-  /// The checks that run in parallel. A constant keeps the results equal on any number of cores.
+  /// The number of checks that run in parallel. It is fixed so that results do not depend on the
+  /// core count.
   private static let batchSize = 2
 
   /// The maximum number of states in one search.
@@ -19,16 +22,16 @@ struct StateBudget: Sendable {
 
   var firstLimit: Int { min(stateLimit, Self.freeLimit) }
 
-  /// The limit for a check that applies only after a fix.
+  /// The state limit for a check that did not exist before a fix.
   var limitOfNewCheck: Int { limit(after: limit(after: firstLimit)) }
 
   func limit(after limit: Int) -> Int { min(stateLimit, limit * Self.growth) }
 
-  /// The state limits for repeating the earlier checks on a fixed spec.
+  /// The state limits for repeating the earlier checks on an edited spec.
   ///
-  /// Each target gets a higher limit than before. Other checks do too, unless they were incomplete
-  /// or are too large to repeat for every fix. Those checks have no entry in the result, and are
-  /// repeated with one run at a time.
+  /// The `targets`, which the edit should fix, get a higher limit than before. Other checks do too,
+  /// unless they were incomplete or are too large to repeat for every fix. Those checks have no
+  /// entry in the result, and are repeated with one run at a time.
   func limits(repeating checks: [Check], for targets: Set<Check.ID>) -> [Check.ID: Int] {
     let large = checks.filter { $0.stateLimit > firstLimit }
     let isAffordable = large.reduce(0) { $0 + $1.states } <= Self.repeatedStates
@@ -50,7 +53,7 @@ struct StateBudget: Sendable {
     while limit < stateLimit {
       let previous = limit
       limit = self.limit(after: limit)
-      // A violated check is decided, so more states could only add further findings.
+      // Queue violated checks last: their result is known, and more states could only add findings.
       let open = checks.indices.filter {
         !checks[$0].isComplete && checks[$0].stateLimit == previous
       }

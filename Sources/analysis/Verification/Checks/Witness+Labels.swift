@@ -29,7 +29,7 @@ extension Witness {
     counterexample.cause.flatMap { $0.kind == .leaseExpired ? plans[$0.program].lock : nil }
   }
 
-  /// The explanations for an effect that is applied twice, and whether each one holds.
+  /// The possible kinds of a duplicate effect, each with whether it describes this trace.
   private func repeats(by operation: AbstractDesign.Operation, in design: AbstractDesign)
     -> KeyValuePairs<
       ViolationKind, Bool
@@ -41,14 +41,14 @@ extension Witness {
     let step = action.step.map { operation.steps[$0] }
     let callee = action.service.map { design.services[$0] }
 
-    // What starts the second run.
+    // Determine what started the second run.
     let isRepeat = cause != nil && cause?.kind != .overtook && !counterexample.contains(.resumed)
     let isRequest = isRepeat && operation.trigger == .request
     let isStepRetry = cause?.timeout == .retried
     let retriesRequest = operation.retries && operation.trigger != .message
     let isRetriedBySoftware = isStepRetry || operation.retries || operation.hasCallers
     let isResubmitted = isRequest && !isRetriedBySoftware
-    // Work that is marked as done only after its call is picked up again by the next run.
+    // If work is marked as done only after its call, the next run picks it up again.
     let findsUnmarkedWork =
       isResubmitted && operation.isRepeatedByUsers == nil && operation.marksWorkAfterCall
 
@@ -61,7 +61,7 @@ extension Witness {
       && plans[last.program].delivery.overlap == .ordinary
     let firesTwice = canOverlap && (isOverlap || runsConcurrently)
 
-    // What the callee contributes.
+    // Determine whether the callee is slow or ignores the idempotency key.
     let callsLateCallee = action.service.map(operation.lateCallees.contains) == true
     let isLate = cause?.kind == .timedOut || isOverlap && callsLateCallee
     let isSlowWithoutFault = isLate && cause?.isFault == false && !action.instruction.expectsError
@@ -112,7 +112,7 @@ extension Witness {
       ?? earlier.last
   }
 
-  /// The explanations for work that is left unfinished, and whether each one holds.
+  /// The possible kinds of unfinished work, each with whether it describes this trace.
   private func unfinishedWork(of operation: AbstractDesign.Operation, in design: AbstractDesign)
     -> KeyValuePairs<
       ViolationKind, Bool

@@ -11,8 +11,8 @@ extension Witness {
     let isNarrow: Bool
   }
 
-  /// The first stale write, if the violation is only its consequence: the culprit is another operation,
-  /// or its work stays unfinished because others have acted on the wrong state.
+  /// The first stale write, if it is the root cause: either another operation then violates the
+  /// property, or work stays unfinished because others acted on the wrong state.
   var raceStart: StaleWrite? {
     guard group.isWorkflow else { return nil }
     let commits = counterexample.occurrences.lazy.filter { $0.kind == .committed }
@@ -36,7 +36,8 @@ extension Witness {
     return nil
   }
 
-  /// The test that the culprit's read passed, and that the row would have failed at the write.
+  /// The state test that the blamed run passed at its read, but would have failed by the time of
+  /// its write.
   var outdatedTest: AbstractDesign.StateTest? {
     guard let commit = counterexample.decisive, let transition else { return nil }
     return outdatedTest(of: transition, in: commit)
@@ -64,7 +65,7 @@ extension Witness {
       && !events.drop { !isOwn($0) }.contains { $0.kind == .committed && !isOwn($0) }
   }
 
-  /// Whether another run changes the subject's row while the violating run is in progress.
+  /// Whether another run changes the checked row while the violating run is in progress.
   private var hasRivalChange: Bool {
     guard let last = counterexample.decisive else { return false }
     let earlier = counterexample.occurrences[..<counterexample.violation.lowerBound]
@@ -76,7 +77,8 @@ extension Witness {
     }
   }
 
-  /// The guess that a move to a later state is a defect, and not just missing from the spec.
+  /// If the violating write only skips ahead in the lifecycle, returns the guess that this is a
+  /// defect and not a transition that the spec omits.
   func undeclaredTransition(in design: AbstractDesign) -> Inference? {
     guard group.property == .legalTransition, let move = transition, outdatedTest == nil,
       raceStart == nil, !hasRivalChange, case let cell = group.cells[0],

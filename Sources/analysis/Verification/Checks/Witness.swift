@@ -4,7 +4,7 @@ struct Witness: Sendable {
   /// The plan of each role in the group, as compiled for this counterexample.
   let plans: [Plan]
   let counterexample: Counterexample
-  /// The subject's effects, to which the counterexample's masks refer.
+  /// The checked operation's effects, which the counterexample's bit masks index.
   let watched: [Effect]
   /// Every kind that describes the violation, starting with the one that it is reported as.
   private(set) var kinds: [ViolationKind] = []
@@ -39,7 +39,7 @@ struct Witness: Sendable {
     action(failure).instruction.afterIgnoredError != Instruction.absent
   }
 
-  /// Returns the store in process memory from which a role takes its messages, if it does.
+  /// Returns the in-process queue that a participant consumes from, if any.
   func queueInMemory(of role: Int, in design: AbstractDesign) -> AbstractDesign.Store? {
     guard case .operation(let index, let position) = group.roles[role],
       design.operations[index].trigger == .message
@@ -48,7 +48,7 @@ struct Witness: Sendable {
     return broker?.isInProcess == true ? broker : nil
   }
 
-  /// The eviction of the copy that a run makes before it commits the source, and that commit.
+  /// A cache eviction that a run makes before it commits the source, together with that commit.
   var earlyEviction: (eviction: Occurrence, commit: Occurrence)? {
     let commits = counterexample.occurrences.filter { $0.kind == .committed }
     for (position, eviction) in commits.enumerated()
@@ -80,7 +80,7 @@ struct Witness: Sendable {
     return reversal
   }
 
-  /// The state that an error step gives a row although the operation's call has taken effect.
+  /// The state change with which an error step records a failure, although the call succeeded.
   var misrecordedOutcome: RowChange? {
     guard group.property == .atomicity, let failure,
       action(failure).service == nil || failure.kind == .timedOut && failure.timeout != .unsent,
@@ -110,7 +110,7 @@ struct Witness: Sendable {
       .compactMap { group.roles[$0.program].operation }.uniqued()
   }
 
-  /// Whether the operations declare a safeguard that protects something other than the subject.
+  /// Whether the operations declare a safeguard that does not cover the checked item.
   var hasMisplacedSafeguard: Bool {
     group.hasSeparateGuard || inferences.contains(where: \.limitsSafeguard)
   }
@@ -152,7 +152,7 @@ struct Witness: Sendable {
         || own?.step == others?.step && own?.service == others?.service)
   }
 
-  /// The subject's actions that have, and have not, taken effect at the end of the trace.
+  /// The checked operation's actions that have, and have not, taken effect at the end of the trace.
   var effects: (applied: [PlannedAction], missing: [PlannedAction]) {
     func actions(_ mask: UInt64) -> [PlannedAction] {
       watched.indices.filter { mask >> $0 & 1 != 0 }.map { watched[$0].position }.uniqued()
@@ -183,7 +183,7 @@ struct Witness: Sendable {
     }
   }
 
-  /// The change that the violating move made to the subject's row.
+  /// The state change that the violating step made to the checked row.
   var transition: RowChange? {
     counterexample.decisive?.rows.last { $0.cell == 0 && $0.old != $0.new }
   }
