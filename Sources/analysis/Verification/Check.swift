@@ -76,7 +76,7 @@ package enum Property: String, CaseIterable, Sendable {
     }
   }
 
-  /// The tolerance that exempts an effect of an operation from this property.
+  /// The `tolerates` value that exempts an effect from this property.
   var waivedBy: Tolerance? {
     switch self {
     case .atMostOnce, .oncePerEntity: .duplicate
@@ -85,11 +85,11 @@ package enum Property: String, CaseIterable, Sendable {
     }
   }
 
-  /// Whether the model for this property tracks copies, so that messages carry the value of the
-  /// source cell.
+  /// Whether the model for this property tracks derived copies, such as caches. Its messages then
+  /// carry the source's value.
   var tracksCopies: Bool { self == .convergence || self == .readYourWrites }
 
-  /// Whether the property is a goal that must stay reachable.
+  /// Whether this is a liveness property, which holds if a goal state always stays reachable.
   var isEventual: Bool {
     self == .atomicity || self == .noLostMessage || self == .noOrphan || watchesTransientStates
   }
@@ -115,7 +115,7 @@ package struct Check: Sendable {
     case undecided
   }
 
-  /// Why a search ended before it had covered its bound.
+  /// The resource limit that ended a search before it had explored every state.
   package enum Limit: String, Sendable {
     case states, groups
     case modelSize = "model-size"
@@ -136,13 +136,13 @@ package struct Check: Sendable {
   package let bound: SearchBound
   /// The best trace for each finding, most important first.
   package internal(set) var violations: [PropertyViolation]
-  /// Whether its workflow has a violation even if only one run is in progress at a time.
+  /// Whether the property is violated even without concurrent runs. Set only for workflow models.
   var failsSequentially = false
   /// For each operation of the check's workflows, whether any of its runs reached the end.
   let completes: [Int: Bool]
   /// The legal changes of state that operations make without faults or concurrency, if known.
   let transitions: Set<Transition>?
-  /// The limit on the states of one search with which the check last ran.
+  /// The per-search state limit that the check last ran with.
   package let stateLimit: Int
   /// The part of the spec's state budget that the last run used.
   let spent: Int
@@ -214,18 +214,20 @@ package struct PropertyViolation: Sendable {
   package private(set) var isReported: Bool
   /// Whether the trace has neither a fault nor an error. If so, the violation is always a finding.
   package var needsNoFailure: Bool { witness.counterexample.cost == 0 && !isQuestion }
-  /// Whether the transition may be legal and merely missing from the spec, so that reports ask.
+  /// Whether reports ask a question instead, because the state transition may be legal and merely
+  /// missing from the spec.
   package let isQuestion: Bool
   /// Whether the spec shows that the violation can occur without any fault.
   package let isEveryday: Bool
   /// The rank of the violation on the scale of `weights.yaml`. Higher weights are listed first.
   package let weight: Int
-  /// The weight that the violation loses for the faults, actors and timing that its trace needs.
+  /// The amount deducted from `weight` because the trace needs extra faults, concurrent runs or
+  /// unlikely timing.
   let discount: Int
 
   /// The names of the operations in the violation's trace.
   package let operations: [String]
-  /// The finding about another operation's write that starts the race.
+  /// The root-cause finding, if a stale write started the race that leads to this violation.
   let cause: FindingKey?
   /// Whether the violation affects valuable data or a stated requirement.
   package let matters: Bool
@@ -241,7 +243,8 @@ package struct PropertyViolation: Sendable {
 
   let witness: Witness
 
-  /// Whether the violation blocks approval, although it is below the threshold for a finding.
+  /// Whether the violation is below the reporting threshold, but affects valuable data or a
+  /// requirement and so blocks approval of the design.
   var isUnreportedRisk: Bool { matters && !isReported }
 
   /// The violation, promoted to a medium-severity finding if `isUnreportedRisk` is true.

@@ -29,9 +29,10 @@ package final class ModelViolation: Sendable {
   package let faults: Int
   /// A number that identifies the root cause. Violations with the same cause have the same number.
   package let cause: Int
-  /// Whether the fix belongs to another violation with that cause.
+  /// Whether this violation results from another one, whose fix also removes it.
   package let isConsequence: Bool
-  /// The weight that the finding loses for the faults, actors and timing that the trace needs.
+  /// The amount deducted from the finding's ranking weight because the trace needs extra faults,
+  /// concurrent runs or unlikely timing.
   package let discount: Int
   /// The assumptions that the violation depends on, as sentences.
   package let assumptions: [String]

@@ -25,7 +25,8 @@ package protocol SpecFacts: Sendable {
   /// Returns the graph of an edited spec, with its plans but without any facts.
   func graph(of edited: SystemDescription) -> Graph
 
-  /// Builds the facts of an edited spec. The requirements and estimates take most of the time.
+  /// Builds the facts of an edited spec. Pass `withRequirements: false` to skip the requirements
+  /// and estimates, which take most of the time.
   func facts(
     of edited: SystemDescription, in file: SourceFile, knowledge: KnowledgeBase,
     withRequirements: Bool

@@ -5,8 +5,8 @@ extension VerificationReport {
   /// Returns the violations that a rule already describes, and one finding for each other violation
   /// that passes the reporting threshold. The fix search skips all remaining violations.
   ///
-  /// - Parameter found: The findings of the rules that have conditions.
-  /// - Parameter includingUnlikely: Whether to report every violation that blocks approval.
+  /// `found` holds the findings from rule evaluation. `includingUnlikely` also reports the
+  /// violations below the threshold that block approval of the design.
   package func findings(
     given found: [FindingKey], searchesFixes: Bool, includingUnlikely: Bool = false
   )
@@ -24,7 +24,8 @@ extension VerificationReport {
       }
       let own = describing.compactMap { unclaimed.removeValue(forKey: $0) }
       if !own.isEmpty { matches[violation.key, default: []] += own }
-      // The finding about a queue in memory covers all its consumers, and has the first one's trace.
+      // Skip further consumers of an in-memory queue: one finding covers all, with the first one's
+      // trace.
       if violation.kind == .lostInMemory, own.isEmpty, describing.contains(where: reported.contains)
       {
         return false
@@ -37,7 +38,7 @@ extension VerificationReport {
       cause.violations.map(\.key).uniqued().flatMap { key -> [SearchFinding] in
         let own = cause.violations.filter { $0.key == key }
         var reports = matches[key].map { [SearchFinding.Report.describedBy($0)] } ?? []
-        // A property's generic rule adds nothing to another finding with the same cause.
+        // Omit a generic finding if another finding already reports the same cause.
         let isGeneric =
           Property(rawValue: key.rule) != nil && !own[0].witness.group.isWorkflow
           || [.staleLockHolder, .lostInMemory].contains(own[0].kind)
@@ -45,11 +46,12 @@ extension VerificationReport {
             && own[0].witness.group.operations.contains {
               checker.design.operations[$0].lacksDeliverySafeguard
             }
-        // A fix with edits is shown only after a full analysis has checked it.
+        // Use the search's text as advice only if there is no patch. A patch is shown only after a
+        // full analysis has checked it.
         let usesAdvice =
           key == cause.violations[0].key && cause.fix == nil && own[0].kind != .dualWrite
 
-        // A presumed violation hardly matters if a stated violation needs the same fix.
+        // Cap the severity of a presumed violation if a certain one needs the same fix anyway.
         let isMoot = own[0].basis == .presumed && cause.violations[0].basis == .stated
         if !isGeneric || reports.isEmpty && key == cause.violations[0].key,
           let report = separateReport(
@@ -68,7 +70,8 @@ extension VerificationReport {
     }
   }
 
-  /// The violations that block approval, although none with their key passes the threshold.
+  /// The violations that block approval of the design, but have no finding above the reporting
+  /// threshold.
   package var unlikelyViolations: [PropertyViolation] {
     let all = checks.flatMap(\.violations)
     let reported = Set(all.filter(\.isReported).map(\.key))
@@ -76,7 +79,8 @@ extension VerificationReport {
   }
 
   private func describingRules(of violation: PropertyViolation) -> [String] {
-    // These problems have their own fix, whatever else can interrupt the operation.
+    // Match these kinds only to their own rules, because each needs its own fix, whatever else can
+    // interrupt the operation.
     let isDistinct =
       [.dualWrite, .swallowedError, .staleLockHolder, .lostInMemory].contains(violation.kind)
       || violation.blamed != nil
@@ -85,9 +89,9 @@ extension VerificationReport {
     }
   }
 
-  /// Returns the checks that hold, by property and subject. A property that is violated only after a
-  /// fault is listed as "PROPERTY without faults". A lock counts only if its holders are declared,
-  /// and a cache only if all its items do.
+  /// The checks that hold, by property and subject. A property that is violated only after a fault
+  /// is listed as "PROPERTY without faults". A lock is listed only if its holders are declared, and
+  /// a cache only if the check holds for all its items.
   package var proven: Set<FindingKey> {
     let design = checker.design
     let held = Set(design.locks.filter { !$0.holders.isEmpty }.map(\.name))
@@ -111,7 +115,8 @@ extension VerificationReport {
     return Set(results.filter(\.value).keys).subtracting(checks.flatMap(\.violations).map(\.key))
   }
 
-  /// The transitions that the spec may only have omitted, with the rule that would report them.
+  /// Questions about state transitions that may be legal but undeclared, each with the rule that
+  /// would otherwise report it.
   package var questions: [(item: String, text: String, rule: FindingRule)] {
     violations.filter(\.isQuestion).compactMap { violation in
       checker.labels[violation.kind].map { rule in
@@ -155,7 +160,7 @@ extension VerificationReport {
     }
   }
 
-  /// Describes violations that have the same key, with the trace of the first.
+  /// Combines violations with the same rule and subject into one, with the trace of the first.
   package func modelViolation(_ violations: [PropertyViolation], of cause: Cause?, number: Int = 0)
     -> ModelViolation
   {

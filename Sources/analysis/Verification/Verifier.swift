@@ -14,8 +14,8 @@ package struct Verifier: Sendable {
   let knowledge: KnowledgeBase
   private let stateLimit: Int
 
-  /// - Parameter stateLimit: The maximum number of states in one search. A check is undecided if
-  ///   one of its searches exceeds this limit and none of them finds a violation.
+  /// Creates a verifier whose searches each explore at most `stateLimit` states. A check is
+  /// undecided if one of its searches exceeds this limit and none of them finds a violation.
   package init(knowledge: KnowledgeBase, stateLimit: Int = Verifier.defaultStateLimit) {
     self.knowledge = knowledge
     self.stateLimit = stateLimit
@@ -23,10 +23,9 @@ package struct Verifier: Sendable {
 
   /// Runs every check. The report computes traces and fixes on demand.
   ///
-  /// - Parameter facts: The facts of this spec, from `Analyzer`.
-  /// - Parameter timing: Overrides for one lock.
-  /// - Parameter earlier: A report whose state limit applies, and whose searches are not repeated.
-  /// - Parameter targets: If the spec is an edit of the earlier one, the checks that it should fix.
+  /// `facts` comes from `Analyzer`, and `timing` overrides the lease of one lock. The state limit
+  /// and cached searches of `earlier` are reused. If the spec is an edit of the earlier one,
+  /// `targets` names the checks that the edit should fix.
   package func verify(
     _ spec: SystemDescription, facts: any SpecFacts, timing: LeaseTiming? = nil,
     reusing earlier: VerificationReport? = nil, fixing targets: Set<Check.ID>? = nil,
@@ -52,7 +51,7 @@ package struct Verifier: Sendable {
       weights: knowledge.weights, labels: labels)
     var checks: [Check] = []
     if let targets, let earlier {
-      // A check that is repeated only in part keeps its proof, unless that part is violated.
+      // Large checks are only partly rerun, so keep an earlier pass if the rerun is undecided.
       let held = Dictionary(grouping: earlier.checks.filter { $0.result == .holds }, by: \.id)
       checks = checker.checks(repeating: earlier.checks, for: targets).map {
         $0.result == .undecided ? held[$0.id]?[0] ?? $0 : $0
@@ -140,20 +139,22 @@ package final class VerificationReport: Sendable {
     guard check.limit != .groups, parts.allSatisfy(\.holds),
       parts.count < check.parts.count || check.result == .holds
     else { return [] }
-    // If nothing repeats an operation, its single run says nothing about repeats.
+    // If nothing retries the operation, the pass is vacuous and does not show that retries are
+    // safe.
     if check.property == .atMostOnce,
       let index = names.firstIndex(where: { $0.name == check.subject }),
       checker.planner.plans[index].delivery.afterCrash == .never
     {
       return []
     }
-    // A check skips the effects that may be repeated or lost, so it shows nothing about them.
+    // The check skips effects that tolerate duplicates or loss, so its pass does not cover the
+    // operation.
     if let waived = check.property.waivedBy,
       names.first(where: { $0.name == check.subject })?.tolerances.joined().contains(waived) == true
     {
       return []
     }
-    // A workflow says nothing about an operation that never gets to do its work.
+    // Exclude an operation that never completes in the model, because its pass is vacuous.
     let passing = Set(parts.flatMap(\.operations)).filter { check.completes[$0] != false }
       .sorted().map { names[$0].name }
     return check.property.subjectKind != .operation || passing.contains(check.subject)
@@ -163,15 +164,16 @@ package final class VerificationReport: Sendable {
   /// Sentences that describe what the search could not check.
   package var gaps: [String] { checker.planner.gaps(in: checks) }
 
-  /// The services that are assumed to repeat a refusal for the same idempotency key.
+  /// The services that are assumed to return the same rejection for the same idempotency key.
   package var servicesRepeatingRejections: [String] { checker.planner.servicesRepeatingRejections }
 
-  /// The amounts, branches and further rows that the model leaves out, as noun phrases.
+  /// Noun phrases for the details that the model omits, such as amounts, branches and multi-row
+  /// writes.
   package var unmodeled: [String] { checker.design.unmodeled }
 
-  /// The violations. Those that pass the reporting threshold come first, then the stated ones,
-  /// and the remaining order is by weight. One cause can break an invariant or the convergence of
-  /// several items. Those follow their names, so that the order of the spec does not decide which is reported.
+  /// The violations: reported before unreported, then certain before presumed, then by weight. One
+  /// cause can break the invariants or convergence of several items, so those ties are broken by
+  /// item name, and the order of the spec does not decide which is reported.
   package var violations: [PropertyViolation] {
     let all = checks.flatMap(\.violations)
     let starts = Dictionary(zip(all.map(\.check.property), all.indices), uniquingKeysWith: min)

@@ -2,7 +2,7 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// Builds edits from the indices of a design.
+/// Builds spec edits, translating the design's indices to key paths.
 extension AbstractDesign {
   func edit(operation: Int, _ keys: String..., to value: String?) -> SpecEdit {
     edit(["operations", operations[operation].name] + keys, to: value)
@@ -36,8 +36,8 @@ extension AbstractDesign {
       to: value.map(YAMLValue.text))
   }
 
-  /// The idempotency key for an effect that is due once for each row. A scheduled job comes back to
-  /// the same row, so its key includes the time at which the row is due.
+  /// The idempotency key for an effect that must happen once per row. A scheduled job revisits the
+  /// same row, so its key also includes the row's due time.
   func entityKey(operation index: Int, step: Int) -> (value: YAMLValue, meaning: String) {
     let operation = operations[index]
     let item = operation.steps[step].oncePer.map { items[$0].name } ?? ""
@@ -84,8 +84,8 @@ extension AbstractDesign {
     case .recovery(let index, let sweeper):
       edit(operation: sweeper, "repairs", to: operations[index].name)
     case .sharedRow(let index, let cell):
-      // A guard on the row declares that the requests share it. If the row already has a guard,
-      // that guard is on the wrong item, so guard the step that writes the other item.
+      // Adding a row lock on `cell` declares that the requests share its row. If `cell` already has
+      // a guard, that guard is on the wrong item, so guard the step that writes the other item.
       edit(
         operation: index,
         step: operations[index].guardedCells.contains(cell)

@@ -30,7 +30,8 @@ extension Candidates {
         ]
       }
       let consumption = design.operations[index].consumes[position]
-      // A consumer cannot acknowledge later than its broker's settings allow.
+      // If the broker acknowledges on delivery, change its settings, which the consumer cannot
+      // override.
       if let broker = consumption.broker, design.stores[broker].acknowledgesOnDelivery {
         return storeSettings(of: broker, giving: .acknowledgesOnDelivery, "false")
       }
@@ -49,7 +50,8 @@ extension Candidates {
 
   var freshReads: [Candidate] {
     actions(.readStale).flatMap { index, action -> [Candidate] in
-      // A session guarantee needs the primary only after a write, so other reads stay available.
+      // If the reader must stay available during a partition, leave read-your-writes to a session
+      // guarantee, which needs the primary only after a write.
       guard let cell = action.cell,
         group.property != .readYourWrites || !design.operations[index].continuesInPartition
       else { return [] }
@@ -112,7 +114,8 @@ extension Candidates {
       edits: [design.edit(["stores", store, "cache", "invalidation"], to: mode)])
   }
 
-  /// Keeps the events about one row in order, if the spec says that they have no key.
+  /// Fixes that add a partition key to events with `key: none`, so that one row's events stay in
+  /// order.
   var partitionKeys: [Candidate] {
     let source = design.item(of: group.cells[0]).name
     guard let key = facts.graph.item(source)?.value.key?.value else { return [] }
@@ -150,7 +153,8 @@ extension Candidates {
     where action.writes.contains(where: { $0.cell == copy && $0.kind == .copy && !$0.isVersioned })
     {
       guard !action.isImplicit || design.isCache(copy) else { continue }
-      // A third party may not have versions, but each run can fetch its latest state.
+      // An external source may have no versions, so first suggest serializing the runs that fetch
+      // its latest state.
       let owner = design.services.first { $0.cell == group.cells[0] && $0.isExternal }
       if let owner, design.operations[operation].steps.contains(where: { !$0.calls.isEmpty }) {
         candidates.append(
@@ -167,7 +171,8 @@ extension Candidates {
           edits: [guardEdit(operation, action, .version)]))
     }
     if design.cells[copy].writers.isEmpty {
-      // A TTL only shortens the time for which the other processes serve the old value.
+      // For per-process caches, try the change stream first, because a TTL only shortens the time
+      // for which other processes serve the old value.
       let position = design.stores[store].hasSeparateCopies ? 0 : candidates.count
       candidates.insert(invalidation("stream"), at: position)
     }

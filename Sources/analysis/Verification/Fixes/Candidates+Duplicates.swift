@@ -59,8 +59,8 @@ extension Candidates {
           summary: "\(record). After a timeout or a crash, \(resolution).",
           edits: edits))
     }
-    // Pollers on every instance share the load and provide failover, which a single poller does
-    // not.
+    // Do not suggest a single scheduler for a poller on every instance, which would lose load
+    // sharing and failover.
     let job = design.operations[operation]
     if job.trigger == .schedule || job.isPeriodic && job.firesOn != .everyInstance,
       trace.contains(.overlapped)
@@ -70,7 +70,7 @@ extension Candidates {
           summary: "Start each run of \(name(operation)) from one scheduler, which must fail over.",
           edits: [design.declaration(of: .singleFiring(operation: operation))]), at: 0)
     }
-    // Turning the retries off would stop the duplicates, but lose the requests that fail.
+    // Never suggest disabling retries, which would stop the duplicates but lose failed requests.
     guard job.trigger == .request, job.retries, job.isIdempotent == nil,
       steps.allSatisfy(\.writes.isEmpty), job.publishes.isEmpty
     else { return candidates }
@@ -81,7 +81,8 @@ extension Candidates {
     return witness.isStated ? candidates : [declaration] + candidates
   }
 
-  /// The idempotency key for one effect. If the effect is due once per row, the key is per row too.
+  /// The idempotency key to suggest for an effect. An effect that must happen once per row gets a
+  /// per-row key.
   private func key(of index: Int, step: Int?) -> (value: YAMLValue, meaning: String) {
     let operation = design.operations[index]
     if let step, operation.steps[step].oncePer != nil {
@@ -115,7 +116,8 @@ extension Candidates {
       let cell = action.writes[0].cell
       let stores = Set(
         operation.steps.flatMap(\.writes).filter(design.isOriginal).map { design.cells[$0].store })
-      // Without a conditional write or a transaction, two attempts can both find the key absent.
+      // Suggest no key without conditional writes or transactions, because two attempts could both
+      // find it absent.
       guard
         !stores.contains(where: {
           design.stores[$0].lacksConditionalWrites && design.stores[$0].transactions == .unsupported
@@ -140,7 +142,8 @@ extension Candidates {
       }
       let rest =
         hasLaterWork ? " If the key exists, skip that write, but still run the later steps." : ""
-      // Without a transaction, the key in one record does not protect a counter beside it.
+      // Without a transaction, a key stored in one record does not protect a separate counter, so
+      // add a warning.
       let counters = operation.steps.flatMap(\.writes).uniqued().filter {
         $0 != cell && design.item(of: $0).isCounter
           && design.store(of: $0).transactions == .unsupported
@@ -199,8 +202,8 @@ extension Candidates {
     return [Candidate(summary: summary + ".", edits: edits)]
   }
 
-  /// Returns fixes that move the record of handled requests. That record protects only the writes
-  /// in the same transaction.
+  /// Returns fixes that move the idempotency keys into the store that the operation writes, because
+  /// a key protects only the writes in its own transaction.
   func keyRelocation(_ operation: Int) -> [Candidate] {
     let written = design.operations[operation].steps.flatMap(\.writes)
     guard let marker = written.first(where: { design.item(of: $0).dataClass == .uniqueness }),

@@ -35,8 +35,8 @@ extension Candidates {
     ]
   }
 
-  /// The write's own state, if a publisher of the operation's event sets that state first. A condition that
-  /// rejected it would drop the other effects of the operation, without any fault.
+  /// Returns the write's target state if the event's publisher has already set it. A new condition
+  /// must accept that state, or the consumer would skip its other effects even without a fault.
   private func stateOnArrival(of write: Write, in index: Int) -> StateSet {
     let consumer = design.operations[index]
     let hasOtherEffects =
@@ -51,8 +51,8 @@ extension Candidates {
       ? StateSet(states: [write.details.to]) : []
   }
 
-  /// The states in which a condition would discard a webhook's event, although the sender has acted and
-  /// none of its other events has settled the row.
+  /// The final states in which a new condition would wrongly discard a webhook, such as a payment
+  /// for a canceled order. Excludes the states that the same sender's webhooks set.
   private func droppedStates(of write: Write, in operation: Int, accepting states: StateSet)
     -> StateSet
   {
@@ -89,13 +89,14 @@ extension Candidates {
     guard write.details.to != 0 else { return guards(for: write, of: operation, in: action) }
     let item = design.item(of: write.cell)
     let accepted = witness.outdatedTest?.states ?? write.details.from ?? .any
-    // Whether the write may skip states is the user's decision, so the fix leaves that as it is.
+    // Keep allowing skipped states, because forbidding them is the user's decision.
     let legal = item.states { item.successors(skippingFrom: $0).has(write.details.to) }
       .intersection(accepted)
-    // If further steps follow, the condition must accept the state that the first attempt wrote.
+    // For a retry to reach later steps, the condition must accept the state that the first attempt
+    // wrote.
     let own = StateSet(states: [write.details.to])
     let repeatable = legal.isEmpty && accepted == .any ? [] : legal.union(own)
-    // Accepting that state would let a retry repeat a call that cannot be deduplicated.
+    // Do not let a retry pass the condition if it would repeat a call that cannot be deduplicated.
     let choices = hasKeylessCall(operation) ? [legal] : [legal, repeatable]
     return choices.flatMap { condition(on: write, of: operation, states: $0) }
       + conditionsOnAllWrites(of: operation)
@@ -133,7 +134,8 @@ extension Candidates {
     let operation = design.operations[index]
     let cell = design.items[entity].cell
     var candidates: [Candidate] = []
-    // Every run that only checks the state must claim the row, or a concurrent run still passes.
+    // Make every operation that only reads the state also write conditionally, or a concurrent run
+    // still passes the check.
     let claims = witness.roles.compactMap { role -> Candidate? in
       guard let actor = role.operation, let position = group.roles.firstIndex(of: role),
         let test = design.operations[actor].steps.compactMap({ $0.readTests[cell] }).first,
@@ -212,7 +214,7 @@ extension Candidates {
     }
   }
 
-  /// Fixes for a run that stops at a state test, although its work is still due.
+  /// Fixes for a run that finds a row in an unexpected state, and stops with its work unfinished.
   var resumption: [Candidate] {
     guard let refusal = trace.occurrences.last(where: { $0.kind == .refused }),
       let row = refusal.rows.first,
@@ -244,7 +246,7 @@ extension Candidates {
           ])
       ]
     }
-    // The test may be all that keeps a retry from applying the transaction's other writes again.
+    // Do not relax the state test if only that test keeps a retry from repeating the other writes.
     let repeatsWrites = witness.plans[refusal.program].actions.contains { commit in
       commit.instruction.opcode == .commit && commit.writes.contains { $0.cell == cell }
         && commit.writes.contains { $0.cell != cell && !$0.isIdempotent }
@@ -325,7 +327,8 @@ extension Candidates {
     }
   }
 
-  /// Adds a poll that sends the lost job again, releases the claim, or does both.
+  /// Fixes that add a poll for stuck rows, which republishes the lost event, resets the row's
+  /// state, or does both.
   private var sweepers: [Candidate] {
     let cell = group.cells[0]
     let stuck = trace.cells[0]
@@ -351,12 +354,14 @@ extension Candidates {
         keys.append(release(to: state))
         does.append("sets them back to \(code(item.name(ofState: state)))")
       }
-      // Only an event that starts the sole next step can be sent again without knowing an outcome.
+      // Republish only if exactly one consumer can run next. Choosing among several would require
+      // knowing the outcome.
       let next = workers.filter { worker in
         worker.trigger == .message
           && worker.steps.flatMap { $0.tests(of: cell) }.first?.states.has(state) != false
       }
-      // The state proves only the events that the operation which sets it publishes.
+      // Republish only an event of the operation that sets this state, because the state implies no
+      // other.
       let due = workers.filter { $0.steps.contains { $0.details(of: cell).to == state } }
         .flatMap(\.publishes).map(\.event)
       if next.count == 1, let job = next[0].consumes.first, let broker = job.broker,
@@ -370,7 +375,7 @@ extension Candidates {
         does.append(
           "publishes \(code(job.event)) again\(state == stuck ? "" : " through an outbox")")
       }
-      // A second run would repeat a call whose outcome is unknown.
+      // Suggest no poll if a second run would repeat a call that cannot be deduplicated.
       guard !does.isEmpty,
         state == 1 && stuck == 1
           || !group.operations.contains(where: {
@@ -384,7 +389,8 @@ extension Candidates {
     }
   }
 
-  /// Moves the write that consumes from a bounded item ahead of the call that depends on the write.
+  /// Fixes that commit the write to a bounded amount, such as stock, before the call that relies on
+  /// it.
   var takingFirst: [Candidate] {
     guard let (index, call) = actions(.called).first, let step = call.step else { return [] }
     let steps = design.operations[index].steps

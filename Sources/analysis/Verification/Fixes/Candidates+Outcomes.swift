@@ -3,7 +3,7 @@ import TextFormatting
 
 /// Fixes for the violations that have a single known remedy.
 extension Candidates {
-  /// The value is `nil` for every other violation.
+  /// The fixes for a kind of violation that has its own remedy, or `nil` for every other kind.
   var concernFixes: [Candidate]? {
     switch witness.kind {
     case .earlyEventDiscarded: retriedEarlyEvent
@@ -19,7 +19,7 @@ extension Candidates {
       let awaited = design.awaitedState(of: operation),
       let step = operation.steps.firstIndex(where: { !$0.tests(of: awaited.cell).isEmpty })
     else { return [] }
-    // Other triggers would also retry in the states where the event is a duplicate, and never stop.
+    // Suggest retrying only for a poll. Other triggers would also retry duplicate events, forever.
     guard case .poll = operation.trigger else { return [] }
     let access = operation.steps[step].readTests[awaited.cell] == nil ? "writes" : "reads"
     let path = [access, design.item(of: awaited.cell).name, "otherwise"]

@@ -41,7 +41,7 @@ extension Candidates {
         case let written = plan.actions.flatMap(\.writes).map(\.cell), !written.isEmpty,
         !written.contains(where: { design.isOriginal($0) && design.store(of: $0).lacksOutbox })
       else { return [] }
-      // One outbox carries all of an operation's events.
+      // Move all directly published events in one fix, because they share one outbox.
       let direct = plan.actions.compactMap(\.publication)
       guard !direct.isEmpty else { return [] }
       // An event that depends on a read after the commit cannot simply move into that commit.
@@ -68,7 +68,8 @@ extension Candidates {
     }
   }
 
-  /// A resumed run acts on what it read before the crash, so an operation that reads must be redesigned.
+  /// Suggests a durable workflow. For an operation that reads, this is advice and not a patch,
+  /// because a resumed run would act on reads from before the crash.
   func durableWorkflow(_ index: Int) -> Candidate {
     let reads = design.operations[index].steps.contains { !$0.reads.isEmpty }
     return Candidate(
@@ -114,7 +115,7 @@ extension Candidates {
       let labeled = operation.steps.indices.filter {
         operation.steps[$0].transaction != nil && operation.steps[$0].position != nil
       }
-      // A read that follows a commit relies on seeing the commits of concurrent runs.
+      // Offer no patch if a read follows a commit, because that read must see concurrent commits.
       let readsLater = operation.steps.drop(while: \.writes.isEmpty).dropFirst().contains {
         $0.writes.isEmpty && !$0.reads.isEmpty
       }
@@ -127,7 +128,8 @@ extension Candidates {
             + labeled.map { design.edit(operation: index, step: $0, "transaction", to: nil) },
           isPatch: !readsLater))
     }
-    // A derived copy can be rebuilt from its source, which costs less than a workflow for each request.
+    // Suggest no durable workflow if only derived copies are missing, because rebuilding them is
+    // cheaper.
     let isDerived = missing.allSatisfy { action in
       !action.writes.isEmpty && action.writes.allSatisfy { !design.cells[$0.cell].sources.isEmpty }
     }
@@ -154,7 +156,7 @@ extension Candidates {
       guard steps[step].undo == nil, let name = steps[step].name, let from = steps[step].position,
         let to = steps[failed].position
       else { return [] }
-      // An earlier step fails after this one only if its transaction commits at the end.
+      // If the failed step is listed earlier, the failure was its transaction's commit at the end.
       let failure = to < from ? "the final commit" : code(failedName)
       let undo = Candidate(
         summary: "Add a compensation for \(code(name)), and run it if \(failure) definitely fails.",

@@ -46,7 +46,8 @@ extension Candidates {
           edits: [design.edit(operation: operation, step: step, "update", to: "increment")]))
     }
     if group.property == .invariant, group.constrainedCells == 1 {
-      // Both requests update the same row, which a unique index allows.
+      // Claiming an existing row, such as a seat, needs a conditional write. A unique index would
+      // allow both updates.
       if write.allocates(item) {
         candidates += condition(on: write, of: operation, states: write.acceptedStates)
       } else if item.isUnique, !item.isBounded,
@@ -59,7 +60,7 @@ extension Candidates {
         offer(.constraint, "Enforce the bound on \(data) with a CHECK constraint.")
       }
     }
-    // A lock or an isolation level protects only a check that the operation makes.
+    // If the operation never checks the invariant, a lock or an isolation level cannot help.
     if witness.kind == .uncheckedBound || witness.kind == .uncheckedInsert {
       offer(
         .compareAndSet,
@@ -83,7 +84,7 @@ extension Candidates {
       offer(.compareAndSet, summary + caveat)
     }
     if store.isRelational, !store.lacksRowLocks {
-      // A row lock could be held for the whole of an external call, so it is then tried later.
+      // Try the row lock later if it could be held during an external call.
       let callsOut = design.operations[operation].steps.flatMap(\.calls).contains {
         design.services[$0].isExternal
       }
@@ -175,7 +176,8 @@ extension Candidates {
     } ?? ""
   }
 
-  /// Starts the fix of a lock with a unique index on what its holders insert, because the index needs no lock.
+  /// Prepends to a lock fix a unique index on the rows that the holders insert, because the index
+  /// works even if the lock fails.
   private func afterUniqueIndex(_ candidate: Candidate) -> Candidate {
     let inserts = actions(.committed).flatMap { operation, action in
       action.writes.filter { write in
@@ -201,7 +203,7 @@ extension Candidates {
     func set(_ key: String, _ value: String?) -> SpecEdit {
       design.edit(["coordination", lock.name, key], to: value)
     }
-    // The mechanism that the spec names has the old scope.
+    // Remove `mechanism` when the scope changes, because it implies the old scope.
     let withoutMechanism = lock.hasMechanism ? [set("mechanism", nil)] : []
     let scoped = Candidate(
       summary: "Make \(code(lock.name)) a transaction-scoped lock, which stays on one connection.",
@@ -304,7 +306,8 @@ extension Candidates {
       path = ["data", item.name, "store"]
     }
     guard let path else { return nil }
-    // A coordination service is sized only for metadata, and an index or a column store for bulk writes.
+    // Move only locks and configuration to a coordination service, which is sized for metadata.
+    // Other data also avoids search and analytics stores, which are built for bulk writes.
     let isMetadata =
       path[0] == "coordination"
       || design.items.contains { $0.name == path[1] && $0.dataClass == .configuration }
@@ -336,7 +339,7 @@ extension Candidates {
       }
       let positions = locking.compactMap(\.position).sorted()
       guard positions.count == 2, positions[0] != positions[1] else { return nil }
-      // A call or a state test relies on the locks that are held when it runs.
+      // Do not reorder across a call or a state test, which relies on the locks held when it runs.
       let moved = steps.filter { $0.position.map((positions[0]...positions[1]).contains) == true }
       guard moved.allSatisfy({ $0.calls.isEmpty && $0.readTests.isEmpty }) else { return nil }
       let items = group.cells.prefix(2).map(name(ofCell:)).joined(separator: " and ")

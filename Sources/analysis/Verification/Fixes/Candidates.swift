@@ -7,7 +7,8 @@ import TextFormatting
 struct Candidate: Hashable, Sendable {
   let summary: String
   let edits: [SpecEdit]
-  /// Whether the edits may be offered. A change to the business flow is only described.
+  /// Whether the edits may be offered as a patch. A change to the business flow is only given as
+  /// advice.
   var isPatch = true
 }
 
@@ -43,7 +44,8 @@ struct Candidates {
       case .noLostMessage: errorReporting + reliableDelivery
       case .noDeadlock: lockOrdering
       case .readYourWrites where witness.kind == .writeStillQueued: []
-      // A reader of the nearest replica pays for the primary only after its own writes.
+      // Try a session guarantee first, so that the reader uses the primary only after its own
+      // writes.
       case .readYourWrites where readsNearestAfterOwnWrite: sessions + freshReads
       case .readYourWrites: outboxes(ifAny: witness.readsBeforeCommit) + freshReads + sessions
       case .convergence where trace.hasDoubled: deduplication
@@ -72,7 +74,8 @@ struct Candidates {
     }
   }
 
-  /// Whether running the operation again can repeat a call that its callee cannot recognize.
+  /// Whether running the operation again can repeat an external call that cannot be deduplicated or
+  /// looked up.
   func hasKeylessCall(_ operation: Int) -> Bool {
     design.operations[operation].steps.contains { step in
       step.isIdempotent != true && !step.tolerates.contains(.duplicate)
@@ -82,7 +85,8 @@ struct Candidates {
     }
   }
 
-  /// Whether a caller can ask the service for the outcome of a call. Your own service can be made to answer.
+  /// Whether a caller can ask the service for the outcome of a call. The default is `true` for an
+  /// internal service, because the user can add a lookup.
   func hasLookup(_ service: Int) -> Bool {
     design.services[service].offersLookup ?? !design.services[service].isExternal
   }

@@ -9,7 +9,7 @@ import TextFormatting
 package struct VerifiedFix: Sendable {
   /// The steps of the fix. The first one addresses the finding's own trace.
   let parts: [Candidate]
-  /// The edits of other fixes without which the finding has another counterexample.
+  /// The edits of other fixes that must also be applied to remove the finding.
   package let prerequisites: [SpecEdit]
   /// The findings that the edits close.
   package let resolves: Set<FindingKey>
@@ -31,7 +31,8 @@ package struct VerifiedFix: Sendable {
   package var summary: String { steps.joined(separator: " ") }
   var isPatch: Bool { parts.allSatisfy(\.isPatch) }
 
-  /// Returns the fix without the later steps that are the fix of another cause, if it has such steps.
+  /// Returns this fix with the later steps that `other` also makes turned into prerequisites, or
+  /// `nil` if there are none.
   func relying(on other: VerifiedFix) -> VerifiedFix? {
     let shared = parts.dropFirst().filter { Set($0.edits).isSubset(of: other.edits) }
     guard !shared.isEmpty else { return nil }
@@ -91,13 +92,16 @@ struct FixSearch {
       facts: Once { [facts] in facts }, checker: original)
   }
 
+  /// Searches for a fix for the violation, and returns `nil` if none is found.
+  ///
   /// - Parameter earlier: The edits that fix other causes in the same operations.
   mutating func fix(_ target: PropertyViolation, after earlier: [SpecEdit]) -> Result? {
     var start = unedited
     start.obstacle = target
     if !earlier.isEmpty, var repaired = edit(start, prerequisites: earlier) {
       self.repaired = repaired.checker
-      // A trace stays possible as long as none of its operations has changed.
+      // Skip the recheck if the earlier fixes change no operation in the trace, which must still be
+      // possible.
       if earlier.operations.isDisjoint(with: target.operations) {
         start = repaired
         start.obstacle = target
@@ -109,7 +113,7 @@ struct FixSearch {
       }
     }
     guard var found = extend(start, target: target) else { return nil }
-    // A later step can make an earlier one unnecessary.
+    // Drop each step that a later step has made unnecessary.
     for step in found.steps.dropLast() {
       let rest = found.steps.filter { $0 != step }
       if let smaller = attempt(rest, from: start, target: target), smaller.obstacle == nil {
@@ -124,7 +128,8 @@ struct FixSearch {
     let unfinished = Set(found.checks.filter { !$0.isComplete }.map(\.id))
     let remaining = (found.checks + checks.filter { unfinished.contains($0.id) })
       .flatMap(\.violations).map(\.key)
-    // With prerequisites, the findings of other operations may be gone for another reason.
+    // With prerequisites, credit this fix only with findings in the operations that it edits. The
+    // prerequisites may have removed the others.
     let edited = found.steps.flatMap(\.edits).operations
     let closed = checks.flatMap(\.violations).filter {
       found.prerequisites.isEmpty || !edited.isDisjoint(with: $0.operations)
@@ -174,7 +179,7 @@ struct FixSearch {
     guard var attempt = edit(base, steps: steps) else { return nil }
     _ = runOwnChecks(of: target, in: &attempt, deepens: false)
     guard attempt.obstacle == nil else { return attempt }
-    // A fix that also works without the earlier fixes does not depend on them.
+    // Drop the prerequisites if the fix also works without them.
     if !attempt.prerequisites.isEmpty, var alone = edit(unedited, steps: attempt.steps),
       runOwnChecks(of: target, in: &alone), alone.obstacle == nil
     {
@@ -214,7 +219,8 @@ struct FixSearch {
       to: attempt.checks, editing: edited)
   }
 
-  /// Returns `nil` if the edited spec is invalid, or has a defect that no check would find.
+  /// Applies the edits. Returns `nil` if the edited spec is invalid, or has a regression that no
+  /// check would find.
   private func edit(_ base: Attempt, prerequisites: [SpecEdit] = [], steps: [Candidate] = [])
     -> Attempt?
   {
@@ -224,7 +230,8 @@ struct FixSearch {
     else {
       return nil
     }
-    // Most edits do not change the facts, and computing them takes longer than all checks.
+    // Recompute the facts only if an edit can change them, because that takes longer than all
+    // checks.
     let isStale = edits.contains { DesignReader.changesFacts($0, of: base.checker.design) }
     let build = { @Sendable [facts = self.facts, knowledge] in
       facts.facts(of: description, in: file, knowledge: knowledge, withRequirements: $0)
@@ -237,7 +244,8 @@ struct FixSearch {
           guarantees.graph(of: description), facts: guarantees, knowledge: knowledge)),
       cache: original.cache, budget: original.budget, weights: original.weights,
       labels: original.labels)
-    // If only a state test showed that an operation acts once, the fix must now declare that.
+    // If the edit changes the state test from which `once_per` was inferred, declare `once_per` so
+    // that it is still checked.
     let declarations = checker.design.lostEntities(of: original.design).map { index, item in
       checker.design.edit(operation: index, "once_per", to: item)
     }
@@ -255,14 +263,15 @@ struct FixSearch {
       guarantees: guarantees, facts: facts, checker: checker)
   }
 
-  /// The checks that have a violation with the target's key.
+  /// The checks that have a violation with the same rule and subject as `target`.
   private func checks(of target: PropertyViolation) -> Set<Check.ID> {
     Set(checks.filter { $0.violations.contains { $0.key == target.key } }.map(\.id))
   }
 
-  /// Runs the target's checks, and returns whether they either pass or show an obstacle.
+  /// Runs the checks that `target` violated, and returns whether they reached a verdict.
   ///
-  /// - Parameter deepens: Whether to search beyond the first limit, which finds most obstacles.
+  /// - Parameter deepens: Whether to search beyond the first state limit. Most violations are found
+  ///   within that limit.
   private mutating func runOwnChecks(
     of target: PropertyViolation, in attempt: inout Attempt, deepens: Bool = true
   ) -> Bool {
@@ -271,8 +280,8 @@ struct FixSearch {
     let planned = checks.filter { targets.contains($0.id) }.compactMap {
       checker.planner.check($0.id)
     }
-    // Reject an edit that makes the check inapplicable, because that does not count as passing.
-    // A request that reports its outcome, however, has no message to lose.
+    // Reject an edit that makes the check inapplicable, because that is not a pass.
+    // `no-lost-message` is exempt: a request that now reports its outcome has no message to lose.
     guard
       planned.contains(where: { $0.id == target.check }) || target.check.property == .noLostMessage
     else { return false }
@@ -290,7 +299,8 @@ struct FixSearch {
     }
   }
 
-  /// Deducts the states of the changed checks from the budget, and finds the first obstacle.
+  /// Deducts the states of the changed checks from the budget, and finds the first violation that
+  /// disqualifies the attempt.
   private mutating func record(
     _ results: [Check], in attempt: inout Attempt, target: PropertyViolation
   ) {
@@ -309,7 +319,7 @@ struct FixSearch {
         guard new.key != target.key, let old = before[new.key] else {
           return new.isReported || new.check == target.check
         }
-        // Another finding may remain, but it must not change from presumed to stated.
+        // Another finding may remain, but it must not change from presumed to certain (`stated`).
         return new.basis == .stated && !old.contains { $0.basis == .stated }
       }
   }

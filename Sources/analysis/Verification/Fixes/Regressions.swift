@@ -1,6 +1,6 @@
 import TextFormatting
 
-/// What a fix must not take away from a design, or add to it, even if no check gets worse.
+/// Detects harmful side effects of a fix that no check would report.
 extension AbstractDesign {
   /// Whether an operation that could complete before the edit no longer can. An operation that is
   /// no longer in any workflow is not searched, and is ignored.
@@ -15,8 +15,9 @@ extension AbstractDesign {
     }
   }
 
-  /// Whether an edit removes a transition. An edited operation must keep its own transitions. Other
-  /// operations' transitions may have resulted from the defect, so any operation may make them.
+  /// Whether an edit makes a state transition impossible. An edited operation must keep its own
+  /// transitions. Another operation may have made a transition only because of the defect, so it is
+  /// enough that some operation still makes it.
   func losesTransition(from earlier: [Check], to checks: [Check], editing edited: Set<String>)
     -> Bool
   {
@@ -49,7 +50,7 @@ extension AbstractDesign {
     }
   }
 
-  /// The operations that are no longer known to act once for each row, with the name of that item.
+  /// The operations whose inferred `once_per` an edit has removed, each with the name of that item.
   func lostEntities(of original: AbstractDesign) -> [(operation: Int, item: String)] {
     let positions = Dictionary(zip(operations.map(\.name), operations.indices)) { $1 }
     return original.operations.compactMap { old in
@@ -61,7 +62,7 @@ extension AbstractDesign {
   }
 }
 
-/// A harm that an edit does without violating any check.
+/// A harmful side effect of an edit that violates no check.
 package struct Regression: Sendable {
   /// The path of the operation or item, such as `operations.pay`.
   package let path: String
@@ -70,12 +71,12 @@ package struct Regression: Sendable {
 }
 
 extension VerificationReport {
-  /// The properties that state the user's intent, and so still apply after any fix.
+  /// The properties whose checks a fix must not remove, because they express the user's intent.
   private static let lasting: [Property] = [
     .atomicity, .legalTransition, .noStuckState, .noResurrection, .noOrphan, .reconciliation,
   ]
 
-  /// The harms of the edits that have led from the original spec to this one.
+  /// Returns the harmful side effects of the edits made since the original spec.
   package func regressions(since original: VerificationReport) -> [Regression] {
     let kept = Set(checks.map(\.id))
     let removed = original.checks.filter {
@@ -151,7 +152,7 @@ extension Planner {
     return found.map { Regression(path: "operations.\(design.operations[$0].name)", text: $1) }
   }
 
-  /// Whether a commit that fails its validation restarts the run before an external effect.
+  /// Whether the restart after a write conflict repeats an external call that is not deduplicated.
   private func repeatsCallAfterConflict(_ index: Int) -> Bool {
     let actions = plans[index].actions
     return actions.indices.contains { commit in
@@ -164,7 +165,8 @@ extension Planner {
     }
   }
 
-  /// Whether a conflict makes the run read an amount again, and overwrite it, after an external effect.
+  /// Whether the restart after a write conflict recomputes an amount of money that an external call
+  /// has already used.
   private func recomputesAfterCall(_ index: Int) -> Bool {
     let later = actionsAfterExternalEffect(of: index)
     guard let call = later.first?.instruction, call.opcode == .call, call.onRepeat == .doubles
@@ -178,7 +180,8 @@ extension Planner {
     }
   }
 
-  /// The actions that follow something that has happened elsewhere: a webhook's event, or an external call.
+  /// The actions from the first external call onward. For a webhook, that is all of them, because
+  /// its sender has already acted.
   private func actionsAfterExternalEffect(of index: Int) -> ArraySlice<PlannedAction> {
     let actions = plans[index].actions[..<plans[index].finish]
     if case .webhook = design.operations[index].trigger { return actions }
@@ -194,8 +197,8 @@ extension Planner {
       .filter { [.money, .auditLog, .messages].contains($0.dataClass) }.map(\.name)
   }
 
-  /// The states of other rows that stop the operation before it commits a record, as clauses.
-  /// States that show that the work is already done are excluded.
+  /// Returns a clause, such as "`order` is `canceled`", for each state of another row that stops
+  /// the operation before it commits `record`. Excludes states in which the work is already done.
   private func blockingStates(of record: String, in index: Int) -> [String] {
     let actions = actionsAfterExternalEffect(of: index)
     let commit = actions.firstIndex { action in
@@ -220,7 +223,8 @@ extension Planner {
 }
 
 extension AbstractDesign.Operation {
-  /// Within a step, the reads come first, then the calls, and then the writes.
+  /// Whether a transaction stays open during a call. Within a step, the order is reads, calls,
+  /// writes.
   fileprivate var callsInTransaction: Bool {
     guard !mayCommitEachStep else { return false }
     return steps.indices.contains { call in

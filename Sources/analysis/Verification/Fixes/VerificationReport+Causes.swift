@@ -1,6 +1,6 @@
 import SystemModel
 
-/// Finds the causes of violations by repairing them.
+/// Groups violations by root cause, by seeing which of them each fix removes.
 extension VerificationReport {
   /// Violations that one fix removes.
   package struct Cause: Sendable {
@@ -12,7 +12,7 @@ extension VerificationReport {
     /// The text of the change that the search found. If that change needs support from a third
     /// party or alters the business flow, it is only advice, and `fix` is `nil`.
     package var advice: String?
-    /// The consequences that have further causes, each with the edits that fix all of them.
+    /// The violations that also have other causes, each with the edits that fix all its causes.
     var shared: [FindingKey: (edits: [SpecEdit], states: Int)] = [:]
 
     /// The violated checks, each as its property and subject.
@@ -28,7 +28,7 @@ extension VerificationReport {
   private static let statesForFixes = 5_000_000
   private static let statesPerFix = 800_000
   /// A failed fix search of at least this many states is not repeated after the spec is edited.
-  /// Smaller searches are repeated, because the edits may have removed their obstacle.
+  /// Smaller searches are repeated, because they may succeed after the edit.
   private static let statesOfLargeSearch = 100_000
 
   /// What the search for one fix has spent.
@@ -48,7 +48,8 @@ extension VerificationReport {
     let byKey = Dictionary(grouping: violations, by: \.key)
     var explained: Set<FindingKey> = []
     var causes: [Cause] = []
-    // Fix illegal transitions first: they cause many other violations, and need only a condition.
+    // Fix illegal transitions first: they cause many other violations, and need only a conditional
+    // write.
     let wrong = violations.filter { $0.check.property == .legalTransition && $0.basis == .stated }
     let victims = Dictionary(grouping: violations, by: \.cause)
     let ranked = wrong.filter { $0.faults == 0 } + wrong + violations
@@ -146,20 +147,22 @@ extension VerificationReport {
     return zip(ranks, causes).sorted { $0.0 < $1.0 }.map(\.1)
   }
 
-  /// The earlier causes whose fixes change an operation of the violation's search.
+  /// The earlier causes whose fixes edit an operation in the model that found the violation.
   private func relatedCauses(of violation: PropertyViolation, among causes: [Cause]) -> [Int] {
     let members = violation.witness.group.operations.map { checker.design.operations[$0].name }
     return causes.indices.filter { index in
       guard let edits = causes[index].fix?.edits, causes[index].canExplain(violation) else {
         return false
       }
-      // Edits refer to steps by position, so they could not be applied without a fix that moves steps.
+      // Do not build on a fix that reorders steps. Edits refer to steps by position, so later edits
+      // could not be applied without it.
       let movesSteps = edits.contains { if case .swap = $0.change { true } else { false } }
       return !movesSteps && !edits.operations.isDisjoint(with: members)
     }
   }
 
-  /// The last of the causes whose fix changes the violation's own operation, or else one in its trace.
+  /// Picks the cause to attribute the violation to: the last one whose fix edits its subject or,
+  /// failing that, an operation in its trace.
   private func blamed(for violation: PropertyViolation, among related: [Int], in causes: [Cause])
     -> Int
   {
@@ -170,9 +173,8 @@ extension VerificationReport {
       ?? related[0]
   }
 
-  /// Returns whether two violations have the same cause.
-  ///
-  /// They do if the fix removes both, and either has one step or the violations are related.
+  /// Returns whether two violations have the same cause. The fix must remove both. If the fix has
+  /// several steps, the violations must also share a category or a subject.
   private func sharesCause(
     _ other: PropertyViolation, with first: PropertyViolation, fixedBy fix: VerifiedFix
   ) -> Bool {
@@ -183,7 +185,8 @@ extension VerificationReport {
 }
 
 extension VerificationReport.Cause {
-  /// A presumed violation cannot be the cause of a stated violation.
+  /// Whether this cause may explain the violation. A presumed violation cannot explain a certain
+  /// (`stated`) one.
   fileprivate func canExplain(_ violation: PropertyViolation) -> Bool {
     violations[0].basis == .stated || violation.basis == .presumed
   }

@@ -47,7 +47,7 @@ extension Narrator {
       + "\(name(ofCell: stale.write.cell)) that has become \(state(stale.change.old, of: stale.change.cell))."
   }
 
-  /// The question whether a skipped state is intended.
+  /// A question that asks the user whether the row is meant to skip a state.
   var question: String {
     let old = witness.transition?.old ?? 0
     let new = witness.transition?.new ?? 0

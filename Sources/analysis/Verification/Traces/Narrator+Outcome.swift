@@ -84,7 +84,8 @@ extension Narrator {
         let despite = witness.failure?.kind == .timedOut ? "" : ", although \(calls) succeeded"
         return sentence("\(subjectName) records \(recorded)\(despite)")
       }
-      // A job's next run is not a retry. Only a key or a state test explains why it skips the work.
+      // For a periodic job, blame an early return only if the job has an idempotency key or a state
+      // test. Otherwise, its next run is not a retry.
       let explainsRetry = subjectOperation.map { !$0.isPeriodic || $0.testsState || $0.hasKey }
       let retry =
         witness.retryReturnsEarly && explainsRetry == true
@@ -226,7 +227,8 @@ extension Narrator {
     }
   }
 
-  /// Whether the run that writes the copy last has read the source, and not just got it in a message.
+  /// Whether the copy's last writer read the source itself, instead of taking the value from a
+  /// message.
   private var fetchesSource: Bool {
     guard let last = witness.counterexample.decisive, !group.roots.contains(last.program) else {
       return false
@@ -266,7 +268,7 @@ extension Narrator {
     return item.map { "row of \(code(design.items[$0].name))" } ?? "entity"
   }
 
-  /// The last commit to the subject's row by a run other than the violating one.
+  /// The last commit to the checked row by a run other than the violating one.
   private var victim: Occurrence? {
     guard let last = witness.counterexample.decisive else { return nil }
     return occurrences[..<witness.counterexample.violation.lowerBound].last { other in
@@ -279,7 +281,8 @@ extension Narrator {
 
   private var rivalName: String { victim.flatMap(operation).map { code($0.name) } ?? subjectName }
 
-  /// Whether a refusal stops background work before it writes the subject's row or publishes an event.
+  /// Whether a failed state test stops background work before it writes the checked row or
+  /// publishes an event.
   private func keepsRowFromAdvancing(_ refusal: Occurrence) -> Bool {
     operation(of: refusal)?.trigger != .request
       && witness.plans[refusal.program].actions[refusal.position...].contains { action in
@@ -358,7 +361,8 @@ extension Narrator {
     }
   }
 
-  /// Another operation's change that keeps the subject from finishing after its failure, as a clause.
+  /// A clause that describes how another operation's change keeps the failed operation from
+  /// finishing.
   private var blockingChange: String? {
     guard group.property == .atomicity, witness.failure != nil, let subject = subjectOperation
     else { return nil }

@@ -18,7 +18,7 @@ struct Narrator {
     var narrator = Narrator(design: design, witness: witness)
     for occurrence in narrator.occurrences {
       if narrator.isWorthTelling(occurrence) { narrator.describe(occurrence) }
-      // A workflow reuses the intent of finished work.
+      // A workflow reuses intent numbers, so forget a finished run. The next one is new work.
       if witness.group.isWorkflow, [.finished, .refused].contains(occurrence.kind) {
         narrator.started.remove(occurrence.program * 4 + Int(occurrence.intent))
       }
