@@ -45,8 +45,7 @@ package struct HTMLBuilder {
   /// Appends trusted markup without escaping it.
   package mutating func addMarkup(_ markup: String) { text += markup }
 
-  /// - Parameter attributes: The element's attributes. Their values are escaped. An attribute whose
-  ///   value is `nil` is omitted.
+  /// Appends an opening tag. Attribute values are escaped, and `nil` attributes are omitted.
   package mutating func open(_ name: String, _ attributes: KeyValuePairs<String, String?> = [:]) {
     text += "<\(name)"
     for (key, value) in attributes {
@@ -55,7 +54,7 @@ package struct HTMLBuilder {
     text += ">"
   }
 
-  /// - Parameter isLast: Whether to append a newline.
+  /// Appends a closing tag, followed by a newline if `isLast` is set.
   package mutating func close(_ name: String, isLast: Bool = false) {
     text += "</\(name)>" + (isLast ? "\n" : "")
   }

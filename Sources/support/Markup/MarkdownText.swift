@@ -5,7 +5,7 @@ package enum MarkdownText {
   /// Escapes inline text from a spec. Markup has no effect, and control characters are removed.
   package static func inline(_ text: String) -> String { inline(text, trimmed: true) }
 
-  /// - Parameter trimmed: Whether to remove leading and trailing spaces.
+  /// Escapes inline text, and removes leading and trailing spaces if `trimmed` is set.
   package static func inline(_ text: String, trimmed: Bool) -> String {
     let text = VisibleText.line(text, trimmed: trimmed)
     guard text.utf8.contains(where: isMarkup) else { return text }

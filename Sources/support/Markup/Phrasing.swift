@@ -15,12 +15,13 @@ package enum Phrasing {
 
   package static func capitalized(_ text: String) -> String { English.capitalized(text) }
 
-  /// Steps by their indices, such as `step 1` or `steps 2 and 4`.
+  /// Formats zero-based indices as step numbers, such as `step 1` or `steps 2 and 4`.
   package static func steps(_ indices: [Int]) -> String {
     (indices.count == 1 ? "step " : "steps ") + joined(indices.map { "\($0 + 1)" })
   }
 
-  /// A truncated list, such as "`a`, `b` and 7 more". One or two further names are printed instead.
+  /// A truncated list, such as "`a`, `b` and 7 more". A list that is only one or two names over the
+  /// limit is printed in full.
   package static func subjects(_ names: [String], limit: Int, style: (String) -> String) -> String {
     guard names.count > limit + min(limit, 2) else { return joined(names.map(style)) }
     return names.prefix(limit).map(style).joined(separator: ", ")

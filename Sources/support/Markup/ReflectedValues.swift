@@ -1,7 +1,7 @@
 import Mustache
 
-/// Presents any value to a template. Mustache's own reflection prints a record as Swift describes it,
-/// and looks a `nil` field up in the enclosing scopes.
+/// Wraps any value for use in a template. This replaces Mustache's own reflection, which prints a
+/// struct's Swift description, and resolves a `nil` field in the enclosing scopes.
 func reflected(_ value: Any) -> Any {
   let mirror = Mirror(reflecting: value)
   switch mirror.displayStyle {
@@ -12,7 +12,7 @@ func reflected(_ value: Any) -> Any {
   }
 }
 
-/// A field without a value. It ends the lookup of its name.
+/// A `nil` field. It keeps Mustache from looking the name up in the enclosing scopes.
 struct EmptyField: MustacheCustomRepresentation {
   var representation: Any? { nil }
 }

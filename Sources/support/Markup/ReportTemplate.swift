@@ -11,7 +11,8 @@ package struct ReportTemplate: Sendable {
   package init(_ text: String, partials: [String: String] = [:]) {
     parsed = Once {
       Result {
-        // Mustache escapes HTML in every partial, whatever the including template has chosen.
+        // Partials do not inherit the content type, so repeat the directive that disables HTML
+        // escaping.
         let directive = text.contains("CONTENT_TYPE:TEXT") ? "{{% CONTENT_TYPE:TEXT}}\n" : ""
         let templates = try partials.mapValues { try MustacheTemplate(string: directive + $0) }
         return (try MustacheTemplate(string: text), MustacheLibrary(templates: templates))

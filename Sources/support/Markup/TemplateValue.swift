@@ -32,8 +32,8 @@ extension TemplateValue: MustacheCustomRenderable {
   package var isNull: Bool { false }
 }
 
-/// The values that a template refers to by name, such as `{{title}}`. A part that is set to `nil` is
-/// empty, and any other name is looked up in the enclosing scopes.
+/// The values that a template refers to by name, such as `{{title}}`. A name set to `nil` renders
+/// as empty, and a name that is not set is looked up in the enclosing scopes.
 package struct TemplateParts: ExpressibleByDictionaryLiteral, Sendable {
   private var values: [String: TemplateValue?] = [:]
 

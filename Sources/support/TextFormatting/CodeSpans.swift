@@ -1,6 +1,6 @@
 /// Names in running text, delimited by backticks as in CommonMark. A name may contain backticks.
 package enum CodeSpans {
-  /// Encloses a name in more backticks than it has in a row.
+  /// Formats a name as a code span, with a delimiter longer than any run of backticks in the name.
   package static func enclosing(_ name: String) -> String {
     guard name.utf8.contains(backtick) else { return "`\(name)`" }
     let longest = name.utf8.split { $0 != backtick }.map(\.count).max() ?? 0
@@ -9,7 +9,8 @@ package enum CodeSpans {
     return fence + pad + name + pad + fence
   }
 
-  /// Converts the names in a text, and the text around them. A span that is not closed is text.
+  /// Applies `names` to the content of each code span, and `others` to the text around the spans.
+  /// An unclosed span counts as text.
   package static func converting(
     _ text: String, names: (String) -> String, others: (String) -> String = { $0 }
   ) -> String {

@@ -1,4 +1,5 @@
-// Widths count characters. For user text that may contain wide characters, use `Diagnostics.Text`.
+// Padding and wrapping by character count. For user text that may contain wide characters, use
+// `Diagnostics.Text`.
 extension String {
   /// Appends spaces until the text is `width` characters long.
   package func padded(to width: Int) -> String {

@@ -1,4 +1,4 @@
-/// Rounds a time in seconds up to one that people choose.
+/// Rounds a time in seconds up to a conventional value, such as 200 ms, 30 s or 5 min.
 package func roundTime(_ seconds: Double) -> Double {
   let steps: [Double] = [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 1, 2, 3, 5, 10, 15, 20, 30, 45]
   let minutes: [Double] = [1, 1.5, 2, 3, 5, 10, 15, 20, 30, 45, 60, 120, 180, 360, 720, 1440]

@@ -1,4 +1,4 @@
-/// The syntax of the commands that messages suggest.
+/// Shell quoting for the commands that messages suggest.
 package enum Shell {
   /// Quotes a word for the shell, if necessary.
   package static func quoted(_ word: String) -> String {

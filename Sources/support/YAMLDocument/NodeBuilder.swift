@@ -39,7 +39,7 @@ struct NodeBuilder: ~Copyable {
   private var isReliable = true
   private var diagnostics: [Diagnostic] = []
 
-  /// `bytes` must outlive this value.
+  /// Creates a builder. `bytes` must outlive it.
   init(
     _ file: SourceFile, _ text: CheckedText, bytes: UnsafeBufferPointer<UInt8>,
     source: consuming EventReader, limits: YAMLLimits

@@ -2,7 +2,7 @@ import Diagnostics
 
 /// Detects a value that a comma inside braces has cut in two, as in `{rate: 1,000/s}`.
 package enum SplitValues {
-  /// Replaces the errors in the parts of each such value with one error that names the comma.
+  /// Replaces the errors inside each split value with one error that points out the comma.
   package static func explaining(_ problems: [Diagnostic], in root: YAMLNode, of file: SourceFile)
     -> [Diagnostic]
   {
@@ -21,12 +21,13 @@ package enum SplitValues {
     }
   }
 
-  /// The most values that are explained, so that a file with many errors stays quick to read.
+  /// The maximum number of split values to explain, which keeps a file with many errors fast to
+  /// load.
   private static let limit = 100
 
   private static func splitValues(in root: YAMLNode, _ bytes: [UInt8]) -> [SourceSpan] {
     var (spans, open, visits) = ([SourceSpan](), [root], 0)
-    // Aliases can repeat a node many times.
+    // Limit the visits, because aliases can repeat a node many times.
     while let node = open.popLast(), spans.count < limit, visits < bytes.count {
       visits += 1
       open += node.items ?? node.pairs?.map(\.value) ?? []
@@ -40,7 +41,7 @@ package enum SplitValues {
             } else { nil }
           continue
         }
-        // `{a: 1, b:2}` lacks a space, and has its own message.
+        // Skip `{a: 1, b:2}`: the mistake is a missing space, which has its own message.
         guard pair.key.scalarText?.contains(":") == false else { continue }
         if spans.last == first { spans.removeLast() }
         whole = SourceSpan(start: Int(first.start), end: Int(pair.key.span.end))

@@ -22,8 +22,8 @@ extension YAMLEdit {
     try? apply([change], at: [key]) { PlainContent($0) == wanted }
   }
 
-  /// Rewrites flow collections in block style if their line is new and either too long or a whole
-  /// section.
+  /// Rewrites flow collections on changed lines in block style, if the line is too long or holds a
+  /// top-level map of maps.
   package mutating func wrapLines(changedSince original: SourceFile) {
     guard original !== file else { return }
     let locator = locator
@@ -51,7 +51,8 @@ extension YAMLEdit {
     applyLayout(changes)
   }
 
-  /// Writes each comment above the innermost key of its path that starts a line.
+  /// Writes each comment above the key at its path or, if that key does not start a line, above the
+  /// nearest ancestor that does.
   package mutating func add(comments: [(path: [String], text: String)]) {
     let locator = locator
     var texts: [Int: [String]] = [:]
@@ -84,7 +85,7 @@ extension YAMLEdit {
     try? apply(changes, at: []) { PlainContent($0) == content }
   }
 
-  /// A flow collection with one entry per line, or `nil` if it is empty or a list of scalars.
+  /// Renders a flow collection in block style. Returns `nil` if it is empty or a list of scalars.
   private func block(_ node: YAMLNode, indent: Int) -> String? {
     let margin = locator.newline + String(repeating: " ", count: indent)
     if let items = node.items, items.contains(where: { $0.pairs != nil }) {

@@ -154,7 +154,7 @@ extension YAMLEdit {
       if end < bytes.count {
         end += bytes[end] == 0x0D && bytes[(end + 1)...].first == 0x0A ? 2 : 1
       }
-      // After the dash of a list entry, the next key moves up.
+      // If the removed key follows a list entry's dash, move the next key up to take its place.
       let margin = start - column(of: start)
       if skippingBlanks(from: margin) < start {
         end = skippingBlanks(from: end)

@@ -9,7 +9,7 @@ struct TerminalTable {
   /// The maximum number of lines in a row. Taller rows are easier to read as list entries.
   private static let maximumRowHeight = 6
 
-  /// - Returns: `nil` if the table is not readable in `width` columns.
+  /// Lays out the table, or returns `nil` if it is not readable in `width` columns.
   init?(header: [[Inline]], rows: [[[Inline]]], width: Int) {
     let cells =
       [header.map { StyledText($0, style: .strong) }] + rows.map { $0.map { StyledText($0) } }

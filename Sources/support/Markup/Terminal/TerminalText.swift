@@ -27,8 +27,8 @@ package enum TerminalText {
     return result + rest
   }
 
-  /// - Parameter language: The language of a line of code, or `nil` for other text. A wrapped
-  ///   comment remains a comment, and a wrapped shell command remains a single command.
+  /// Wraps one line to `width`. For code, pass its `language`, so that a wrapped comment remains a
+  /// comment, and a wrapped shell command remains a single command.
   static func lines(of line: Substring, width: Int, language: String? = nil) -> [String] {
     guard line.utf8.count > width, line.columns > width else { return [String(line)] }
     let isCommand = isCommand(line, language: language)
