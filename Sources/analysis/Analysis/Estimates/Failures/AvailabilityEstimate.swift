@@ -39,8 +39,8 @@ public struct AvailabilityEstimate: Sendable {
   public var minutesPerMonth: Double { Downtime.minutesPerMonth(availability: availability) }
 }
 
-/// Builds the reliability block diagram of a route. A dependency that several components share
-/// appears only once.
+/// Builds the reliability block diagram of an operation's `Route`. A dependency that several
+/// components share appears only once.
 struct AvailabilityModel {
   let route: Route
   let shapes: [ComponentShape]
@@ -121,7 +121,7 @@ struct AvailabilityModel {
     if hasUnplacedComponent { return nil }
     var elements = Elements()
     var parts: [AvailabilityStructure] = []
-    // The component that each part belongs to. Links come last and belong to no component.
+    // The component index for each entry of `parts`. Network links come last and have no entry.
     var owners: [Int] = []
     func add(_ index: Int, _ structures: [AvailabilityStructure]) {
       parts += structures
@@ -149,7 +149,7 @@ struct AvailabilityModel {
       case .store: add(index, store(index, isWrite: false, probe: probe, &elements))
       }
     }
-    // A broker that accepts no writes has no messages to deliver.
+    // A consumer needs its broker to accept writes, or else there are no messages to deliver.
     for index in route.consumes where !(written + route.publishes).contains(index) {
       add(index, store(index, isWrite: true, &elements))
     }
@@ -159,7 +159,8 @@ struct AvailabilityModel {
     return result(calculation, elements, Array(zip(owners, parts)))
   }
 
-  /// - Parameter parts: The required structures, each with the component that it belongs to.
+  /// Builds the estimate from the block diagram. `parts` holds the diagram's required blocks, each
+  /// with the index of its component.
   private func result(
     _ calculation: AvailabilityCalculation, _ elements: Elements,
     _ parts: [(Int, AvailabilityStructure)]
@@ -249,7 +250,7 @@ struct AvailabilityModel {
     guard case .service(let shape) = shapes[route.components[index]] else { return [] }
     let name = names[index]
     let endpoints = Double(min(route.endpoints[index] ?? 1, shape.destinations))
-    // A stated availability includes the failures of the service's instances.
+    // A declared availability already includes instance failures, so add only location failures.
     if let stated = shape.availability {
       let all = endpoints > 1 ? Elementary.pow(stated, endpoints) : stated
       let share = route.dependencies.contains(index) ? 1 : route.callShares[index] ?? 1
@@ -338,7 +339,8 @@ struct AvailabilityModel {
     let isLikeWrite =
       isWrite || read.accessProtocol == .followerRead && read.partitionBehavior == .refuses
     let accessProtocol = isLikeWrite ? write.accessProtocol : read.accessProtocol
-    // A health check needs the leader, and tolerates a failover that is fast enough.
+    // A health check queries the leader. For such a check, a failover counts as downtime only if it
+    // lasts long enough to fail the check.
     let isPaused = probe?.failsOverTooSlowly ?? true
     switch probe != nil && shape.scheme.hasLeader ? AccessProtocol.leaderRead : accessProtocol {
     case .followerRead, .quorumRead: return [quorum(read.quorum, of: shape, holders)]
@@ -371,9 +373,9 @@ struct AvailabilityModel {
     }
     let key: AssumedValues.Key =
       shape.promotesVoters == true ? .automaticFailover : .manualFailover
-    // The failure table assumes this time for the move to a standby region.
+    // Record this assumption, because `SurvivalModel` uses it for a failover to a standby region.
     if successors.contains(where: { !$0.0.votes }) { elements.keys.insert(.manualFailover) }
-    // New writes can go to any nodes that are up.
+    // If the store can place a new write on any nodes, it only needs enough of them to be up.
     let spread = shape.scheme.placedOver.flatMap {
       isLikeWrite ? AvailabilityStructure.atLeast(min($0, holders.count), holders.map(\.1)) : nil
     }
@@ -424,8 +426,8 @@ struct AvailabilityModel {
   /// The regions from which the operation's stores are accessed.
   private var origins: [String] { served.isEmpty ? route.clients : served }
 
-  /// Returns an element for the time that the store has no leader, which is the node failure rate
-  /// multiplied by the failover time.
+  /// Returns a block diagram element for the time that the store has no leader, which is the node
+  /// failure rate multiplied by the failover time.
   private func failover(
     _ index: Int, _ shape: StoreShape, _ key: AssumedValues.Key, _ elements: inout Elements
   ) -> AvailabilityStructure {

@@ -11,6 +11,6 @@ struct DowntimeCause: Sendable {
   var name: String
   /// The stores and services that the failure makes unavailable.
   var components: [String] = []
-  /// The availability that the estimate uses, or `nil` if the spec sets it.
+  /// The availability that was assumed for this contributor, or `nil` if the spec sets it.
   var assumedAvailability: Double?
 }

@@ -24,8 +24,7 @@ struct FailureDomainClasses {
     case itself(Place)
   }
 
-  /// - Parameter isFolding: Whether to group equivalent locations. If `false`, every location is in
-  ///   a separate class.
+  /// Groups equivalent locations, or gives each location its own class if `isFolding` is `false`.
   init(_ model: SurvivalModel, isFolding: Bool) {
     var marks = isFolding ? Self.marks(of: model) : [:]
     if !isFolding || Self.dependsOnDistances(model) {

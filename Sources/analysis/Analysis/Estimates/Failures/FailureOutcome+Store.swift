@@ -1,7 +1,7 @@
 import SystemGraph
 
 extension FailureOutcome {
-  /// Converts a store's outcome, and estimates the duration of its pause.
+  /// Derives an operation's outcome from a store's, and estimates how long any failover takes.
   init(_ outcome: StoreOutcome, of shape: StoreShape, assumed: AssumedValues) {
     switch outcome.state {
     case .available: self.init(state: .goesOn)
@@ -9,7 +9,7 @@ extension FailureOutcome {
     case .unknown: self.init(state: .unknown)
     case .unavailable: self.init(state: .refuses)
     case .pauses(let recovery):
-      // The timeout of a promotion covers only detection, so add the takeover time.
+      // The failover timeout covers only failure detection, so add the time to promote a replica.
       let promotion = shape.failoverSeconds.map { $0 + assumed[.takeover] }
       let seconds =
         switch recovery {
@@ -17,7 +17,7 @@ extension FailureOutcome {
         case .election:
           shape.failoverSeconds ?? shape.electionSeconds ?? assumed[.consensusFailover]
         case .promotion: promotion ?? shape.electionSeconds ?? assumed[.automaticFailover]
-        // A product's own failover time applies only inside a region.
+        // Ignore the product's own failover time, which applies only inside a region.
         case .remotePromotion: promotion ?? assumed[.manualFailover]
         }
       self.init(state: .pauses, pauseSeconds: seconds)

@@ -151,7 +151,7 @@ public struct FailureOutcome: Sendable, Hashable {
   }
 }
 
-/// The failures that a route's operations survive.
+/// How each possible failure affects the operations that share a `Route`.
 public struct Survival: Sendable {
   /// Each individual failure that affects the route, with its outcome. Node failures come first,
   /// and power loss comes last.
@@ -159,8 +159,8 @@ public struct Survival: Sendable {
   /// The outcome when each region keeps running but is partitioned from all the others.
   public let cutOff: [(region: String, outcome: FailureOutcome)]
 
-  /// The single points of failure, with node failures listed first. A failover that clients do not
-  /// follow is not one, because more redundancy would not help.
+  /// The single points of failure, with node failures listed first. An outage caused by clients
+  /// that do not reconnect after a failover is excluded, because more redundancy would not help.
   public let singlePoints: [FailureCase]
   /// The kinds of failure that never cause an outage or lose acknowledged writes.
   public let survivedKinds: [FailureCase.Kind]

@@ -8,7 +8,8 @@ struct HealthCheckTarget: Sendable {
   /// Whether the dependency's automatic failover takes longer than the check takes to fail.
   let failsOverTooSlowly: Bool
 
-  /// Returns what a deep check queries: the components that it lists, or else all dependencies.
+  /// Returns the components that a deep health check queries: those under its `checks` key, or else
+  /// all of the service's dependencies.
   static func queried(by service: ServiceNode, in graph: Graph) -> [ComponentNode] {
     let listed = service.run.healthCheck?.value.checks.values ?? []
     guard !listed.isEmpty else { return service.dependsOn }

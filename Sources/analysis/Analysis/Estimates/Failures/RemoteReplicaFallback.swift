@@ -29,7 +29,7 @@ struct RemoteReplicaFallbackModel {
     guard scheme.hasLeader, scheme.tolerance != .byzantine, store.value.per == nil,
       !store.writers.isEmpty, let leader = store.nodes.leader,
       let others = scheme.writeQuorum.map({ $0 - 1 }), others > 0,
-      // If there are more nodes than replicas, each item has a different replica set.
+      // Skip stores with more nodes than replicas, because their replica set varies by item.
       (scheme.copies ?? .max) >= holders.count, holders.count > others + 1,
       let own = holders.firstIndex(where: { $0.place == leader })
     else { return nil }

@@ -76,7 +76,7 @@ extension SurvivalModel {
       } else {
         firsts[group] = events.count
         let name = "\(names[member.component]) at \(member.place)"
-        // The node represents replicas in one unnamed zone of its region.
+        // If the node represents replicas in one unnamed zone, report its loss as a zone outage.
         let isZone = shape?.isInOneZone == true && member.place.zone == nil
         loss =
           isZone

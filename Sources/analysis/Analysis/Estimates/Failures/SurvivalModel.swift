@@ -14,8 +14,8 @@ final class SurvivalModel {
   let distances: Distances
   /// The links for which the spec declares outages or partial failures.
   let faulty: [(Place, Place)]
-  /// The regions that are devices. A device fails together with its only client, so its loss is no
-  /// outage of the system.
+  /// The regions that represent end-user devices. Losing a device does not count as an outage,
+  /// because its only client is lost with it.
   let devices: Set<String>
 
   /// A single node of a component. Each node can fail.
@@ -112,7 +112,8 @@ final class SurvivalModel {
     let region: String
     var members: [Int] = []
 
-    /// - Parameter start: The index of the service's first instance in `SurvivalModel.members`.
+    /// Groups a service's instances by region. `start` is the index of its first instance in
+    /// `SurvivalModel.members`.
     static func all(of shape: ServiceShape, from start: Int) -> [ServiceRegion] {
       var entrances: [ServiceRegion] = []
       for (index, place) in shape.instances.enumerated() {
@@ -129,7 +130,7 @@ final class SurvivalModel {
     let written: Set<Int>
     let read: Set<Int>
     let asked: Set<Int>
-    /// The union of `written`, `read`, `asked` and the components that health checks query.
+    /// The components that the route requires, including those that health checks query.
     let needed: [Int]
     /// The stores that hold the operation's acknowledged writes. The dictionary maps each store's
     /// component index to the store's position in the list of reported data losses.
@@ -416,16 +417,18 @@ final class SurvivalModel {
     client.flatMap { world.regions.contains($0) ? nil : alike.kind(ofRegion: $0) }
   }
 
-  /// - Parameter known: The cached outcome for each region of the service.
+  /// Returns the outcome for clients in one region. `known` caches the outcome for each region in
+  /// which the service runs.
   private func outcome(
     from client: String?, _ world: FailureState, _ known: inout [FailureOutcome?]
   ) -> FailureOutcome {
     guard let entrances else {
-      // Without a service, requests are handled in the client's region while that exists.
+      // Without a service, stores are accessed from the client's region, unless that region is
+      // down.
       let isLost = client.map { world.lostDomains.contains(Place(region: $0)) } == true
       return dependencyOutcome(isLost ? nil : client, client, world)
     }
-    // Each region's items have different dependencies, so outcomes cannot be reused.
+    // Clear the cache if items have home regions, because outcomes then differ by client region.
     if known.isEmpty || uses.isHomed { known = Array(repeating: nil, count: entrances.count) }
     var best: FailureOutcome?
     let own = entrances.firstIndex { $0.region == client }
@@ -441,7 +444,7 @@ final class SurvivalModel {
         found.worsen(by: FailureOutcome(state: .pauses, pauseSeconds: seconds))
       }
       known[index] = found
-      // Nothing routes clients away from their own region for the length of a failover.
+      // Clients wait out a failover in their own region instead of being routed to another one.
       if entrance.region == client, found.state == .pauses { return found }
       if best.map({ found.state < $0.state }) ?? true { best = found }
       if found.state == .goesOn { break }
@@ -619,7 +622,7 @@ final class SurvivalModel {
   private func addUnplacedStores(by kind: FailureCase.Kind, to outcome: inout FailureOutcome) {
     for index in route.unplacedStores where kind != .node {
       guard case .store(let shape) = shapes[route.components[index]] else { continue }
-      // A managed service with a remote copy spreads its replicas across zones.
+      // A managed service with a remote copy spans zones, so it survives these failures.
       if shape.isManagedService, shape.keepsRemoteCopy, kind == .zone || kind == .sharedFate {
         continue
       }

@@ -207,7 +207,7 @@ struct TimingModel {
       let loss = stated ?? assumed[.linkLoss]
       let recovery = recovery(node)
       let isHeartbeat = node.value.method?.value != .phiAccrual && node.value.timeout == nil
-      // Health checks and lease renewals use a connection, which retransmits lost packets.
+      // Ignore packet loss for health checks and lease renewals, whose connection retransmits.
       let isLossy = ![.healthCheck, .lease].contains(node.value.method?.value)
       let detector = isHeartbeat ? heartbeat(node.value, delay) : nil
       let reaching = recovery.flatMap {
@@ -272,14 +272,14 @@ struct TimingModel {
 
   func droppedWrites() -> [DroppedWrites] {
     graph.data.compactMap { node in
-      // Counters and logs do not overwrite earlier values.
+      // Skip counters and logs, whose writes never overwrite each other.
       guard ![.counter, .log].contains(node.value.type?.value) else { return nil }
       let isLast =
         node.value.conflict.map { $0.value == .lastWriterWins }
         ?? node.stores.contains { $0.provided[.conflicts] == "last-writer-wins" }
       let stores = node.stores.filter { !$0.scheme.hasLeader && $0.places.count > 1 }
-      // If writes are ordered by the sender's sequence numbers, the last write wins regardless of
-      // how close together the writes are.
+      // Skip writes that are ordered by the sender's sequence numbers: the newest one always wins,
+      // however close together they are.
       let isNumbered =
         node.value.timestamps?.value == .logical
         && node.writers.allSatisfy { $0.value.orderingBy?.value == .sequence }
@@ -328,7 +328,7 @@ struct TimingModel {
       var chain = [operation.name]
       var seen: Set<ObjectIdentifier> = [ObjectIdentifier(operation)]
       var current = operation
-      // Further layers cannot change a factor that already counts as endless.
+      // Follow the call chain only until the amplification reaches `RetryNumbers.endless`.
       while let known = try? RetryAmplification(layers: layers),
         known.worstFactor < RetryNumbers.endless
       {

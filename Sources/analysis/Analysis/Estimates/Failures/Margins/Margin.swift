@@ -3,7 +3,8 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// A comparison of what a timer, timeout or probe tolerates with what it has to tolerate.
+/// A check that a timer, timeout or probe leaves enough slack, such as whether a lease outlasts the
+/// longest process pause.
 package struct Margin: Sendable {
   package enum Kind: String, Sendable, CaseIterable {
     case heartbeats, pause, eviction, skew, leeway, startup, deadline, expiry, idle, shutdown
@@ -14,23 +15,25 @@ package struct Margin: Sendable {
 
   package enum Status: String, Sendable, CaseIterable {
     case holds
-    /// The margin is too small for a reference value, which the spec could override.
+    /// The check fails, but only against an assumed value that the spec could override.
     case unverified
     case violated
   }
 
   package let kind: Kind
   package let status: Status
-  /// A sentence that shows the comparison. Names are marked.
+  /// A sentence that shows the arithmetic, with names enclosed in `ValueText.nameMarks`.
   package let sum: String
-  /// A value that satisfies the margin, for the key that the margin's fix changes.
+  /// The duration that a fix should set, such as a longer lease, for the check to pass.
   var value: Duration?
-  /// The store or service on the other side of the comparison.
+  /// The name of the other store, service or operation involved, such as a dependency that hangs.
   var other: String?
-  /// The spec line that overrides the reference value, if the margin is `unverified`.
+  /// If the margin is `unverified`, the assumption behind it and the spec line that would settle
+  /// it.
   let presumption: Presumption?
 
-  /// - Parameter presumption: Set if the margin is compared with a reference value.
+  /// Creates a margin. Pass `presumption` if the check uses an assumed value, so that a failure is
+  /// `unverified` instead of `violated`.
   init(
     _ kind: Kind, holds: Bool, _ sum: String, value: Duration? = nil, other: String? = nil,
     presuming presumption: Presumption? = nil
@@ -41,7 +44,8 @@ package struct Margin: Sendable {
   }
 }
 
-/// Computes the margins of a spec's elements. The formulas are in the extensions of this type.
+/// Checks that a spec's timers, timeouts and probes leave enough slack. The formula for each
+/// `Margin` is in an extension of this type.
 struct MarginModel {
   let graph: Graph
   let knowledge: KnowledgeBase
@@ -65,7 +69,8 @@ struct MarginModel {
   var topology: Topology? { graph.description.topology?.value }
   var clocks: Clocks? { topology?.clocks?.value }
 
-  /// Returns a reference value from `knowledge/defaults.yaml`, or `nil` if it has no such entry.
+  /// Returns an assumed duration from `knowledge/defaults.yaml`, or `nil` if there is no such
+  /// entry.
   func reference(_ id: String) -> Duration? {
     knowledge.defaults[id].flatMap { try? Duration.parse($0.text) }
   }

@@ -2,13 +2,14 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The margins of polls that claim a row, or that take it from other work.
+/// Timing checks for operations that poll a table: a worker's lease on a row must outlast its work,
+/// and a sweeper must not pick up a row that is still being processed.
 extension MarginModel {
-  /// Work that legitimately keeps a row in its current state.
+  /// Normal processing or waiting, during which a row stays in one state without being stuck.
   private struct Work {
     let operation: OperationNode
     let time: Duration
-    /// A clause that shows where the time comes from.
+    /// A clause that explains `time` in the report, such as "a run of `ship` can take 30 s".
     let text: String
   }
 
@@ -29,7 +30,8 @@ extension MarginModel {
         + "and \(work.text).", value: (work.time * 2).roundedUp, other: operation.name)
   }
 
-  /// A poll that changes no state only adds a duplicate, which the model checker judges.
+  /// Checks that a sweeper's `older_than` covers the longest normal work on a row. A sweeper that
+  /// changes no row's state is skipped: it only duplicates work, which the model checker covers.
   func sweep(by sweeper: OperationNode) -> Margin? {
     guard case .poll(let item, _) = sweeper.plan.trigger, let poll = sweeper.value.polls?.value,
       let age = poll.olderThan?.value, case let states = poll.state.values,
@@ -58,7 +60,8 @@ extension MarginModel {
     }
   }
 
-  /// The work of the operation or its successors that a row in `states` may still be waiting for.
+  /// Returns the work that can still be pending for a row in one of `states`, either in `operation`
+  /// or in an operation that follows it.
   private func work(of operation: OperationNode, on item: DataNode, in states: [String]) -> [Work] {
     var works: [Work] = []
     func add(_ next: OperationNode, after wait: Duration, _ reason: String) {

@@ -3,7 +3,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The margins of operations, services, stores and data items.
+/// Timing checks for operations, services, stores and data items.
 extension MarginModel {
   func margins(of operation: OperationNode) -> [Margin] {
     [
@@ -48,8 +48,9 @@ extension MarginModel {
       other: limit.dependency.name)
   }
 
-  /// A call timeout halfway between the slowest dependency's p99 latency and the tighter of the
-  /// deadline and the workers' limit, or `nil` if that latency leaves no room.
+  /// Recommends a call timeout halfway between the slowest dependency's p99 latency and an upper
+  /// limit: the deadline or, if shorter, the wait that would exhaust the worker pool. Returns `nil`
+  /// if no timeout fits between the two.
   private func callTimeout(of operation: OperationNode) -> Duration? {
     let slowest = operation.dependencies.compactMap(\.node.declaredTailLatency).max() ?? .zero
     let workers = matrix.workerLimit(of: operation).map { Duration.exactly($0.safeSeconds) }
@@ -136,7 +137,7 @@ extension MarginModel {
     guard let delay = service.value.shutdownDelay?.value, delay > .zero,
       let grace = service.value.shutdownGrace?.value
     else { return nil }
-    // A durable workflow resumes after a restart.
+    // Skip durable workflows: they resume after a restart, so shutdown need not wait for them.
     let work = service.operations.filter { $0.value.progress?.value != .durable }.compactMap {
       $0.value.duration?.value.longest
     }.max()
@@ -149,7 +150,8 @@ extension MarginModel {
       value: (delay + max(grace, (work ?? .zero) * 2)).roundedUp)
   }
 
-  /// A restarting check is not included, because it must not query any dependency.
+  /// Returns a failed margin for each component that the health check queries but no operation
+  /// needs. Checks that restart the instance are skipped, as they must query no dependency at all.
   private func probes(of service: ServiceNode) -> [Margin] {
     guard service.run.healthCheck?.value.onFailure?.value != .restart else { return [] }
     return matrix.unneededChecks(of: service).map { node, isUsed in
@@ -197,7 +199,7 @@ extension MarginModel {
 }
 
 extension Clocks {
-  /// The key of the offset that is assumed for the synchronization method, if there is one.
+  /// The `defaults.yaml` key of the clock offset to assume for the synchronization method, if any.
   var assumedOffset: AssumedValues.Key? {
     switch sync?.value {
     case .ntp?: .offsetNTP
@@ -211,7 +213,8 @@ extension Clocks {
 }
 
 extension ComponentNode {
-  /// The declared p99 latency of a service, or of a store's slower kind of access.
+  /// The declared p99 latency of a service, or the higher of a store's read and write p99
+  /// latencies.
   var declaredTailLatency: Duration? {
     if let service = self as? ServiceNode {
       return service.value.latency?.value[atLeast: 99]?.value

@@ -3,26 +3,26 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The margins of one lease or failure detector.
+/// The results of the timing checks for one lease or failure detector.
 package struct TimerMargins: Sendable {
   package let name: String
   package let timer: RenewalTimer
-  /// Whether each node judges the timer by its own clock, so that skew shortens it.
+  /// Whether each node measures expiry on its own clock, so that clock skew shortens the timer.
   package let dependsOnSkew: Bool
   package let margins: [Margin]
-  /// The values that satisfy all margins together, if one fails and such values exist.
+  /// Timer settings that pass every check, or `nil` if no check fails or no such settings exist.
   let adjusted: RenewalTimer?
   /// A sentence that recommends `adjusted`, or says why there are no such values.
   let advice: String
 }
 
-/// The margins of leases and failure detectors.
+/// Timing checks for leases and failure detectors.
 extension MarginModel {
-  /// Collects a timer's margins, and what a fix has to tolerate.
+  /// Collects a timer's margins, and the longest pause and outage that new settings must tolerate.
   private struct Collector {
     var margins: [Margin] = []
     var declared = RenewalTimer.Demands()
-    /// The declared demands and the reference values.
+    /// Like `declared`, but also covers the pauses and outages that are only assumed.
     var all = RenewalTimer.Demands()
 
     mutating func demand(
@@ -70,7 +70,8 @@ extension MarginModel {
     let name = code(detector.name)
     if detector.replaces {
       addHeartbeats(of: timer, name, timer.countsProbes ? "probe" : "heartbeat", to: &found)
-      // An election by majority costs little and fences the old leader. An eviction does neither.
+      // If the spec declares no pause, assume one only where a false suspicion is costly. A
+      // majority election is cheap and fences the old leader, unlike an eviction.
       let isCostly =
         !detector.services.isEmpty
         || detector.stores.contains {
@@ -119,7 +120,7 @@ extension MarginModel {
           + "so \(result)."))
   }
 
-  /// Shows how the tolerated pause or skew follows from the timer.
+  /// Formats the pause or skew that the timer tolerates, such as "10 s (15 s − the 5 s interval)".
   private func slack(of timer: RenewalTimer) -> String {
     guard let interval = timer.interval else { return "at most \(time(timer.window))" }
     guard interval < timer.window else { return "none" }
@@ -183,7 +184,8 @@ extension MarginModel {
       question: "Is topology.clocks.max_offset at most \(time(skew))?")
   }
 
-  /// An eviction pays off only if the outage would last longer than the replacement's cold start.
+  /// Checks that the detector does not evict an instance during a transient outage. Eviction helps
+  /// only if the outage lasts longer than the replacement's cold start.
   private func addEviction(
     of service: ServiceNode, _ timer: RenewalTimer, _ name: String, to found: inout Collector
   ) {
@@ -205,8 +207,9 @@ extension MarginModel {
         other: service.name, presuming: declared == nil ? presumption : nil))
   }
 
-  /// Returns values that satisfy all margins with headroom, and the strictest RTO of `users`. If the
-  /// RTO is too tight, the headroom is dropped first, and then the reference values.
+  /// Recommends timer settings that pass every check with 50% headroom and meet the strictest RTO
+  /// of `users`. If the RTO is too tight, drops the headroom, and then the assumed pauses and
+  /// outages.
   private func fix(
     _ timer: RenewalTimer, _ found: Collector, users: [OperationNode], isCounted: Bool,
     describe: (RenewalTimer) -> String

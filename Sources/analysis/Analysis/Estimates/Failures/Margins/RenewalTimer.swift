@@ -22,7 +22,8 @@ package struct RenewalTimer: Sendable, Equatable {
     return min(limit, interval + deadline)
   }
 
-  /// The longest pause that starts just before a renewal is due. It is also the largest clock skew.
+  /// The longest process pause that the timer survives, even if the pause starts just before a
+  /// renewal is due. The timer tolerates the same amount of clock skew.
   package var pause: Duration { max(.zero, window - (interval ?? .zero)) }
 
   /// The number of consecutive renewals that can be lost. It is -1 if the timer expires even when
@@ -39,21 +40,21 @@ package struct RenewalTimer: Sendable, Equatable {
 }
 
 extension RenewalTimer {
-  /// The share of the TTL that is assumed for a renewal deadline that the spec omits.
+  /// The renewal deadline to assume if the spec omits it, as a fraction of the TTL.
   static let deadlineShare = 2.0 / 3
 
-  /// Returns `nil` if the lock has no lease.
+  /// Creates the timer of a lock's lease, or returns `nil` if the lock has no lease TTL.
   package init?(_ lock: CoordinationNode) {
     guard let lease = lock.value.lease?.value, let ttl = lease.timeToLive?.value else { return nil }
     self.init(limit: ttl, interval: lease.renewEvery?.value)
     guard let store = lock.store, let text = store.provided[.renewDeadline] else { return }
-    // The product's default deadline belongs to its default TTL, so it is scaled with the TTL.
+    // The product's default deadline suits only its default TTL, so derive one from the actual TTL.
     deadline =
       store.declaresRenewDeadline
       ? SettingType.duration(text) : .exactly(ttl.inSeconds * Self.deadlineShare)
   }
 
-  /// Returns `nil` if the detector has no fixed threshold.
+  /// Creates the timer of a failure detector, or returns `nil` if it has no fixed threshold.
   init?(_ detector: FailureDetection) {
     let method = detector.method?.value ?? .heartbeat
     guard [.heartbeat, .lease, .healthCheck].contains(method), detector.phi == nil,
@@ -72,11 +73,11 @@ extension RenewalTimer {
     self.init(limit: limit, interval: interval, countsProbes: isCounted && method == .healthCheck)
   }
 
-  /// What a timer has to tolerate.
+  /// The process pause and the outage that a timer must survive without expiring.
   struct Demands {
     var pause = Duration.zero
     var outage = Duration.zero
-    /// The largest limit that the RTO allows.
+    /// The longest TTL or timeout that still meets the RTO.
     var longestLimit: Duration?
   }
 
@@ -90,11 +91,11 @@ extension RenewalTimer {
       && limit <= demands.longestLimit ?? limit
   }
 
-  /// Returns the nearest timer that satisfies all demands, or `nil` if there is none.
+  /// Returns a similar timer that satisfies `demands`, or `nil` if there is none.
   ///
-  /// A shorter interval is preferred, because a longer limit delays every takeover.
+  /// It prefers more frequent renewals to a longer `limit`, which would delay every takeover.
   ///
-  /// - Parameter isCounted: Whether the limit must be a multiple of the interval.
+  /// - Parameter isCounted: Whether `limit` must be a multiple of the interval.
   func adjusted(to demands: Demands, isCounted: Bool) -> RenewalTimer? {
     let shorter = Self.usualIntervals.filter { $0 < interval ?? limit / 2 }
     var candidates: [RenewalTimer] = []

@@ -23,7 +23,7 @@ package struct ComponentFault: Sendable {
 package struct FaultEffect: Sendable, Hashable {
   /// The cases are ordered from best to worst.
   package enum State: Sendable, Comparable, CaseIterable {
-    /// The spec does not say whether the fault gets this far.
+    /// The spec has too little detail to show whether the fault reaches the operation.
     case uncertain
     /// The operation continues without an optional dependency.
     case degraded
@@ -43,11 +43,12 @@ package struct FaultEffect: Sendable, Hashable {
   package var state: State
   /// The duration of a pause, or the time until a call times out.
   package var wait: Duration?
-  /// The names along which the fault spread, starting with the failed component.
+  /// The components and operations that the fault spread through, starting with the one that
+  /// failed.
   package var path: [String]
   package var amplifier: Amplifier?
 
-  /// A longer path keeps only its ends, so that a deep call chain needs linear memory.
+  /// The length above which `path` loses its middle entries, to keep memory linear in call depth.
   private static let pathLimit = 8
 
   func reaching(_ name: String) -> FaultEffect {

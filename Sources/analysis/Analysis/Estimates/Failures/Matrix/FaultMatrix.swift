@@ -12,7 +12,8 @@ package struct FaultMatrix: Sendable {
   let assumed: AssumedValues
   /// The edges along which faults spread. They are built when the first row is requested.
   let edges: Once<FaultEdges>
-  /// For each service with a known number of workers, the dependencies that can occupy them all.
+  /// For each service with a known worker count, the dependencies whose hang can block every
+  /// worker.
   let workerLimits: [ObjectIdentifier: [ObjectIdentifier: WorkerLimit]]
   private let elections: ElectionModel
 
@@ -38,8 +39,8 @@ package struct FaultMatrix: Sendable {
     }
   }
 
-  /// The faults that can block an operation indefinitely, take all workers of a service, or fail a
-  /// health check needlessly. They are found without spreading any fault.
+  /// The faults that can block an operation indefinitely, exhaust a service's worker pool, or fail
+  /// a health check needlessly. Finding them does not require computing any row of the matrix.
   package var amplifiedFaults: [ComponentFault] {
     let unbounded = graph.operations.filter { $0.callTimeout == .endless }.flatMap(\.dependencies)
     let hanging = Set(unbounded.map { ObjectIdentifier($0.node) }).union(
@@ -56,8 +57,8 @@ package struct FaultMatrix: Sendable {
     }
   }
 
-  /// Returns the operation's worker limit, if its call timeout exceeds the limit and a shorter one
-  /// would still cover the dependency's declared p99 latency.
+  /// Returns the dependency whose hang exhausts the worker pool before the operation's calls time
+  /// out, provided that a safe timeout would still exceed the dependency's declared p99 latency.
   func exhaustingDependency(of operation: OperationNode) -> WorkerLimit? {
     guard let timeout = operation.callTimeout, timeout != .endless,
       let limit = workerLimit(of: operation), timeout.inSeconds > limit.safeSeconds,
@@ -76,7 +77,8 @@ package struct FaultMatrix: Sendable {
     return spread.run()
   }
 
-  /// What the loss of its leader does to a store's writes, or `nil` if it has no placed leader.
+  /// Returns how losing the leader affects a store's writes, or `nil` if the store has no single
+  /// leader node at a known location.
   func leaderLoss(of store: StoreNode) -> FailureOutcome? {
     let shape = StoreShape(store, electionSeconds: elections.interruptionSeconds(of: store))
     guard shape.per == nil, let leader = shape.nodes.firstIndex(where: \.leads),
@@ -88,8 +90,7 @@ package struct FaultMatrix: Sendable {
     return FailureOutcome(failed.write(from: nil, for: nil), of: shape, assumed: assumed)
   }
 
-  /// The tightest limit on the time for which the operation can wait for a hung dependency without
-  /// stopping other operations.
+  /// Returns the operation's dependency whose hang would exhaust the service's worker pool soonest.
   func workerLimit(of operation: OperationNode) -> WorkerLimit? {
     guard let limits = operation.service.flatMap({ workerLimits[ObjectIdentifier($0)] }),
       operation.value.circuitBreaker?.value.isPresent != true
@@ -128,7 +129,7 @@ struct FaultEdges: Sendable {
   private(set) var users: [ObjectIdentifier: [Use]] = [:]
   /// The operations whose calls each operation handles.
   private(set) var callers: [ObjectIdentifier: [Use]] = [:]
-  /// For each service, the callers for which the spec does not identify the handler.
+  /// For each service, the callers for which the spec does not say which operation they invoke.
   private(set) var unresolvedCallers: [ObjectIdentifier: [OperationNode]] = [:]
   /// The services whose health check queries each component.
   private(set) var checks: [ObjectIdentifier: [(service: ServiceNode, outrunsFailover: Bool)]] = [:]
@@ -164,17 +165,17 @@ struct FaultEdges: Sendable {
 struct WorkerLimit: Sendable {
   let dependency: ComponentNode
   let workers: Double
-  /// The workers that the other operations occupy.
+  /// The number of workers that are busy with operations that do not use the dependency.
   let busy: Double
   /// The requests per second that wait for the dependency.
   let arrivals: Double
-  /// The first three operations that do not use the dependency, and the number of all of them.
+  /// The operations that do not use the dependency: the first three names and the total count.
   let bystanders: (names: [String], count: Int)
 
   /// The longest call timeout that leaves a worker free.
   var safeSeconds: Double { (workers - busy) / arrivals }
 
-  /// Returns the limits that the declared call timeouts exceed, by dependency.
+  /// Returns an entry for each dependency whose hang would exhaust the pool before calls time out.
   static func all(of pool: WorkerPool) -> [ObjectIdentifier: WorkerLimit] {
     struct Waiting {
       let node: ComponentNode

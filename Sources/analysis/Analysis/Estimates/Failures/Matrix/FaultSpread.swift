@@ -1,8 +1,8 @@
 import SystemGraph
 import SystemModel
 
-/// Spreads one fault to a fixed point. States only worsen, so each node is visited at most once per
-/// state.
+/// Propagates one fault through the dependency graph until nothing changes. A node's state can only
+/// worsen, so each node is visited at most once per state.
 struct FaultSpread {
   private let matrix: FaultMatrix
   private let fault: ComponentFault
@@ -10,7 +10,7 @@ struct FaultSpread {
   private var effects: [ObjectIdentifier: FaultEffect] = [:]
   private var queue: [Node] = []
   private var affected: [OperationNode] = []
-  /// The services whose unresolved callers have been marked.
+  /// The services whose `FaultEdges.unresolvedCallers` have already been set to `uncertain`.
   private var marked: Set<ObjectIdentifier> = []
 
   init(_ matrix: FaultMatrix, _ fault: ComponentFault) {
@@ -113,7 +113,7 @@ struct FaultSpread {
     worsen(service, to: FaultEffect(state: .blocked, path: path, amplifier: .workers))
   }
 
-  /// Returns `nil` if the operation does not notice the state of the component.
+  /// Returns how a faulty dependency affects the operation, or `nil` if it has no effect.
   private func effect(
     _ effect: FaultEffect, on operation: OperationNode, through dependency: Dependency
   ) -> FaultEffect? {
@@ -123,13 +123,13 @@ struct FaultSpread {
       let outage = timer.outage
     {
       if effect.state == .paused, let pause = effect.wait, pause <= outage { return nil }
-      // The holder stops when its lease ends, whether or not a renewal is still pending.
+      // The wait is bounded: a lock holder stops when its lease ends, even if a renewal is pending.
       if found.state == .waits { found.state = operation.canWait ? .paused : .down }
       if found.state >= .paused { found.amplifier = .lease }
       return found
     }
     let isIsolated = fault.kind == .leaderIsolated && store === fault.component
-    // Without its coordination store, a store loses only its leader.
+    // A store whose coordination store fails has no leader, but its replicas can still serve reads.
     let isLeaderless =
       store !== fault.component
       && store.dependsOn.allSatisfy {
@@ -148,7 +148,7 @@ struct FaultSpread {
 }
 
 extension OperationNode {
-  /// Returns what the state of a dependency does to the operation.
+  /// Returns the effect on this operation of a dependency that is in the state `upstream`.
   func reaction(to upstream: FaultEffect, isOptional: Bool) -> FaultEffect {
     var effect = upstream.reaching(name)
     guard upstream.state >= .paused else { return effect }

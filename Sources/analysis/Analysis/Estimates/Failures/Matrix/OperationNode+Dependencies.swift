@@ -3,9 +3,10 @@ import SystemGraph
 import SystemModel
 
 extension OperationNode {
-  /// The time for which the operation waits for a dependency. It is `Duration.endless` for `none`.
+  /// How long the operation waits for a dependency; `Duration.endless` for `call_timeout: none`.
   ///
-  /// Heartbeats end the wait of a subscription, if they cover every service that it calls.
+  /// A subscription with no timeout waits only until a failure is detected, provided that
+  /// heartbeats monitor every service that it calls.
   var callTimeout: Duration? {
     let stated = value.callTimeout?.value.duration
     guard stated == .endless, isStanding, !calls.isEmpty else { return stated }
@@ -43,7 +44,7 @@ extension OperationNode {
     return store.scheme.isConsensus && store.nodes.nodes.count != 1
       && readStores.contains(identical: store) && value.readsFrom?.value != .quorum
       && guarantees.boundedClock == nil && store.value.failover?.fencing?.value != .lease
-      // The conditional write fails if the read was stale.
+      // A stale read is harmless before a compare-and-set, because the write then fails.
       && !(plan.writeGuard == .compareAndSet && writtenStores.contains(identical: store))
   }
 }
