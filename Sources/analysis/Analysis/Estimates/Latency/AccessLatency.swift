@@ -185,7 +185,7 @@ final class AccessLatency: Sendable {
       guard let leader = leader(shape, nodes, near: place) else { return nil }
       return table.sum(hop(place, leader.place), time)
     case .confirmedRead:
-      // A read that is included in a block must wait for that block, as a write does.
+      // If a ledger orders its reads in blocks, a read waits for its block, as a write does.
       if shape.blockMilliseconds != nil { return ordered(shape, nodes, from: place, time) }
       guard let leader = leader(shape, nodes, near: place),
         let confirmed = round(
@@ -211,7 +211,7 @@ final class AccessLatency: Sendable {
       guard let near = nearest(nodes.filter(\.holdsData).map(\.place), to: place) else {
         return nil
       }
-      // In a store that has a leader, use the time that a single replica would take.
+      // In a leader-based or quorum store, model a local write as waiting for no other replica.
       let isAlone = shape.scheme.tolerance == .quorum || shape.scheme.hasLeader
       let write = shape.access.write
       let copies = min(
@@ -298,7 +298,7 @@ final class AccessLatency: Sendable {
       }
     }
     guard shape.isRotating else { return leader(shape, nodes, near: place).flatMap(led) }
-    // In a large cluster, one leader stands for all those of its region.
+    // To save time in a large cluster, evaluate one leader per region and reuse its latency.
     let leaders = nodes.filter(\.leadsShard)
     let groups = leaders.count > 12 ? leaders.groups(by: \.place.region) : leaders.map { [$0] }
     return table.mixture(
@@ -420,8 +420,8 @@ final class AccessLatency: Sendable {
 }
 
 extension DelayModel {
-  /// Completes a distribution that has only one high percentile, given the ratio of its p99 to its
-  /// median. Returns `nil` for any other distribution.
+  /// Adds a median to a distribution that has only one high percentile, using `tail` as the ratio
+  /// of p99 to median. Returns `nil` for any other distribution.
   func addingMedian(tail: Double) -> DelayModel? {
     guard case .percentiles(let points) = self, points.count == 1, let point = points.first,
       point.quantile > 0.5

@@ -7,6 +7,6 @@ struct LatencyCause: Sendable {
   var kind: Kind
   /// The index in the route of the store or the called service.
   var component: Int?
-  /// Whether the spec omits the time that this part takes.
+  /// Whether this contributor's latency is assumed because the spec omits it.
   var isAssumed = false
 }

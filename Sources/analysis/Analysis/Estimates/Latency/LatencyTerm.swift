@@ -59,7 +59,7 @@ final class LatencyTermCache: Sendable {
   }
 
   /// Raises the minimum of a narrow distribution to its lowest plausible value. A lognormal starts
-  /// at zero, so coarsening would spread its fastest 4% evenly down to zero.
+  /// at zero, so `coarsened()` would otherwise spread the fastest 4% of requests down to 0 ms.
   private static func trimmed(_ latency: LatencyDistribution) -> LatencyDistribution {
     let least = latency.milliseconds(atQuantile: 1e-4)
     guard latency.minimumMilliseconds == 0, least > latency.meanMilliseconds / 4 else {

@@ -2,7 +2,8 @@ import SystemGraph
 import SystemModel
 
 extension OperationInputs {
-  /// The part of a write to the store that the protocol models omit, if any.
+  /// Describes an aspect of the operation's write latency that the simulated protocols omit, such
+  /// as "the group commit delay". Returns `nil` if there is none.
   package func unmodeledWait(in store: StoreInputs) -> String? {
     let write = node.access(to: store.node).write
     if !write.isAwaited { return "that the client does not wait for the acknowledgment" }

@@ -44,7 +44,7 @@ struct ServiceShape: Hashable, Sendable {
   }
 }
 
-/// The shape of one of an operation's dependencies.
+/// The properties of a store or service that affect estimates.
 enum ComponentShape: Hashable, Sendable {
   case store(StoreShape)
   case service(ServiceShape)

@@ -15,7 +15,8 @@ extension AvailabilityEstimate {
 }
 
 extension SystemModel.Loss {
-  /// Surviving a region outage implies surviving the loss of its zones and nodes.
+  /// The kinds of failure that this survival requirement covers. For example, surviving a region
+  /// outage includes surviving the loss of a zone or node.
   package var failureKinds: [FailureCase.Kind] {
     switch self {
     case .region: [.node, .zone, .region]
@@ -37,8 +38,8 @@ extension StoreNode {
 }
 
 extension FactBase {
-  /// The longest pause that the failure table shows for these operations, in seconds, among the
-  /// failures that they must survive. It is `nil` if there is none.
+  /// Returns the longest failover, in seconds, after any single failure that these operations must
+  /// survive, or `nil` if no such failure interrupts them.
   package func longestPause(of operations: [OperationNode]) -> Double? {
     operations.compactMap { operation -> Double? in
       guard let index = graph.description.operations.position(of: operation.name),

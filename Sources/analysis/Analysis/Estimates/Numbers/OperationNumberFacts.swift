@@ -125,7 +125,7 @@ enum OperationNumberFacts {
     },
   ]
 
-  /// The largest contributors to the estimates.
+  /// The facts that name the largest contributors to the operation's latency and downtime.
   private static let causes: [ComputedFact<Context>] = [
     .init(
       "latency_cause_kind", .string,

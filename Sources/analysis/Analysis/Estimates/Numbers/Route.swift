@@ -4,7 +4,7 @@ import SystemModel
 
 /// An operation's path through the system. Operations with equal routes have equal estimates.
 ///
-/// Components are numbered from 0 within the route, so two stores with the same shape stay
+/// Components are numbered from 0 within the route, so that two identically configured stores stay
 /// distinct.
 struct Route: Hashable, Sendable {
   struct Stage: Hashable, Sendable {
@@ -12,7 +12,7 @@ struct Route: Hashable, Sendable {
     var calls: [Int] = []
     var writes: [Int] = []
     var milliseconds: Double?
-    /// Whether the spec lists the step, which fixes its order for the lower bound on latency.
+    /// Whether the spec lists this step explicitly.
     var isListed = false
     /// The number of parallel requests to each component that gets more than one.
     var fanOut: [Int: Int] = [:]
@@ -30,29 +30,30 @@ struct Route: Hashable, Sendable {
     var isDelegated = false
   }
 
-  /// The index in the shape table of each component on the route.
+  /// The index in `ShapeTable` of each component on the route.
   var components: [Int] = []
   var clients: [String]
   var service: Int?
   var stages: [Stage] = []
   /// The brokers that the operation waits for when it publishes.
   var publishes: [Int] = []
-  /// The brokers that lose nothing, because an outbox or a sweeper can send their events again.
+  /// The brokers whose lost messages do not count, because an outbox or a sweeper can resend them.
   var refilled: [Int] = []
-  /// Whether the operation uses only process memory, so that it is a lookup within its caller's request.
+  /// Whether the operation is only an in-memory lookup inside its caller's process.
   var isInProcess = false
   /// The stores in which the operation acquires a lock.
   var locks: [Int] = []
-  /// The entries of `locks` that each run waits for, and whether that takes a commit.
+  /// The entries of `locks` in which every run waits to acquire the lock. `commitsLock` is whether
+  /// acquiring it requires a commit.
   var acquired: [Int] = []
   var commitsLock = false
-  /// The lease that the successor of a failed leader waits for.
+  /// How long a new leader waits for a failed leader's lease to expire.
   var leaseSeconds: Double?
   /// The number of times that the caller runs the operation in sequence.
   var repeats = 1
   /// For each component, the maximum number of independent endpoints that one request needs.
   var endpoints: [Int: Int] = [:]
-  /// The share of requests that call each service, if a stated `hit_ratio` makes it less than all.
+  /// The fraction of requests that call each service, if the call's cache `hit_ratio` reduces it.
   var callShares: [Int: Double] = [:]
   /// The brokers whose messages trigger the operation.
   var consumes: [Int] = []
@@ -90,7 +91,7 @@ struct Route: Hashable, Sendable {
   /// replica accepts writes. The array is empty if the locations are unknown.
   var writtenAt: [Place] = []
   var target: ReadTarget?
-  /// The protocol for each store whose leader serves the read, because the client has just written.
+  /// The read protocol for each store that is read at its leader to give read-your-writes.
   var leaderReads: [Int: AccessProtocol] = [:]
   var coordination: StepCoordination?
   /// The time that the operation waits for a call before it uses the fallback.

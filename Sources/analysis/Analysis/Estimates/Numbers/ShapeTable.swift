@@ -24,7 +24,7 @@ struct ShapeTable: Sendable {
   private let hasOneRegion: Bool
   private let defaults: Graph.Defaults
 
-  /// The inputs that determine a store's shape for an operation that does not override the store's
+  /// A cache key for the `StoreShape` that an operation sees if it does not override the store's
   /// settings.
   private struct Use: Hashable {
     let store: ObjectIdentifier
@@ -108,7 +108,7 @@ struct ShapeTable: Sendable {
         }
         return (route, nodes)
       }
-      // A specified latency already covers the service's entire response time.
+      // Add the called operations' time only if the service declares no latency, which includes it.
       if service.value.latency == nil {
         if !handlers.isEmpty { route.handlers[index] = handlers.map { $0.0 } }
         if !isComplete || handlers.contains(where: { $0.0.omitsTime }) { route.omitsTime = true }
@@ -166,7 +166,7 @@ struct ShapeTable: Sendable {
     if !read.isEmpty { route.origins = operation.origins }
     route.writtenAt = Set(operation.reads.flatMap { writtenAt[ObjectIdentifier($0)] ?? [] })
       .sorted()
-    // An event published to a store that the operation writes is part of that write.
+    // Publishing to a store that the operation also writes is part of that write, so count it once.
     let written = route.writtenStores
     let assumed = operation.assumedDualWrites.map(\.store)
     route.publishes = unique(operation.awaitedBrokers + assumed).filter(isNeeded).map(local).filter
@@ -193,7 +193,7 @@ struct ShapeTable: Sendable {
     let required = route.neededWrites
     for target in targets {
       let index = local(target.node)
-      // A write needs everything that the health check needs.
+      // Skip a store that the operation writes: any failure that fails the check also stops writes.
       guard !required.contains(index) else { continue }
       route.probes.append(
         Route.Probe(component: index, failsOverTooSlowly: target.failsOverTooSlowly))
@@ -227,7 +227,8 @@ struct ShapeTable: Sendable {
         ?? time.longest.map { .constant(milliseconds: $0.inMilliseconds) }
     }
     route.unplacedStores = Self.unplacedStores(among: nodes)
-    // A scheduled job usually accesses each store many times, not just once.
+    // The latency is only a lower bound if some work is not modeled. For example, a scheduled job
+    // usually accesses each store many times.
     route.omitsTime =
       operation.value.every != nil && !operation.stores.isEmpty || route.needsUnplacedStore
       || plan.calls.contains(where: \.fanOut.isAssumed)

@@ -293,8 +293,8 @@ public struct NumberDetails: Sendable {
   /// The locks and elections whose store no operation is known to depend on.
   package let unusedLocks: [(name: String, store: String)]
 
-  /// The results for operations that take the same route through stores and services of the same
-  /// shape.
+  /// The results shared by operations that have the same `Route`, meaning that they make the same
+  /// requests to equivalent stores and services.
   public struct RouteDetails: Sendable {
     /// The indices of the operations.
     public let operations: [Int]

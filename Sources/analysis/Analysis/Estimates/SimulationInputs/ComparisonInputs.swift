@@ -14,10 +14,10 @@ extension StoreInputs {
   /// The region of the replicas that a commit waits for, if all others follow asynchronously.
   package var votingRegion: String? { node.scheme.home }
 
-  /// Whether the loss of the store's region is known to take its backups too.
+  /// Whether the store is known to have no backups outside its region.
   package var losesBackupsWithRegion: Bool { node.hasBackups(outside: .region) == false }
 
-  /// Whether the service keeps copies in other zones that the spec does not list.
+  /// Whether the store is a managed service with replicas in zones that the spec does not list.
   package var replicatesInternally: Bool {
     let isHidden = node.provided.has(.keepsRemoteCopy) || node.provided.has(.spansZones)
     return isHidden && (nodes.count == 1 || writeQuorum == 1 && replication == "sync")
@@ -26,7 +26,7 @@ extension StoreInputs {
   /// Whether the store's first listed replica is a managed deployment that spans several zones.
   package var spansZones: Bool { nodes.first.map(node.spans) ?? false }
 
-  /// Whether writes continue after the loss of the only standby, or of its primary.
+  /// Whether a primary with one standby can resume writes after either node is lost.
   package var replacesStandby: Bool {
     node.time(.standbyWait).map { $0 < .seconds(3600) } ?? (node.product?.managed == .only)
   }
@@ -48,13 +48,14 @@ extension StoreInputs {
       ?? inputs.value(nil, at: "--set failover", else: .manualFailover)
   }
 
-  /// Whether the store is known to have no open transaction for two-phase commit to prepare.
+  /// Whether the store is known to lack the interactive transactions that two-phase commit needs.
   package var cannotPrepare: Bool {
     node.provided.has(.oneRequestTransactions)
       || node.provided[.transactions] != nil && !node.provided.has(.transactions)
   }
 
-  /// Ranks stores by how much their replication matters. A lower rank matters more.
+  /// The store's priority when replication protocols are compared, from 0 (a source of truth with
+  /// invariants) to 6 (a local store).
   package var rank: Int {
     if node.isLocal { return 6 }
     switch node.role {
@@ -109,7 +110,7 @@ package struct DataInputs: Sendable {
   package var name: String { node.name }
   package var type: DataType? { node.value.type?.value }
   package var timestamps: TimestampSource? { node.value.timestamps?.value }
-  /// Whether each replica spends only its own share of the item.
+  /// Whether the item uses escrow: a quantity is split so that each replica spends only its share.
   package var isEscrowed: Bool { node.value.escrow?.value == true }
   package var isBounded: Bool {
     node.value.invariants.values.contains { $0 == .nonNegative || $0 == .upperBound }

@@ -184,7 +184,7 @@ public struct CoordinationInputs: Sendable {
   public var isFenced: Bool { node.value.fencing?.value == .token }
   /// The lease TTL.
   public var term: InputDuration {
-    // 15 s is also the default of Kubernetes' leader election.
+    // If the spec gives no TTL, assume 15 s, the default of Kubernetes' leader election.
     node.value.lease?.value.timeToLive.map {
       InputDuration(
         milliseconds: $0.value.inMilliseconds, origin: .stated("coordination.\(name).lease.ttl"))

@@ -114,8 +114,8 @@ extension OperationInputs {
     node.writes.first { written in node.reads.contains { $0 === written } }?.name
   }
 
-  /// The changes that the operation makes, in order. There is one change per step, or one per write
-  /// if the steps make only one change.
+  /// The operation's side effects, in order. They come from its declared steps or, if those have
+  /// fewer than two side effects, from its individual writes.
   public var effects: [Effect] {
     func call(_ service: ServiceNode, _ step: Step?) -> Effect {
       Effect(

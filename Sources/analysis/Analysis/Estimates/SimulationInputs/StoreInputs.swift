@@ -9,7 +9,8 @@ public struct StoreInputs: Sendable {
   let inputs: SimulationInputs
   package let access: Access
 
-  /// - Parameter access: An operation's access pattern. By default, the store's own settings apply.
+  /// Creates the inputs for one operation's `access`, or for the store's own settings if it is
+  /// `nil`.
   init(node: StoreNode, inputs: SimulationInputs, access: Access? = nil) {
     self.node = node
     self.inputs = inputs
@@ -198,7 +199,7 @@ public struct StoreInputs: Sendable {
     node.value.latency?.value.flush?.value.delayModel.map(completed)
   }
 
-  /// A specified distribution, with the median that the estimates assume if it has none.
+  /// Adds an assumed median to a distribution for which the spec gives only a high percentile.
   private func completed(_ model: DelayModel) -> DelayModel {
     model.addingMedian(tail: inputs.assumed[.tailFactor]) ?? model
   }

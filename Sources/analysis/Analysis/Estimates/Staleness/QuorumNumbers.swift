@@ -115,7 +115,8 @@ struct QuorumModel {
 
   private func freedom(_ store: StoreNode) -> QuorumNumbers.Freedom {
     guard let product = store.product else { return .any }
-    // Named levels such as QUORUM and ALL can express only a few quorum sizes.
+    // Quorum sizes count as configurable only if a setting accepts a number. Named levels such as
+    // QUORUM and ALL can express only a few sizes.
     let takesNumbers = product.settings.contains {
       $0.governs == .writes && !$0.isForConditionalWrites && $0.values.isEmpty
     }

@@ -3,8 +3,8 @@ import Quantities
 
 /// A simulation of reads and writes whose quorums need not intersect.
 struct QuorumSimulation: Hashable, Sendable {
-  /// The results so far. The analyses of a spec and of its edits share them, because the designer
-  /// analyzes hundreds of edits, and few of those change a quorum.
+  /// A cache of simulation results, shared by the analyses of a spec and of its edited versions.
+  /// The designer analyzes hundreds of edits, and few of them change a quorum.
   typealias Cache = Memo<QuorumSimulation, StalenessEstimate>
 
   /// The number of simulated trials, which is enough for two significant digits of the 99.9th

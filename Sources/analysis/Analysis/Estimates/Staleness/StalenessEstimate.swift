@@ -143,8 +143,8 @@ struct StalenessModelBuilder {
       if shape.access.read.lag == nil, route.current.contains(index) {
         return StalenessEstimate.none
       }
-      // If a derived store is written directly, its role determines its staleness, unless its
-      // product defines a visibility delay.
+      // Assume that a cache, index or derived store lags behind a source even if it is written
+      // directly, unless its product defines its own delay until writes become visible.
       let isFilled =
         route.filled.contains(index)
         || shape.showsAfterMilliseconds == nil
@@ -253,11 +253,13 @@ struct StalenessModelBuilder {
   private func follower(_ shape: StoreShape) -> StalenessEstimate {
     guard shape.nodes.count > 1 else { return .none }
     guard let leader = shape.leader else {
-      // Even after consensus, a replica still has to apply the agreed write.
+      // Local reads can be stale even with consensus, because a replica applies a write after
+      // commit.
       let isAhead = shape.isConsensus && Access.Read.localModels.contains(shape.reads ?? "")
       return !shape.readsAtOwner && (isAhead || shape.replication == "async") ? peer(shape) : .none
     }
-    // Every replica has the write and makes it visible at the next refresh.
+    // A write that waits for every replica has no replication lag. The refresh delay is added
+    // later.
     if shape.access.write.waitsForAll, shape.showsAfterMilliseconds != nil { return .none }
     var worst: Double?
     for origin in readers(of: shape) {
