@@ -178,7 +178,7 @@ extension ChecklistAnswer {
 }
 
 extension YAMLNode {
-  /// The key of a map as the file spells it.
+  /// Returns this map's key that matches `key`, ignoring letter case and word separators.
   func key(spelled key: String) -> String? {
     SpecFormat.key(key, among: (pairs ?? []).compactMap(\.key.scalarText))
   }

@@ -30,7 +30,7 @@ package struct ChecklistState: Sendable {
     package var isNegative: Bool { answer == .no || answer == .partly }
     package var isContradicted: Bool { answer.map(contradicts) ?? false }
 
-    /// Whether an answer dismisses the item although the spec indicates "no".
+    /// Returns whether `answer` is "yes" or "not applicable" although the spec indicates "no".
     package func contradicts(_ answer: ChecklistAnswer) -> Bool {
       [.yes, .notApplicable].contains(answer) && prepared.answer == .no
     }
@@ -50,7 +50,8 @@ package struct ChecklistState: Sendable {
   static func entry(_ item: PreparedItem, _ given: GivenAnswer?) -> Entry {
     let basis = given?.answer == nil ? nil : given?.basis
     var now = item.basis
-    // If the spec casts doubt on a positive answer, any fact that it did not record may be the cause.
+    // If the spec disputes a "yes" or "not applicable", compare all current facts, because the
+    // cause may be a fact that was not saved with the answer.
     let isContested =
       [.yes, .notApplicable].contains(given?.answer) && [.no, .partly].contains(item.answer)
     if case .facts(let recorded) = basis, !isContested { now = item.basis(comparableTo: recorded) }
@@ -68,7 +69,7 @@ package struct ChecklistState: Sendable {
   package func count(_ condition: (Entry) -> Bool) -> Int { entries.lazy.filter(condition).count }
 }
 
-/// A condition on an item that can fail a run.
+/// A state of a checklist item that can make the `checklist` command fail.
 package enum ChecklistGate: String, Sendable, CaseIterable {
   case unanswered
   /// The answer is "no" or "partly".

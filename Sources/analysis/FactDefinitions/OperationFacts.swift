@@ -144,7 +144,7 @@ package enum OperationFacts {
       "restores_order", .bool, "Its writes do not depend on the order in which its messages arrive."
     ) {
       let (level, writes) = ($0.node.plan.requirements.ordering?.value, $0.node.plan.writes)
-      // Inserts of separate rows undo nothing, although they do not keep a required order.
+      // Inserts never overwrite each other, so their order matters only if the spec requires one.
       let onlyInserts = !writes.isEmpty && writes.allSatisfy { $0.states == [Lifecycle.absent] }
       return .bool($0.node.restoredOrder(level ?? .perKey) != nil || level == nil && onlyInserts)
     },
@@ -320,7 +320,8 @@ package enum OperationFacts {
       }
     }
     let stepCalls = operation.plan.listedSteps.flatMap(\.effectCalls)
-    // A call that is not part of any step may be read-only.
+    // A call outside the declared steps may be read-only, so count it only if it is external and
+    // declares a side effect.
     let called = unique(stepCalls + sideEffectingCalls(operation).filter(\.isExternal)).map(\.name)
     return unique(stores + called)
   }
@@ -331,7 +332,8 @@ package enum OperationFacts {
     unique(operation.plan.writes.filter { matches($0.update.value) }.map(\.item)).map(\.record)
   }
 
-  /// A compensation changes the item in the opposite direction.
+  /// Returns the items that the operation changes only with updates of `kind`. An item written by a
+  /// step with an `undo` is excluded, because the compensation makes the opposite change.
   private static func changed(by operation: OperationNode, onlyWith kind: UpdateKind) -> [String] {
     let steps = operation.plan.steps + operation.plan.errorSteps
     let others = Set(

@@ -1,6 +1,6 @@
 import Expressions
 
-/// A field that is absent, unknown or of another type reads as `nil` or as an empty list.
+/// Typed accessors, which return `nil` or `[]` if a field is absent, unknown or of another type.
 extension Record {
   package func string(_ field: String) -> String? {
     if case .string(let text)? = self[field] { text } else { nil }

@@ -8,7 +8,7 @@ import SystemGraph
 package enum StoreFacts {
   package static let all: [ComputedFact<Located<StoreNode>>] =
     identity + provided + hazards + nodes + users
-  /// The facts that are available before the product stage but depend on the store's settings.
+  /// The facts that depend on a store's settings but are computed before product profiles apply.
   package static let ofSettings: Set<String> = [
     "settings", "named_isolation", "isolation_levels", "engine",
   ]
@@ -80,7 +80,7 @@ package enum StoreFacts {
       "read_at_replicas", .bool,
       "Some operation is specified to read it at a follower or at the nearest replica."
     ) {
-      // If each region has its own store, that store is the nearest one.
+      // With one store per region, `nearest` means the local store rather than a replica of it.
       let targets: [ReadTarget?] = $0.node.value.per == nil ? [.follower, .nearest] : [.follower]
       return .bool($0.node.readers.contains { targets.contains($0.value.readsFrom?.value) })
     },
@@ -625,7 +625,7 @@ package enum StoreFacts {
     func objectives(_ operations: [OperationNode]) -> [DataLoss?] {
       operations.map { $0.plan.requirements.dataLoss?.value }
     }
-    // The loss of a copy, or of an event that every consumer can do without, costs nothing.
+    // Ignore cached copies, and events whose consumers all tolerate loss: losing them is harmless.
     let originals = store.data.filter { $0.stores.count == 1 || store.value.cache == nil }
     let needed = Set(
       store.messaging.filter { !$0.value.tolerates.values.contains(.loss) }.flatMap(\.consumes)

@@ -3,12 +3,13 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// Where the clients of a request are if the spec omits `from`.
+/// Default client locations for a request that omits `from`, its list of client regions.
 ///
-/// They are where its service runs, which `Linker` derives. Otherwise they are in every region, if
-/// there is only one, or if the spec places nothing.
+/// If the request's service has a location, `Linker` puts the clients there. Otherwise, they are
+/// assumed in every region, provided that there is only one or that the spec has no stores and no
+/// service locations.
 extension SystemDescription {
-  /// Returns the spec with default client regions, and the affected requests in `assumedClients`.
+  /// Returns the spec with default client regions, and lists those requests in `assumedClients`.
   func assumingClients() -> SystemDescription {
     let regions = (topology?.value.regions.entries ?? []).filter { $0.value.kind == nil }.map(
       \.name)
@@ -34,7 +35,8 @@ extension SystemDescription {
     return result
   }
 
-  /// The only region, if an operation without `from` has its clients there.
+  /// Returns the spec's only region if the operation's clients are assumed to be there, or else
+  /// `[]`.
   func onlyClientRegion(of name: String) -> [Place] {
     guard assumedClients.contains(name) else { return [] }
     let regions = (topology?.value.regions.entries ?? []).filter { $0.value.kind == nil }
@@ -57,20 +59,20 @@ extension SystemDescription {
     return result
   }
 
-  /// The operations whose clients are assumed in several regions.
+  /// The operations that omit their client regions and are assumed to have clients in several.
   package var assumedRemoteClients: Set<String> {
     assumedClients.filter { operations[$0]?.value.from.count ?? 0 > 1 }
   }
 }
 
-/// Identifies the results that hold only if there are clients in every region.
+/// Identifies the findings and unmet requirements that rest on assuming clients in every region.
 struct AssumedClients {
   private static let presumptionID = "clients-everywhere"
 
-  /// The analysis with the clients next to their data.
+  /// A second analysis for comparison, with each operation's clients in its store leader's region.
   private let local: Analysis
 
-  /// Returns `nil` if no clients are assumed in several regions.
+  /// Reanalyzes the spec with local clients, or returns `nil` if no remote clients were assumed.
   init?(_ graph: Graph, analyze: (SystemDescription) -> Analysis) {
     let names = graph.description.assumedRemoteClients
     guard !names.isEmpty else { return nil }

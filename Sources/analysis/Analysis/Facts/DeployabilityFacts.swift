@@ -124,12 +124,12 @@ struct DeployabilityFacts {
     }
   }
 
-  /// Returns the provider's names for the regions that have voters, starting with the leader's.
-  /// The result is empty unless the product's own provider is specified for all of them.
+  /// Returns the cloud provider's names for the regions that have voters, starting with the
+  /// leader's. The result is empty unless the spec maps all of them to the product's cloud.
   private func providerRegions(_ store: StoreNode) -> [String] {
     guard let product = store.product, !product.regionChoices.isEmpty, let cloud = product.platform
     else { return [] }
-    // A fixed pair also restricts replicas that do not vote.
+    // If the product replicates only between fixed region pairs, check non-voting replicas too.
     let isPaired = product.regionChoices.contains { !$0.pairs.isEmpty }
     let nodes = isPaired ? store.nodes.nodes : store.nodes.voters
     let regions = unique(
@@ -158,7 +158,7 @@ struct DeployabilityFacts {
     }
     return unique(homes).filter { region in
       let voters = store.nodes.voters.filter { $0.place.region == region }
-      // A region that is listed without a zone can stand for any number of nodes.
+      // Skip a region that is listed without a zone, because it may have any number of nodes.
       return voters.count < least && voters.allSatisfy { $0.place.zone != nil }
     }
   }

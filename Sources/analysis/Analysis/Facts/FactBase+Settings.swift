@@ -3,13 +3,10 @@ import SystemGraph
 
 extension FactBase {
   /// Returns each setting value that, on its own, makes a store's product provide the wanted value
-  /// of `fact`.
+  /// of `fact`. The values that wait for the fewest replicas come first.
   ///
-  /// The values that wait for the fewest replicas come first.
-  ///
-  /// - Parameters:
-  ///   - index: The store's position in the spec.
-  ///   - reader: An operation, whose data is written with the settings of its writers.
+  /// `index` is the store's position in the spec. If `reader` names an operation, a value must work
+  /// with the write settings of every operation that writes the data that `reader` reads.
   package func settings(
     ofStore index: Int, giving fact: ProvidedFact, for reader: String? = nil,
     where isWanted: (String) -> Bool

@@ -30,10 +30,10 @@ public final class FactBase: @unchecked Sendable {
   public internal(set) var globals: [Value] = []
   package let graph: Graph
   package internal(set) var budgets = BudgetSheet()
-  /// This property is `nil` until `FactBuilder.build` has computed `budgets`.
+  /// The effects of component failures; `nil` until `FactBuilder.build` has computed `budgets`.
   var faultMatrix: FaultMatrix!
   var timers: [TimerMargins] = []
-  /// For the record of each unverified margin, what a finding about it presumes.
+  /// The assumption behind each `Margin` whose status is `unverified`, keyed by its fact record.
   var marginPresumptions: [ObjectIdentifier: Presumption] = [:]
   /// The estimates of each operation, in spec order.
   var lazyEstimates = Once<[OperationNumbers]> { [] }

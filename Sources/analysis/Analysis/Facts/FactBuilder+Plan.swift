@@ -3,7 +3,7 @@ import FactDefinitions
 import SystemGraph
 import SystemModel
 
-/// Exposes an operation's plan to the rules, in place of the keys that it was resolved from.
+/// Exposes the resolved values of an `OperationPlan` to rules, in place of the raw spec values.
 extension FactBuilder {
   func fillPlan(_ node: OperationNode) {
     let (plan, record) = (node.plan, node.record)
@@ -25,7 +25,7 @@ extension FactBuilder {
     record.set("consumes", .records(plan.consumes.map { facts(of: $0, node) }))
     let requirements = FactTypes.nested.record(
       RecordView(plan.requirements), path: "\(record.path).requirements")
-    // A requirement that the spec omits is not an assumption.
+    // Mark omitted requirements as computed, so that they are not reported as assumptions.
     requirements.origins = requirements.origins?.map { $0 == .assumed ? .computed : $0 }
     record.set("requirements", .record(requirements))
   }

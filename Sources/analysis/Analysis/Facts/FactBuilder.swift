@@ -33,7 +33,7 @@ struct FactBuilder: @unchecked Sendable {
     base = FactBase(file: file, graph: graph, simulations: simulations ?? .init())
   }
 
-  /// - Parameter overrides: The settings that replace those in the spec, keyed by store name.
+  /// Builds the facts and estimates. `overrides` replaces store settings, keyed by store name.
   func build(overrides: [String: [String: String]] = [:]) -> (FactBase, SystemNumbers) {
     let (system, products) = fillComponents(overrides: overrides)
     // The budgets read no facts or estimates, so another core computes them meanwhile.

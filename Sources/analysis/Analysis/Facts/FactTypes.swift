@@ -16,10 +16,10 @@ struct RecordLayout<Context>: Sendable {
   let strata: [AnalysisStage]
   let type: RecordType
 
-  /// - Parameters:
-  ///   - linked: Fields that the builder fills with records. They replace spec fields of the same
-  ///     name.
-  ///   - late: Fields that a later stage fills, grouped by the first stage that may read them.
+  /// Lays out a record type's fields.
+  ///
+  /// `linked` fields hold other records and replace the spec fields of the same name. `late` fields
+  /// are filled by a later analysis stage, and are grouped by the first stage that may read them.
   init(
     _ name: String, stated: [FieldDescriptor], computed facts: [ComputedFact<Context>],
     linked: [RecordField] = [], late: [(fields: [RecordField], stage: AnalysisStage)] = []

@@ -3,7 +3,7 @@ import FactDefinitions
 import Knowledge
 import SystemGraph
 
-/// Exposes the edges and cells of the fault matrix as facts.
+/// Exposes `FaultMatrix` as facts: what depends on each component, and what its failure affects.
 enum FaultFacts {
   static let operation: [ComputedFact<Located<OperationNode>>] = [
     .init(
@@ -88,7 +88,8 @@ enum FaultFacts {
       store.record.set("dependents", .records(unique(all).map(\.record)))
       let needingQuorum = store.writers + locking + (store.scheme.isConsensus ? depending : [])
       store.record.set("quorum_users", .records(unique(needingQuorum).map(\.record)))
-      // If no fallback or optional dependency is declared, only derived stores are optional.
+      // An operation that declares no fallback or optional dependency requires each source of
+      // truth.
       let users = unique(store.readers + store.writers + store.messaging).filter {
         store.isSourceOfTruth && $0.value.fallback == nil && !$0.value.optionalDependencies.isStated
           || !($0.optionalComponents + $0.ignoredComponents).contains(identical: store)

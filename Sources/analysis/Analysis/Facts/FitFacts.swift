@@ -84,7 +84,8 @@ struct FitFacts {
       .size: stated?.size.map { Double($0.value.bytes) },
     ]
     let measures = LoadMeasure.allCases.compactMap { measure -> Fit? in
-      // A tested load covers the store's real queries and batches.
+      // If the spec gives a `tested_load`, skip finer measures such as rows written, because the
+      // load test already ran the real queries and batches.
       guard var demand = load[measure],
         measure == measure.base || tested[measure.base] ?? nil == nil
       else { return nil }
@@ -92,7 +93,7 @@ struct FitFacts {
       guard let limit = tested ?? archetype.flatMap({ planned(measure, store, $0) }), limit > 0
       else { return nil }
       if measure == .rowsWritten, demand <= load[.writes] ?? 0 { return nil }
-      // Without a figure for batches, every row counts as a write.
+      // If the catalog has no separate limit on rows written, count every row as one write.
       if measure == .writes, tested == nil, archetype?.envelope[.rowsWritten] == nil {
         demand = load[.rowsWritten] ?? demand
       }
@@ -128,13 +129,13 @@ struct FitFacts {
     let deployments = Double(store.deployments(in: graph.description))
     let parts = (loads[store.name]?.usableShards ?? 1) * Double(value.run.cells?.value ?? 1)
     if Self.hasSinglePrimary(archetype) {
-      // Replicas can share the reads that need not be current.
+      // Capacity for rows read and searches grows with replicas, as those reads may be stale.
       let instances =
         [.rowsRead, .searches].contains(measure) ? max(nodes, deployments) : deployments
       return archetype.envelope[measure].map { $0 * parts * instances }
     }
     if archetype.shard[measure] == nil, let limit = archetype.envelope[measure] { return limit }
-    // A managed service adds nodes that the spec does not list.
+    // The capacity of a managed service is unknown, as it adds nodes that the spec does not list.
     guard nodes > 0, store.product?.managed != .only else { return nil }
     let offering = archetype.products.first { $0.id == store.product?.id }
     return (offering?.shard[measure] ?? archetype.shard[measure]).map {
@@ -164,7 +165,7 @@ extension DataItem {
 }
 
 extension LoadMeasure {
-  /// The `tested_load` measure that covers this measure.
+  /// The key of the spec's `tested_load` that this measure falls under: size, writes or reads.
   fileprivate var base: LoadMeasure {
     isSize ? .size : [.writes, .rowsWritten, .writeBytes].contains(self) ? .writes : .reads
   }

@@ -8,7 +8,8 @@ import SystemGraph
 struct Linker: Sendable {
   let graph: Graph
 
-  /// - Parameter product: Looks up a product by name. Roles depend on products, and plans on roles.
+  /// Builds and connects the graph's nodes. `product` looks up a product by name, which is needed
+  /// this early because operation plans depend on store roles, and roles depend on products.
   func link(product: (String) -> Product?) {
     let description = graph.description
     graph.data = nodes(description.data) { DataNode($0, FactTypes.data.type) }
@@ -91,7 +92,7 @@ struct Linker: Sendable {
     node.service?.operations.append(node)
     for item in node.reads { item.readers.append(node) }
     for item in node.writes { item.writers.append(node) }
-    // A store's readers and writers are those of its items, whichever copy they use.
+    // Reading or writing an item counts as using every store that holds a copy of it.
     for store in unique(node.reads.flatMap(\.stores)) { store.readers.append(node) }
     func stores(_ names: [Stated<StoreName>?]) -> [StoreNode] {
       names.compactMap { $0.flatMap { graph.store($0.value.text) } }

@@ -3,7 +3,7 @@ import FactDefinitions
 import Knowledge
 import SystemGraph
 
-/// Exposes margins as facts of their subjects.
+/// Exposes each timing check (`Margin`) as a fact of the element that it checks.
 struct MarginFacts {
   let base: FactBase
   let model: MarginModel
@@ -101,8 +101,8 @@ struct MarginFacts {
   }
 
   private func records(_ margins: [Margin], of node: Node, isTimer: Bool = false) -> Value {
-    // A timer's finding lists all of its failing margins, so an unverified margin must not add a
-    // second finding.
+    // Report each timer once. Its finding lists every failed check, so a check that fails only on
+    // an assumed value must not add a second finding.
     var isReported = isTimer && margins.contains { $0.status == .violated }
     return .records(
       margins.map { margin in
@@ -126,9 +126,10 @@ struct MarginFacts {
 }
 
 extension FactBase {
-  /// Returns the presumption of an unverified margin that would make a rule's condition true.
+  /// Finds an `unverified` margin that would make a rule match if it were violated, and returns the
+  /// assumption behind that margin.
   ///
-  /// - Parameter holds: Evaluates the condition under a supposition.
+  /// - Parameter holds: Evaluates the rule's condition with one unknown fact set to a given value.
   func marginPresumption(among unknown: UnknownFacts, holds: (Supposition) -> Bool) -> Presumption?
   {
     guard !marginPresumptions.isEmpty else { return nil }

@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 
 extension Product {
-  /// Replaces the listed zones with their regions if the provider chooses the zones.
+  /// Returns the store with replica zones replaced by regions, if the provider chooses the zones.
   func placing(_ entry: Named<Store>) -> Named<Store> {
     var store = entry.value
     guard store.per == nil, let span = store.replicas.span,
@@ -15,7 +15,8 @@ extension Product {
       region.allSatisfy { $0.value.place.zone != nil }
         && Set(region.map(\.value.place.value)).count == 1
     }
-    // A single zone is evidence against a setting that is only assumed to give zone redundancy.
+    // If the spec lists only one zone in a region, do not infer zone redundancy from assumed
+    // settings.
     guard spansZones(store, trustingAssumptions: !hasLoneZone) else { return entry }
     let regions = listed.map { region in
       var replica = region[0].value
@@ -27,7 +28,7 @@ extension Product {
     return Named(entry.name, at: entry.nameSpan, store, at: entry.span)
   }
 
-  /// Whether the store's settings alone make the profiles provide `spans_zones`.
+  /// Returns whether the store's settings alone make the product replicate across zones.
   private func spansZones(_ store: Store, trustingAssumptions: Bool) -> Bool {
     let stated = store.settings?.value
     let configuration = ProductConfiguration(

@@ -33,7 +33,7 @@ extension SystemDescription {
       result.team = team.replacing(value)
     }
     if let constraints {
-      // A name that implies a setting, such as `rds-mysql`, is narrower than the ID.
+      // Keep a name that implies a setting, such as `rds-mysql`: its ID would match more stores.
       func constrained(_ name: String) -> String {
         knowledge.reference(to: name).flatMap { $0.settings.isEmpty ? $0.product.id : nil } ?? name
       }
@@ -81,8 +81,8 @@ extension Store {
 }
 
 extension Product {
-  /// The name of a setting that is written as an environment variable (`ETCD_NAME`) or with its section
-  /// (`postgresql.parameters.fsync`); `nil` if the product knows it as it is written.
+  /// Returns a setting's name without its environment prefix (`ETCD_NAME`) or section prefix
+  /// (`postgresql.parameters.fsync`), or `nil` if the product already recognizes `name`.
   func unprefixed(_ name: String) -> String? {
     guard setting(named: name) == nil else { return nil }
     if let prefix = ["\(id.uppercased())_CFG_", "\(id.uppercased())_"].first(where: name.hasPrefix)

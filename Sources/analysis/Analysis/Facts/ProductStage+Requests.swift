@@ -68,7 +68,7 @@ extension ProductStage {
       }
       guard let provided else { continue }
       let own = StoreNode(over: store)
-      // Any difference from the store comes from the operation's own settings.
+      // Point these facts at the operation's settings, which cause any difference from the store.
       let value = operation.value
       let span =
         value.settings?.span ?? value.isolation?.span ?? operation.plan.guardKind.stated?.span

@@ -16,13 +16,13 @@ struct ProductStage: @unchecked Sendable {
   let base: FactBase
   let graph: Graph
 
-  /// - Parameter overrides: The settings that replace those in the spec, keyed by store name.
+  /// Computes every store's guarantees. `overrides` replaces store settings, keyed by store name.
   func run(overrides: [String: [String: String]]) {
     for store in graph.stores {
       store.nodes = nodes(of: store)
       store.record.set("role", .string(store.role.rawValue))
     }
-    // An early fact can read other stores, so compute all of them before configuring any store.
+    // `earlyFacts` can read other stores, so compute them for all stores before configuring any.
     inChunks(graph.stores) { $0.fillEarlyFacts($1, Self.earlyFacts) }
     inChunks(graph.stores) { stage, store in
       stage.configure(
@@ -75,11 +75,10 @@ struct ProductStage: @unchecked Sendable {
     }
   }
 
-  /// Computes a store's guarantees under its own settings, with optional changes.
+  /// Computes a store's guarantees from its product's configuration, with optional setting changes.
   ///
-  /// - Parameters:
-  ///   - configuration: The product's configuration for this store.
-  ///   - isOther: Whether the product replaces the one in the spec.
+  /// - Parameter isOther: Whether `configuration` is for a different product than the spec names,
+  ///   in which case the spec's explicit `guarantees` are not applied.
   func configure(
     _ store: StoreNode, as configuration: ProductConfiguration?,
     changing changes: [String: String] = [:], isOther: Bool = false
@@ -142,8 +141,8 @@ struct ProductStage: @unchecked Sendable {
     guard let guarantees = store.value.guarantees?.value else { return }
     var stated = ProvidedFacts()
     for entry in guarantees.facts { stated[entry.fact] = entry.stated.value }
-    // Infer `loses_acknowledged` if it is unknown or if the declared replication or flush policy
-    // differs from the profile. A guarantee that only repeats the profile changes nothing else.
+    // Infer when acknowledged writes can be lost only if the product's profile does not say, or if
+    // the spec declares a different replication method or flush policy than the profile.
     let differs = [ProvidedFact.replication, .flush].contains { fact in
       stated[fact].map { $0 != store.provided[fact] } ?? false
     }

@@ -93,7 +93,7 @@ struct StatedFacts {
     return record
   }
 
-  /// - Parameter key: The field's key below `path`, which only a nested record needs.
+  /// Converts a spec value to a fact value. `path` and `key` form the path of any nested record.
   func value(_ value: FieldValue, path: String, key: @autoclosure () -> String) -> Value {
     switch value {
     case .bool(let flag): .bool(flag)
@@ -129,10 +129,9 @@ struct StatedFacts {
 struct StatedLayout: Sendable {
   struct Field: Sendable {
     let key: String
-    /// The fact's index, or `nil` if the field is omitted.
+    /// The fact's index, or `nil` if another fact of the same name replaces the field.
     var factIndex: Int?
-    /// The index of the computed fact that replaces an omitted field and inherits the field's
-    /// source location.
+    /// The index of the computed fact that replaces this field and inherits its source location.
     var replacedBy: Int?
     let fallback: FieldValue?
     /// The origin to record if the field is not specified.
@@ -155,9 +154,8 @@ struct StatedLayout: Sendable {
     }
   }
 
-  /// - Parameters:
-  ///   - places: The fact index for each field, or `nil` if the field is omitted.
-  ///   - replacedBy: For each omitted field, the fact that replaces it.
+  /// Creates a layout in which other facts replace some fields. `places` holds each field's fact
+  /// index, or `nil` for a replaced field, and `replacedBy` holds the index of each replacement.
   init(_ descriptors: [FieldDescriptor], places: [Int?], replacedBy: [Int?]) {
     self.init(descriptors)
     for index in fields.indices {
