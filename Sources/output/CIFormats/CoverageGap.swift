@@ -1,6 +1,6 @@
 /// A part of the deployment files that a scan did not check.
 package struct CoverageGap: Sendable {
-  /// The identifier that takes the place of a rule ID.
+  /// The ID that CI formats show for a coverage gap, where a finding would have its rule ID.
   static let id = "not-checked"
 
   /// The file as the user named it.
@@ -17,8 +17,8 @@ package struct CoverageGap: Sendable {
 }
 
 extension [CoverageGap] {
-  /// The sentence that precedes the counts of findings, with a trailing space; empty if there are
-  /// no gaps.
+  /// A sentence that reports the coverage gaps, to print before the finding counts. It ends in a
+  /// space, and is empty if there are no gaps.
   package var preface: String {
     isEmpty ? "" : "Incomplete: \(count) item\(count == 1 ? " was" : "s were") not checked. "
   }

@@ -13,7 +13,7 @@ package struct FixSummary {
     package let change: PresentedFinding.Change
     /// The findings that the fix resolves, each written as `RULE@SUBJECT`.
     package let resolved: [String]
-    /// The findings that are reported in place of the resolved findings.
+    /// The findings that appear only after the fix is applied.
     package let uncovered: [String]
     /// The paths of the values that the fix changes through a YAML anchor.
     package let shared: [String]

@@ -14,7 +14,7 @@ extension Review {
     func view(isForReview: Bool) -> TemplateParts {
       document.isForReview = isForReview
       var view = document.view
-      // Resolve `figure` in the review's scope, which has the report's chart placeholders and more.
+      // Use the review's `figure` template variable, whose chart placeholders include the report's.
       view.inherit("figure")
       return view
     }

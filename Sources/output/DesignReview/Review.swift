@@ -59,7 +59,7 @@ package struct Review: Sendable {
   package let decisions: ReviewContent.Decisions
   /// The comparisons behind the design, as several Markdown blocks; `nil` if there are none.
   package let benchmarks: String?
-  /// Equal to `benchmarks`, because every benchmark supports a design decision.
+  /// The benchmarks that support a design decision. All do, so this equals `benchmarks`.
   package let mainBenchmark: String?
   package let furtherBenchmarks: String? = nil
   package let failureModes: ReviewContent.FailureModes
@@ -214,7 +214,7 @@ extension Review {
     package let items: [Item]
     /// The leading elements of `items`, which the document shows in detail.
     package let detailed: [Item]
-    /// The remaining items.
+    /// The elements of `items` that are not in `detailed`.
     package let others: [Item]
     /// A note that says that some findings are omitted, or `nil` if all are shown.
     package let furtherFindings: String?

@@ -8,7 +8,7 @@ struct CrossReferences {
   /// The prefix of a `PageMarker` whose name becomes an element ID.
   static let targetPrefix = "target "
 
-  /// The kind of heading that a word before a number refers to.
+  /// Maps the noun in a reference such as "step 2" to the kind of heading that it links to.
   private static let nouns = ["section": "section", "finding": "finding", "step": "finding"]
 
   /// The element ID for each short ID and for each numbered heading.
@@ -82,7 +82,8 @@ struct CrossReferences {
     (title.hasSuffix(".") ? String(title.dropLast()) : title).lowercased()
   }
 
-  /// Marks the table rows, list items and paragraphs that start with a new short ID.
+  /// Adds a link target to each table row, list item or paragraph that starts with a new short ID,
+  /// such as `D1`.
   private mutating func defining(_ block: Block) -> Block {
     switch block {
     case .paragraph(let text):

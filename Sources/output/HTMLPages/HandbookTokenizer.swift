@@ -50,7 +50,7 @@ package struct ArticleMentions {
   private var firstWords: Set<String> = []
   private var longest = 1
 
-  /// - Parameter names: The phrases that count as a mention of an article.
+  /// Indexes the articles by `names`, which returns the phrases that count as a mention of each.
   package init(_ articles: [Article], by names: (Article) -> [String] = { $0.linked }) {
     for article in articles {
       for words in names(article).map(HandbookTokenizer.split) where !words.isEmpty {

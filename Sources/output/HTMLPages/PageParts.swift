@@ -8,7 +8,7 @@ import ReportModel
 
 /// The content that an HTML page adds to its Markdown document, keyed by `PageMarker` name.
 package struct PageParts {
-  /// The HTML of the charts and controls. Each entry replaces a mark that is alone on its line.
+  /// The HTML of the charts and controls. Each replaces a `PageMarker` that is alone on its line.
   package var figures: [String: String] = [:]
   /// The tags for the sections and table rows of findings.
   package var findings: [String: FindingTag] = [:]

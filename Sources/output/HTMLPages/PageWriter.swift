@@ -203,7 +203,7 @@ package struct PageWriter {
     markup.element("thead") { markup in
       markup.element("tr") { markup in
         for cell in header {
-          // A column of numbers or short labels may have no header.
+          // Write an empty column heading as a plain cell, because it labels nothing.
           let name = cell.isEmpty ? "td" : "th"
           markup.open(name, ["scope": cell.isEmpty ? nil : "col"])
           markup.addMarkup(inlines.html(cell))

@@ -70,7 +70,8 @@ extension Handbook {
   /// - Throws: If the page template has a syntax error.
   package func html(files: HTMLReport.Files) throws -> String {
     var blocks: [Block] = []
-    // Anchors must be generated in the same order as in `PageWriter`.
+    // Generate anchors in the same order as `PageWriter`, so that duplicate headings get the same
+    // IDs here as on the page.
     var anchors = Anchors()
     var targets: [String: String] = [:]
     for part in parts {

@@ -40,8 +40,8 @@ struct FaultTable {
     var cells: [String: [Effect?]] = [:]
     for (index, row) in rows.enumerated() {
       for (operation, var effect) in row.effects {
-        // Drop the last name of the causal path, so that operations that differ only there share a
-        // column.
+        // Drop the last name in the fault's propagation path, so that operations with otherwise
+        // identical effects share a column.
         effect.path.removeLast()
         cells[operation, default: Array(repeating: nil, count: rows.count)][index] = effect
       }

@@ -73,7 +73,7 @@ extension MarkdownReport {
   private func paragraph(_ decision: ReportedApproach.Decision, withAlternative: Bool) -> String {
     let lead =
       "**\(decision.title)** for \(subjects(of: decision))\(decision.isToImplement ? " (to implement)" : "")."
-    // The parameters already describe a store or a lock, so omit the summary.
+    // Omit the summary of a replication or election decision if its parameters already describe it.
     let isDescribed =
       [.replication, .election].contains(decision.aspect) && !decision.parameters.isEmpty
     let count = isDescribed ? 0 : decision.aspect == .consistency ? 1 : 2

@@ -27,9 +27,9 @@ extension MarkdownReport {
     view["assumed"] = TemplateParts.list(result.figures.value.assumptions)
   }
 
-  /// The table of requirements; `nil` if there are none. In the default report, a met row from a
-  /// proposal or blueprint appears only for `requirements`, `constraints`, `invariants` or
-  /// `resident`.
+  /// The table of requirements; `nil` if there are none. The default report hides the met
+  /// requirements of a proposal or blueprint, except those under the spec keys `requirements`,
+  /// `constraints`, `invariants` and `resident`.
   package var requirements: String? {
     let rows = result.requirements.value
     let shown = rows.filter { row in
@@ -58,7 +58,7 @@ extension MarkdownReport {
     return MarkdownText.table(
       ["requirement", "result", "reason"] + (outcomes == nil ? [] : ["after the plan"]),
       lines.prefix(limit).flatMap { alike in
-        // Each reason has a row of its own.
+        // If a requirement's result has several reasons, give each reason its own table row.
         ([alike[0].reason] + alike[0].otherReasons.prefix(self.limit(2))
           + [omission(alike[0].otherReasons.count - self.limit(2), "reason")].compactMap(\.self))
           .map { reason in
@@ -70,8 +70,8 @@ extension MarkdownReport {
     ).map { $0 + note }
   }
 
-  /// The requirement conflicts that no step explains, because later steps of a long plan get only
-  /// one line.
+  /// Describes the requirement conflicts that are not explained in the plan, because they have no
+  /// step or their step is shortened to one line.
   private var conflicts: [String] {
     result.conflicts.value.filter { $0.step.map { $0 > laidOutSteps.count } ?? true }.flatMap {
       ["**\($0.title).** \($0.reason)"] + $0.optionBlocks(hasFix: false)

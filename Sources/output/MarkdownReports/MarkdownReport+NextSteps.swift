@@ -23,8 +23,8 @@ extension MarkdownReport {
     lines += next.unchecked.map { "**Not checked:** \($0)." } + [next.coverage]
     lines += questions.map(Optional.some)
     lines += [
-      // Mention omitted questions only in a full report, or in a proposal, where they are
-      // assumptions.
+      // Count the omitted questions only in a full report or a proposal. A proposal's questions are
+      // assumptions that the user must confirm.
       isProposal || isFull ? omission(next.questions.count - questions.count, "question") : nil,
       next.drills.isEmpty
         ? nil : "**Test in staging:** \(next.drills.joined(separator: ". Also ")).",

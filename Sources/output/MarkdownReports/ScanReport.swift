@@ -99,7 +99,8 @@ package struct ScanReport {
 
   private var development: String? {
     guard !aside.isEmpty else { return nil }
-    // A file that other environments use too must not be suggested for exclusion.
+    // Suggest excluding a development file from the scan only if no other environment has findings
+    // in it.
     let all = Set(aside.map(\.location.file.name))
     let own = all.subtracting(
       (result.findings.value + stagingRedundancy).map(\.location.file.name))

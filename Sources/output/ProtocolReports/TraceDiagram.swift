@@ -14,7 +14,7 @@ struct TraceDiagram {
   /// The number of events above which a trace is abridged.
   private static let longestTrace = 30
 
-  /// Whether statements are left out.
+  /// Whether some database statements are hidden to shorten a long trace.
   let isAbridged: Bool
 
   /// Creates a diagram. In a long trace, it hides the database statements of runs that finish

@@ -26,8 +26,8 @@ struct BudgetChange {
     }
     let (before, after) = (utilizations(oldRows), utilizations(newRows))
     let changes = Set(before.keys).union(after.keys).compactMap { key -> BudgetChange? in
-      // A report lists a degraded scenario only if its utilization is higher than at peak or it
-      // raises a question about an unspecified input, so fall back to the peak value.
+      // If a report lacks this failure scenario, use its value at peak load. Reports list a failure
+      // scenario only if it raises utilization or prompts a question about an unspecified input.
       let peak = [key[0], key[1], "peak"]
       let (was, now) = ((before[key] ?? before[peak])?.share, after[key] ?? after[peak])
       guard text(was) != text(now?.share) else { return nil }

@@ -3,7 +3,7 @@ import Markup
 import ReportModel
 
 extension ReportedComparison {
-  /// Whether a design is better, or the table shows a difference.
+  /// Whether the two designs differ, either in the verdict or in any row of the comparison table.
   package var isChanged: Bool {
     preferred != nil || options.rows.contains { $0.cells[0] != $0.cells[1] }
   }

@@ -96,8 +96,8 @@ package struct DesignDiff {
       pairs, old.document["numbers"] ?? .null, new.document["numbers"] ?? .null)
   }
 
-  /// Returns the new report's findings for requirements that were already unmet for the same
-  /// reason.
+  /// Returns the fingerprints of the findings in `new` that explain a requirement that `old`
+  /// already missed for the same reason.
   private static func explanations(in new: RecordedReport, ofUnmetIn old: RecordedReport)
     -> [String]
   {
@@ -143,7 +143,8 @@ package struct DesignDiff {
 
   package var isEmpty: Bool { listsNothing && comparison?.isChanged != true }
 
-  /// Whether nothing differs outside `comparison`.
+  /// Whether there are no changes to list. The side-by-side `comparison` may still show
+  /// differences.
   var listsNothing: Bool {
     added.isEmpty && removed.isEmpty && guarantees.isEmpty && decisions.isEmpty
       && findings.isEmpty && numbers.isEmpty && budgets.isEmpty

@@ -105,8 +105,8 @@ struct DiffLines {
   private func guarantees(_ direction: GuaranteeOrder?) -> [String] {
     let changes = diff.guarantees.filter { $0.direction == direction }
     let losses = changes.filter { $0.loss != nil }
-    // Changes in survivability and store durability are listed only if no failure outcome already
-    // shows them.
+    // Skip a change in survivability or store durability if the changed outcome of a specific
+    // failure already reports it.
     let listed = changes.filter { change in
       if let store = change.store { return !losses.contains { $0.aspect.contains(" \(store) ") } }
       return change.loss == nil && (change.aspect != GuaranteeChange.survives || losses.isEmpty)

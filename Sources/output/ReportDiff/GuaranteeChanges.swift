@@ -63,7 +63,8 @@ extension GuaranteeChange {
     let before = Dictionary(results(old).map { ($0.key, $0.result) }) { first, _ in first }
     return results(new).compactMap { key, result, isEstimate in
       guard let was = before[key], was != result, !isEstimate else { return nil }
-      // A requirement that only becomes unverified is not weaker, so it does not fail the command.
+      // A requirement that only becomes unverified does not count as weaker, so it does not fail
+      // `diff`.
       let direction: GuaranteeOrder? =
         result == .notMet && was.holds ? .weaker : !was.holds && result.holds ? .stronger : nil
       var change = GuaranteeChange(key[0], "result", recorded(was), recorded(result), direction)
@@ -191,7 +192,7 @@ struct GuaranteeComparison {
   /// each improvement.
   private static func compareService(_ old: RecordedFailure, _ new: RecordedFailure) -> [Int] {
     guard old.state == new.state else { return [sign(rank(old.state), rank(new.state))] }
-    // An empty list means all regions.
+    // An empty `refusedIn` means that requests are rejected in all regions.
     guard !old.refusedIn.isEmpty, !new.refusedIn.isEmpty else {
       return old.refusedIn.isEmpty == new.refusedIn.isEmpty ? [] : [old.refusedIn.isEmpty ? -1 : 1]
     }

@@ -79,8 +79,8 @@ struct NumberComparison {
       unit: .milliseconds),
   ]
 
-  /// The lists under `numbers`, each with the key that identifies an entry and the figures to
-  /// compare.
+  /// The lists in the JSON report's `numbers` member. For each, `name` is the key that identifies
+  /// an entry, and `figures` are the values to compare.
   private static let lists: [(list: String, name: String, figures: [ComparedNumber])] = [
     (
       "leases", "name",

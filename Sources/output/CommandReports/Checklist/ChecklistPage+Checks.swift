@@ -8,7 +8,8 @@ import Verification
 extension ChecklistPage {
   private static let traceLimit = 3
 
-  /// Whether the item lists the check's property among its rules.
+  /// Whether a model checker check bears on this checklist item, which is so if the item's `rules`
+  /// name the checked property.
   private func isRelevant(_ check: Check.ID) -> Bool {
     entry.prepared.item.rules.contains(check.property.rawValue)
   }

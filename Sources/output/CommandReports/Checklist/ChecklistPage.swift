@@ -40,7 +40,7 @@ package struct ChecklistPage {
     self.analysis = analysis
   }
 
-  /// The whole item.
+  /// All paragraphs of the checklist item, in display order.
   package var paragraphs: [Paragraph] { question + findings + traces + exercises + answer }
 
   /// The title and the question.

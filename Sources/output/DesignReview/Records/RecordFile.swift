@@ -6,8 +6,8 @@ import TextFormatting
 /// A decision record on disk: the decision that it covers, its status, and any notes that users
 /// added below the marker.
 struct RecordFile {
-  /// The marker line in a record. Everything below the marker belongs to the user. Stored records
-  /// are recognized by this exact text, or by the one that earlier releases wrote.
+  /// The line that separates a record's generated text from the user's notes below it. Existing
+  /// records are recognized by this exact text or by `formerMarker`.
   static let marker =
     "<!-- dsdesign regenerates the text above this line, and keeps the text below it -->"
   private static let formerMarker =

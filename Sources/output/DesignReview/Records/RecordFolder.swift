@@ -127,7 +127,7 @@ package struct RecordFolder {
       var left: [String] = []
       for name in record.subjects {
         let key = "\(record.topic) \(name)"
-        // The topic no longer applies to this subject.
+        // Drop the subject from the record if the topic no longer applies to it.
         guard let choice = now[key] else { continue }
         guard choice != record.choice, let successor = holders["\(key) \(choice)"] else {
           left.append(name)

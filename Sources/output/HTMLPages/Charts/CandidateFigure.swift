@@ -39,7 +39,8 @@ struct CandidateFigure {
       id: "figure-candidates", title: "The designs compared", caption: caption, svg: markup.text)
   }
 
-  /// The request whose p99 differs most between the designs, or else the slowest.
+  /// The operation whose latency is charted: the one whose p99 differs most between the designs, or
+  /// the slowest if none differs by more than 10%.
   private var telltaleOperation: (name: String, differs: Bool)? {
     let shared = candidates[0].latencies.map(\.operation).compactMap {
       name -> (name: String, ratio: Double, time: Double)? in

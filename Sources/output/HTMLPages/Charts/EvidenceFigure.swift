@@ -5,7 +5,7 @@ import ReportModel
 /// bars.
 struct EvidenceFigure {
   let comparison: ReportedEvidence.Benchmark
-  /// The index among all comparisons, which makes the element IDs unique.
+  /// The benchmark's index in the report, which makes the element IDs unique.
   let index: Int
 
   /// The figure, or `nil` if all options have the same results.

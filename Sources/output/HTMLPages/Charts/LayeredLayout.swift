@@ -104,7 +104,8 @@ struct LayeredLayout {
     }
   }
 
-  /// The first item, and the others that fit beside it.
+  /// Returns the items to place in a row of width `space`. The first item is included even if it is
+  /// too wide.
   private static func fitting(_ items: [Int], in space: Double, width: (Int) -> Double) -> [Int] {
     var left = space
     return items.filter { item in
@@ -166,7 +167,7 @@ struct LayeredLayout {
     let widest =
       rows.map { $0.reduce(-Self.gap) { $0 + cells[$1].size.width + Self.gap } }.max() ?? 0
     let span = max(width, widest)
-    // Spare width goes to the gaps.
+    // Use any spare width to widen the gaps between cells.
     let gap = min(2.5 * Self.gap, Self.gap + (span - widest) / Double(rows.map(\.count).max() ?? 1))
     for cell in cells.indices { cells[cell].x = span / 2 }
     for sweep in 0..<4 * Self.sweeps {

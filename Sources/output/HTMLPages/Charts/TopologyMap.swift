@@ -199,8 +199,8 @@ struct LinkLanes {
     }
     self.lane = lane
     count = taken.count
-    // Upward links attach above downward links. Within each group, farther lanes attach nearer the
-    // middle.
+    // To avoid crossings, attach a region's upward links above its downward links, and attach links
+    // in outer lanes nearer the region's middle.
     var ends: [Int: [Int]] = [:]
     for region in Set(links.flatMap { [$0.first, $0.second] }) {
       let up = links.indices.filter { links[$0].second == region }
