@@ -43,8 +43,8 @@ extension DecisionGroup {
       if case .unknown = $0.origin { true } else { false }
     }
     guard case .string = value, isKnown else { return false }
-    // If the topic has no way to detect the recommended option, the system may already use that
-    // option.
+    // Report a difference only if the topic's `current` expression can detect the recommended
+    // option. Otherwise, the system may already use that option.
     return current.source.contains("'\(option.id)'")
   }
 }

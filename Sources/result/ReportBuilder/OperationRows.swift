@@ -64,7 +64,8 @@ package struct OperationRows {
     let statedModels = needs.consistency.map(\.id).filter { declaredModels.contains($0) }
     let inferredModels = needs.consistency.map(\.id).filter { !declaredModels.contains($0) }
     if needs.partition != .either {
-      // Show CP as stated if the spec states a consistency model that requires coordination.
+      // List CP as stated, not inferred, if the spec states a consistency model that needs
+      // coordination.
       let isImplied = needs.needsCoordination && inferredModels.isEmpty
       add(needs.partition == .refuse ? "CP" : "AP", isStated: needs.isPartitionStated || isImplied)
     }
@@ -166,8 +167,8 @@ package struct OperationRows {
     let isInPart =
       operation.needs.atomicity && !operation.subject.names(of: "external_calls").isEmpty
     guard !provided.isEmpty else { return "no guarantee" }
-    // When `linearizable` or `eventual` is listed together with an isolation level, it describes
-    // how recent the data is that a read returns.
+    // Next to an isolation level, `linearizable` and `eventual` describe only the freshness of
+    // reads, so label them accordingly.
     let isPerItem = !operation.missing.isEmpty || operation.needs.scope ?? .perKey == .perKey
     let node = analysis.facts.graph.operation(operation.subject.name)
     let lagging = provided.contains("linearizable") ? node?.laggingCopy : nil

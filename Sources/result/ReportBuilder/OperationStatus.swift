@@ -81,7 +81,8 @@ struct OperationStatus {
       let label = Answer($0.conclusion).status.label
       return "\(worst == .notMet ? "**\(label)**" : label): \(names.joined(separator: ", "))"
     }
-    // Treat the operation's brokers like the stores that it writes.
+    // Count findings about the operation's brokers as risks to it, like those about the stores that
+    // it writes.
     let stores =
       (node.writtenStores + node.publishes.compactMap(\.store) + node.consumes.compactMap(\.store))
       .map(\.name)
@@ -135,7 +136,8 @@ extension OperationAnalysis {
     !subject.names(of: "reads").isEmpty || !subject.names(of: "writes").isEmpty
   }
 
-  /// Whether the operation reads a store whose guarantees are not included in `provided`.
+  /// Whether `provided` covers only the stores that the operation writes, although it also reads
+  /// others.
   var omitsReads: Bool {
     let written = subject.names(of: "written_stores")
     return needs.appliesOnlyToWrites && !written.isEmpty

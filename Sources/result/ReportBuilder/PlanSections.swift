@@ -61,8 +61,8 @@ package struct PlanSections {
       )
     case .pivot:
       (
-        // A pivot has a compensation only if the spec says that every later step eventually
-        // succeeds.
+        // If the saga's pivot step has a compensation, call it unnecessary. Such a step is the
+        // pivot only if the spec says that every later step eventually succeeds.
         "**pivot (point of no return)**"
           + (step.undo.map {
             ": no later step can be rejected, so \(MarkdownText.tableCode($0)) is not needed here"

@@ -147,8 +147,8 @@ struct DistinctTexts {
     for piece in MarkdownText.pieces(text) {
       guard piece.isCode else {
         let isSeparator = piece.text == ", " || piece.text == " and "
-        // Use a placeholder for a separator that follows a name. The separator stays in the result
-        // only if no other name follows it.
+        // To collapse a list of names, replace each separator after a name with U+E000, and remove
+        // that character if another name follows.
         shape += isSeparator && shape.hasSuffix("`") ? "\u{E000}" : piece.text
         continue
       }

@@ -26,8 +26,8 @@ package struct QuestionText {
     "\(questionText(question)) \(question.answers.isEmpty || !isYesOrNo(question) ? possibleOutcomes(question) : outcomes(question))"
   }
 
-  /// Returns whether the listed answers are direct answers to the question. If the question asks
-  /// for a location or a number, "yes" and "no" refer to a derived fact instead.
+  /// Whether the listed answers fit the question's wording. They do not if the question asks for a
+  /// location or a number but the answers are "yes" and "no", which then refer to a derived fact.
   private func isYesOrNo(_ question: Question) -> Bool {
     !question.asksForValue || !question.answers.contains { $0.values.contains("yes") }
   }

@@ -45,8 +45,8 @@ package struct Report: Sendable {
   package private(set) var applicableDecisions: [Decision]
   /// Whether this report was returned by `describingTarget`, and so has the target's decisions.
   package private(set) var describesTarget = false
-  /// The report on the proposed spec, which supplies the build steps. It is set only if this report
-  /// is a proposal that keeps the findings of the user's spec.
+  /// The report on the generated spec, which supplies the build steps. It is set only for a
+  /// proposal whose own findings are about the user's spec (`replacesSpec` is `false`).
   private(set) var presented: Once<Report>?
 
   package init(
@@ -73,8 +73,8 @@ package struct Report: Sendable {
     let lazyCauses = Once<(all: [Cause], roots: [String: Finding])> {
       let open = analysis.findings.filter { !$0.isAccepted }
       let causes = Cause.all(of: open, conflict: analysis.conflict(explaining:)) { finding in
-        // If a design decision would remove other findings, group them under it even if its edits
-        // have side effects.
+        // If resolving this finding takes a design decision, group the findings that the decision
+        // removes under this one, even if the decision's edits have side effects.
         decisions.value[finding.fingerprint]
           ?? major.value[finding.fingerprint].flatMap { $0.failure == nil ? $0 : nil }
       }
@@ -149,7 +149,8 @@ package struct Report: Sendable {
         target.score.shortfalls.filter { $0.subject == name }.map(\.requirement)
       }
     }
-    // If requirements conflict, report the recommended option instead of the target's behavior.
+    // For subjects with conflicting requirements, keep the analysis's recommended option instead of
+    // the option that the target uses.
     let conflicted = Set(report.analysis.choices.joined().map(\.subject.path))
     let used = Dictionary(grouping: target.analysis.decisions, by: \.subject.path)
     let outlined = target.isProposal ? report.approach.explained.filter(\.isToImplement) : []

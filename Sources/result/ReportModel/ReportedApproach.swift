@@ -27,7 +27,8 @@ package struct ReportedApproach: Sendable {
     package let option: String
     package let title: String
     package let subjects: [String]
-    /// Whether the pattern is unchecked, because the spec does not list its steps yet.
+    /// Whether the pattern is only an outline: the spec does not list its steps, so it was not
+    /// checked.
     package let isToImplement: Bool
     package let summary: String
     /// The option's configuration for the spec's topology.
@@ -197,7 +198,7 @@ package struct ReportedFollowUp: Sendable {
   /// The requirements that are still not verified after the plan.
   package struct Unverified: Sendable {
     package let names: [String]
-    /// The reasons for the requirements that become unverified only after the patches.
+    /// Explanations for the requirements that become unverified only after the plan's patches.
     package let reasons: [String]
     /// The ID under which the first requirement can be accepted as a risk.
     package let riskID: String
@@ -212,7 +213,7 @@ package struct ReportedFollowUp: Sendable {
 
   /// What the user must do if the spec is unfinished. No other property is then set.
   package var instruction: String?
-  /// The subjects whose outlines leave something to decide.
+  /// The subjects whose protocol is only outlined, so that the user must still decide its details.
   package var outlined: [String] = []
   package var unsettled: Unverified?
   /// A clause for each thing that the analysis did not check.

@@ -2,7 +2,8 @@ import Parallel
 
 /// The values behind the diagrams and charts. Names are plain text, and times are in milliseconds.
 package struct ReportedCharts: Sendable {
-  /// The latency from the slowest client region, for operations that have the same estimate.
+  /// The estimated latency from the slowest client region. Operations with equal estimates share
+  /// one value.
   package struct Latency: Sendable {
     package let operations: [String]
     package let p50, p99, p999: Double

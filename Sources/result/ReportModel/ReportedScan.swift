@@ -1,10 +1,10 @@
-/// The result of scanning deployment files. Findings that the report only counts are kept
-/// separately.
+/// The result of scanning deployment files. Findings that the report counts but does not describe
+/// are stored outside `result`.
 package struct ReportedScan: Sendable {
   package let result: ReportResult
   /// The findings in development, test and example files.
   package let aside: [ReportedFinding]
-  /// The findings about redundancy in staging, which rarely needs it.
+  /// The findings about missing redundancy in staging environments, which rarely need redundancy.
   package let stagingRedundancy: [ReportedFinding]
 
   package init(result: ReportResult, aside: [ReportedFinding], stagingRedundancy: [ReportedFinding])

@@ -40,7 +40,8 @@ package struct ReportedStep: Sendable {
   package var operations: [String]?
   /// The letter that identifies the requirement conflict that this step resolves, if any.
   package var choice: String?
-  /// Whether the conflict named by `choice` already explains the problem.
+  /// Whether `problem` can be omitted because the requirement conflict in `choice` already explains
+  /// it.
   package var restatesConflict = false
   /// A sentence for each other serious finding that the step closes.
   package var furtherProblems: [String] = []

@@ -9,8 +9,8 @@ package struct TopologyLayout: Sendable {
     package var isLeader = false
     /// Labels for the node's role, count and planned change, such as `leader`, `×3` or `to add`.
     package var notes: [String]
-    /// The plan steps about the component, its operations or its data. Only one node per component
-    /// has them.
+    /// The plan steps that concern the component, its operations or its data. They are set on only
+    /// one of the component's nodes.
     package var steps: [(number: Int, severity: Severity)] = []
 
     package init(name: String, isStore: Bool, isLeader: Bool = false, notes: [String] = []) {

@@ -65,8 +65,8 @@ package struct Triage: Sendable {
     }
     for finding in suppressed { _ = take(finding) { _ in true } }
     self.statuses = standings
-    // One finding covers all defects of a lock and has their fingerprints. Do not list any of those
-    // defects as gone while that finding remains.
+    // A lock's defects are merged into one finding that carries all their fingerprints. While that
+    // finding remains, do not list any of those defects as gone.
     let merged = Set(findings.filter { $0.subject.kind == .coordination }.flatMap(\.fingerprints))
     gone = baseline.findings.indices.filter { !isMatched[$0] }.map { baseline.findings[$0] }
       .filter { !merged.contains($0.fingerprint) }

@@ -37,7 +37,8 @@ struct ApproachText: Sendable {
       })
   }
 
-  /// The system's CP or AP choice; `nil` if no requirement raises the question.
+  /// The system's CP or AP choice; `nil` unless the spec states a consistency or partition
+  /// requirement.
   var stance: String? {
     let isAtIssue = analysis.requirements.stated.contains {
       [.onPartition, .consistency].contains($0.kind)

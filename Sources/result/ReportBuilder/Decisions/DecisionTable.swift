@@ -61,8 +61,8 @@ package struct DecisionTable {
     }
   }
 
-  /// Returns the step's secondary findings whose own fix overlaps the step's patch. The patch
-  /// changes the decisions on their topics too.
+  /// Returns the step's secondary findings whose fix shares an edit with the step's patch, so that
+  /// the table also shows the decisions that those fixes change.
   private func sharingFix(_ step: PresentedFinding) -> [Finding] {
     let edits = Set(step.edits)
     return step.findings.prefix(ReportResult.rowLimit).filter { finding in
@@ -90,9 +90,9 @@ package struct DecisionTable {
   private func today(_ topic: DesignTopic, for findings: [Finding], about named: [String])
     -> String?
   {
-    // Show no current option for the transactions topic. It covers locking, idempotency, sagas and
-    // events, so its option may be unrelated to the finding. Only operations have a consistency
-    // model.
+    // Show no current option for the transactions topic, which is so broad (locking, idempotency,
+    // sagas, events) that its option may be unrelated to the finding. Show a consistency model only
+    // for an operation, because no other subject has one.
     guard topic != .transactions, topic != .consistency || findings[0].subject.kind == .operation
     else { return nil }
     let subjects = Set(findings.flatMap { $0.culprits + [$0.subject.name] })
@@ -167,7 +167,7 @@ extension DesignTopic {
 extension Analysis {
   /// Returns the design decision that a finding's fix implies; `nil` if no `DesignTopic` applies.
   package func direction(of finding: Finding, patch: [SpecEdit] = []) -> Direction? {
-    // File a choice between CP and AP under network partitions, whichever rule reports it.
+    // Assign a choice between CP and AP to the `partitions` topic, whichever rule reports it.
     if finding.choice?.options.contains(where: { $0.stance != nil }) == true {
       return knowledge.allDirections.first { $0.topic == .partitions }
     }

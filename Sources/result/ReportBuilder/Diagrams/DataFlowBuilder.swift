@@ -28,7 +28,8 @@ private struct DataFlowBuilder {
 
   /// The maximum number of boxes at which a service's workers are still drawn separately.
   static let comfortableBoxes = 11
-  /// The number of boxes above which a diagram is unreadable.
+  /// The maximum number of boxes in a diagram that gives workers their own boxes, separate from
+  /// their service.
   private static let boxLimit = 30
 
   private enum Key: Hashable {
@@ -212,7 +213,7 @@ private struct DataFlowBuilder {
   private func edge(_ all: [Link]) -> FlowDiagram.Edge {
     // Show lock and dependency links only if the two boxes exchange no data.
     let links = all.contains(where: \.kind.carriesData) ? all.filter(\.kind.carriesData) : all
-    // Label the edge "on a miss" only if it carries no ordinary read or write.
+    // Label the edge as a cache miss only if it carries no ordinary read or write.
     let isDirect = links.contains { [.write, .read].contains($0.kind) }
     let main = links.filter { $0.kind != .miss || !isDirect }.min { $0.kind < $1.kind }!
     let isTwoWay = links.contains { $0.from != main.from }

@@ -76,8 +76,8 @@ extension FailureRows {
     {
       return "its changes to % that were not yet sent"
     }
-    // A single-region quorum survives smaller failures, so count its finding only for a region
-    // outage.
+    // A finding that a quorum is confined to one region implies data loss only in a region outage,
+    // so ignore it for other failures.
     let harms = storeFindings[store.name, default: []]
       .filter { key.kind == .region || !$0.rule.causes.contains("regional-quorum") }
       .map { analysis.knowledge.category(of: $0.rule)?.harm }

@@ -226,8 +226,8 @@ package struct FailureRows {
     }
   }
 
-  /// Whether the operation meets an RTO that applies to this failure. If the failure stops the
-  /// operation, meeting the RTO means that an operator recovers it.
+  /// Whether an operator is assumed to restore the operation after this failure stops it. This is
+  /// inferred from the operation meeting an RTO that covers the failure.
   private func isRecoveredByOperator(_ operation: OperationNode, from key: FailureColumn.Key)
     -> Bool
   {

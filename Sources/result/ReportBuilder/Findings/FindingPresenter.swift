@@ -92,8 +92,8 @@ package final class FindingPresenter: Sendable {
       finding.advice.filter { !$0.after.isEmpty }.map { (finding, $0) }
     }
     let receivers = self.receivers(of: parts.flatMap(\.fixes).flatMap(\.fix.edits))
-    // Conflict resolution must be in place before an availability fix runs an operation in more
-    // locations.
+    // An availability fix can run an operation in more locations, so the steps that resolve write
+    // conflicts must come first.
     let spread = parts.flatMap(\.findings).filter {
       $0.rule.category == "availability-infeasible"
     }.flatMap { [$0.subject.name] + $0.subject.names(of: "writes") }

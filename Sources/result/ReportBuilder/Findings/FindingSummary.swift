@@ -77,8 +77,8 @@ package struct FindingSummary: Sendable {
     }
     // The sort is stable, so serious entries keep their order of importance.
     entries.sort { rank($0) > rank($1) }
-    // Move each critical finding forward, but not past another critical finding or one that can
-    // occur without a rare event (`isPressing`).
+    // Move each critical finding earlier, but not ahead of another critical finding or of one that
+    // needs no rare event to occur (`isPressing`).
     for index in entries.indices where entries[index].severity == .critical {
       let earlier = entries[..<index].lastIndex {
         $0.first.isPressing || $0.severity == .critical

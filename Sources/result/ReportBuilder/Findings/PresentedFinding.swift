@@ -49,7 +49,7 @@ package struct PresentedFinding: Sendable {
 extension ReportedStep {
   /// Creates a step with only its title and fix. The caller adds the description of the problem.
   init(title: String, changes: [PresentedFinding.Change]) {
-    // Omit sentences that an earlier change already has, except the instruction for this change's
+    // Omit sentences that repeat an earlier change, but keep the one that describes this change's
     // patch.
     var said: Set<String> = []
     func new(_ text: String, keepsFirst: Bool = false) -> String? {

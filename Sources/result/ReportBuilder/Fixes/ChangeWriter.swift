@@ -26,7 +26,8 @@ struct ChangeWriter {
     -> PresentedFinding.Change
   {
     let first = part.findings[0]
-    // Keep advice that was computed for this finding, because the rejected fix did not test it.
+    // If the fix failed its check, still show advice that the analysis computed for this finding,
+    // because the check did not test that advice.
     let hasOwnAdvice = first.advice.isEmpty && first.instead.isLiteral
     var change =
       part.fixes.isEmpty && rejected?.refutes(first) == true && !hasOwnAdvice
@@ -170,7 +171,7 @@ struct ChangeWriter {
 }
 
 extension CheckedFix.Failure {
-  /// The failure as a Markdown sentence.
+  /// Why the fix did not pass its check, as a Markdown sentence.
   package var sentence: String {
     switch self {
     case .notChecked: "The edit was not checked, because the work limit was reached."

@@ -69,7 +69,8 @@ struct ProductSnippets {
         ? graph.operations.first { $0.plan.lock.value?.name == keys[1] } : nil
     let steps = operation.map { $0.plan.steps + $0.plan.errorSteps } ?? []
     let edited = steps.filter { keys.count > 4 && $0.listed?.name.value == keys[3] }
-    // Skip items whose write has its own edit of this key, which overrides the step-level edit.
+    // Skip a data item if another edit sets the same key on its write, overriding this step-level
+    // edit.
     let overridden = changes.filter {
       $0 != change && $0.key == change.key && $0.keys.starts(with: keys.dropLast())
     }.map { $0.keys[$0.keys.count - 2] }

@@ -43,10 +43,11 @@ struct ExpressionPhrases {
     return defaultBranch(of: syntax).map(list) ?? "*\(Noun.of(syntax))*"
   }
 
-  /// Returns the branch of a conditional to display, which is normally the last branch. The first
-  /// branch is used if it produces an empty string for a zero or empty value. It is also used if it
-  /// only names a value whose presence the condition tests, unless the last branch is empty. For a
-  /// test of `operation.is_write`, `isWrite` selects the branch, unless the read text is empty.
+  /// Chooses the branch of `c ? a : b` to show when there is no spec to evaluate `c` on.
+  ///
+  /// The default is `b`. The result is `a` if it is empty and `c` tests for a zero or empty value,
+  /// or if it only names the value whose presence `c` tests and `b` is not empty. If `c` tests
+  /// `operation.is_write`, `isWrite` decides, but an empty `b` is never chosen.
   private func defaultBranch(of syntax: Syntax) -> Syntax? {
     guard case .conditional(let condition, let yes, let no, _) = syntax else { return nil }
     if condition.testsForWrite { return isWrite == false && no.text != "" ? no : yes }

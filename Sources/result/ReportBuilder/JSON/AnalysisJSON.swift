@@ -41,8 +41,7 @@ final class AnalysisJSON: Sendable {
     }
     let estimates = Background { self.numbers.system }
     let open = Background { _ = (self.analysis.assumptions, self.analysis.questions) }
-    // Group the findings first, so that later sections can reuse the memory of its temporary
-    // copies.
+    // Group the findings first, so that later sections can reuse the memory that grouping frees.
     let summary = FindingSummary(report: report, prose: Prose(analysis))
     let (toldWith, stepNumbers) = (summary.groupedWith, summary.stepNumbers)
     add("system", system)
@@ -162,8 +161,8 @@ final class AnalysisJSON: Sendable {
     }
     consistency["scope"] = text(needs.scope?.rawValue)
     consistency["provided"] = operation.provided.map(texts) ?? .null
-    // Check the requirement too, because an operation's steps can violate a model that its stores
-    // provide.
+    // Also check the consistency requirement's result, because an operation's steps can violate a
+    // consistency model that its stores provide.
     let isMissed = analysis.requirements[path: operation.subject.path].contains {
       $0.kind == .consistency && $0.isStated && $0.checked.status == .notMet
     }
@@ -384,7 +383,7 @@ final class AnalysisJSON: Sendable {
     object["severity"] = .string(finding.rule.severity.rawValue)
     object["subject"] = .string(finding.subject.name)
     object["kind"] = .string(finding.subject.kind.rawValue)
-    // Without an impact sentence, use the headline, as the Markdown summary does.
+    // If the finding states no impact, use its first sentence, as the Markdown summary does.
     object["harm"] = .string(
       finding.harm?.text ?? Sentences.first(finding.message.withoutPreface.text))
     object["message"] = .string(finding.message.text)

@@ -149,8 +149,7 @@ final class NumbersJSON: Sendable {
   }
 
   private func pairs(_ pairs: [(first: FailureCase, second: FailureCase)]) -> JSONValue {
-    // There can be thousands of pairs but only a few hundred distinct failures, so convert each
-    // failure only once.
+    // Cache each failure's JSON, because thousands of failure pairs share a few hundred failures.
     var known: [FailureCase: JSONValue] = [:]
     func shown(_ loss: FailureCase) -> JSONValue {
       if let value = known[loss] { return value }

@@ -5,7 +5,8 @@ import Markup
 struct FailureColumn: Comparable {
   enum Kind: Comparable {
     case node, zone, region
-    /// A link with a specified outage. It sorts early because a wide table drops its last columns.
+    /// A network link for which the spec declares an outage. It sorts early because a wide table
+    /// drops its last columns.
     case faultyLink
     case cutOff, link, sharedFate, power
   }

@@ -14,7 +14,8 @@ extension NumbersSections {
       let factors = numbers.operations[index].factors.filter { $0.minutesPerMonth >= 0.05 }
       guard let worst = factors.first else { return nil }
       let shown = factors.prefix(5)
-      // Combine the factors that are not shown, so that the product equals the estimate.
+      // Combine the unlisted availabilities into one factor, so that the printed factors multiply
+      // to the estimate.
       let rest = estimate.availability / shown.reduce(1) { $0 * $1.availability }
       let product =
         shown.map {

@@ -63,8 +63,8 @@ extension NumbersSections {
     // With only one figure there is nothing to compare, and the estimates table already shows that
     // figure.
     guard Set(options.map(\.p99Milliseconds)).count > 1 else { return nil }
-    // If the operation uses quorum writes but does not get the consistency that it needs, the
-    // latency of those writes does not show what that consistency would cost.
+    // Show no latencies if the current quorum writes do not give the required consistency, because
+    // their latency is not the cost of that consistency.
     let isQuorum = options.contains { $0.id == "quorum-write" && $0.isInUse }
     if matter == .consistency, isQuorum,
       case .bool(false)? = analysis.operations[operation].subject.record["met"]

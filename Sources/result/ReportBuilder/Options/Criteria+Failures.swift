@@ -61,8 +61,8 @@ extension Criteria {
     let compared = Set(operations)
     var outages: [String: Outage] = [:]
     for fault in analysis.faultMatrix.faults where fault.kind == .down {
-      // Skip internal services if only some specs declare them, because the other systems need them
-      // too.
+      // Skip internal services if only some specs declare them. The other designs need such
+      // services too, so counting their outages would penalize the more detailed spec.
       if hasUnequalServers, (fault.component as? ServiceNode)?.isExternal == false { continue }
       let effects = analysis.faultMatrix.effects(of: fault).filter {
         compared.contains($0.operation.name)

@@ -33,8 +33,8 @@ extension Criteria {
   {
     let result = row.reported
     return switch result.status {
-    // A proposal's spec omits the protocols that its report only outlines, so show the requirements
-    // that depend on them as "to implement".
+    // A proposal's spec omits its outlined protocols, so show a requirement that depends on one as
+    // "to implement" instead of "not met".
     case .notMet
     where design.isProposal && row.stated?.finding.map(design.score.outlines.cover) == true,
       .toImplement:
@@ -99,7 +99,8 @@ extension Criteria {
           separator: " "), harm: harm,
         isDecisive: !first.isPresumed && !first.isAccepted && first.rule.severity >= .high)
     }
-    // Claim an advantage only if some design lacks this kind of problem under every rule.
+    // Claim an advantage only if some design avoids this kind of problem entirely, and does not
+    // just have it reported by a different rule.
     let isAvoided = analyses.contains { analysis in
       !analysis.findings.contains {
         $0.rule.severity >= .medium

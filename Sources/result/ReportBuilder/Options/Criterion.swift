@@ -12,8 +12,8 @@ struct Criterion {
     /// Quantities for which lower is better. Each key is compared separately, and a missing key
     /// counts as zero. The value is `nil` if the spec says too little to rank the design.
     var harm: [String: Double]?
-    /// Whether `harm` is serious and confirmed. If not, it keeps this design from winning, but is
-    /// no reason to prefer another design.
+    /// Whether `harm` is serious and confirmed. If not, the harm can stop this design from beating
+    /// another, but cannot make the other design win.
     var isDecisive = true
   }
 
@@ -27,7 +27,7 @@ struct Criterion {
   let values: [Value]
   /// The factor by which two estimates may differ and still count as equal.
   var tolerance = 1.0
-  /// The findings that explain its values.
+  /// The findings that explain the designs' results for this criterion.
   var findings: [Finding] = []
 
   var differs: Bool { values.contains { $0.cell != values[0].cell } }

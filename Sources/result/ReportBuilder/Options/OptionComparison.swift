@@ -63,7 +63,8 @@ package struct OptionComparison {
   private func reason(for one: Int, over other: Int) -> Reason? {
     if criteria.dominates(one, other) { return .dominance }
     if requirements.dominates(one, other) { return .requirements }
-    // No priority makes up for an unmet requirement or a serious defect.
+    // A design cannot win on the spec's `priorities` if it is worse on requirements or serious
+    // defects.
     guard !requirements.dominates(other, one),
       !problems.contains(where: { $0.favors(other, over: one) })
     else { return nil }

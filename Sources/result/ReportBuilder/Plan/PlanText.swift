@@ -32,7 +32,8 @@ package struct PlanText {
         }
     }
     let step = steps[index]
-    // Prefer the instruction to the topic's name if the instruction is clear without context.
+    // Quote the step's instruction if it is clear on its own. Otherwise, name the decision that the
+    // step changes.
     let instruction = Sentences.first(step.instruction)
     let isConcrete =
       step.changes.count == 1 && !step.changes[0].fixes.isEmpty
@@ -121,7 +122,7 @@ package struct PlanText {
 
   // MARK: Ending
 
-  /// Returns whether a step needs a decision, a fact or a test from the user; `nil` if its patches
+  /// Returns what a step needs from the user (a decision, a fact or a test); `nil` if its patches
   /// suffice.
   private func need(of index: Int) -> ResolutionKey? {
     if plan.steps[index].patches.contains(where: \.isChoice) { return .decision }

@@ -86,8 +86,8 @@ struct ResolutionText {
     if let page = resolution.needs.compactMap(\.pattern).first {
       return "See \(MarkdownText.code("dsdesign explain \(page)"))"
     }
-    // List only the requirement to relax, if any. The next report offers the other edits as a
-    // patch.
+    // If the resolution relaxes a requirement, list only that change. Once the user makes it, the
+    // next report offers the other edits as a patch.
     let lines = resolution.needs.flatMap(\.record)
     let relaxed = lines.filter { $0.edit.isRequirement && !$0.hasValue }
     let texts = (relaxed.isEmpty ? lines : relaxed).map {

@@ -13,7 +13,8 @@ struct StepPatch: Sendable {
   /// The maximum number of diff hunks per step.
   private static let hunkLimit = 20
 
-  /// The patches of the first steps; `nil` for a step that has none.
+  /// Returns the patch of each of the plan's first `count` steps, with `nil` for a step that has
+  /// none.
   static func all(of plan: RepairPlan, count: Int) -> [StepPatch?] {
     guard !plan.patches.isEmpty, let editors = plan.editors() else {
       return Array(repeating: nil, count: count)

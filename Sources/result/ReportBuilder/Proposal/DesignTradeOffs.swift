@@ -98,8 +98,8 @@ package struct DesignTradeOffs {
   /// The table rows for the chosen design and its main alternatives; empty if there are no
   /// alternatives.
   var candidates: [[String]] {
-    // Add the unmet rows of the chosen design's requirements table, which its score may not
-    // include. The alternatives have no such table.
+    // Also count the requirements that the chosen design's verdict marks as missed, because its
+    // score may omit them. The alternatives have only a score.
     let needs = (target.verdict?.rows ?? []).filter { $0.answer.status == .missed }.map(\.need.key)
     func row(_ title: String, _ score: Score, _ verdict: String, also: [String] = []) -> [String] {
       let missed = unique(score.shortfalls.filter(\.isNotMet).map(\.requirement) + also).map(

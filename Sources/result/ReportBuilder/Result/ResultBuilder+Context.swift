@@ -40,7 +40,8 @@ extension ResultBuilder {
     return context
   }
 
-  /// The first bottleneck, if it is within `nearGrowth`. An exceeded budget gets a step instead.
+  /// Describes the first bottleneck, if it is reached below `nearGrowth` times today's load. A
+  /// budget that is already exceeded is reported in the plan instead.
   private var bottleneck: String? {
     guard let budget = analysis.budgets.firstBottleneck, budget.utilization <= 1,
       budget.breaksAt ?? .infinity < Self.nearGrowth

@@ -62,7 +62,7 @@ extension ResultBuilder {
   private func explanation(of finding: Finding, _ presenter: FindingPresenter)
     -> ReportedFinding.Explanation
   {
-    // Check no fix for a finding that another finding's fix removes.
+    // Skip checking this finding's fix if fixing its cause already removes the finding.
     let cause = report.cause(of: finding)
     let presented = presenter.present(finding, checksFix: cause == nil)
     var text = ReportedFinding.Explanation(

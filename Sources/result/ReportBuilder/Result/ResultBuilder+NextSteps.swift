@@ -46,7 +46,8 @@ extension ResultBuilder {
       return
         "\(MarkdownText.code("dsdesign design \(sections.fileName)")) prints the spec with the patches\(rest)."
     }
-    // A patch that resolves a conflict is not automatic, because the user must choose the option.
+    // Suggest `fix --all` only if some patch is automatic. A patch for a requirement conflict is
+    // not, because the user must choose the option.
     guard steps.contains(where: { $0.patch != nil && $0.choice == nil }) else { return nil }
     let command = MarkdownText.code("dsdesign fix --all \(sections.fileName)")
     return

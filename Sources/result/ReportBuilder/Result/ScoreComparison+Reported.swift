@@ -6,8 +6,8 @@ import TextFormatting
 extension ScoreComparison {
   package var reported: ReportedComparison {
     var options = OptionComparison([old, new], names: [titles.old, titles.new]).reported
-    // If both designs come from one spec, use the designer's ranking, to explain why it chooses
-    // one.
+    // If both designs come from one spec, use the designer's own ranking, so that the verdict
+    // explains the designer's choice.
     if isSameSpec {
       options.preferred = ranking.map { $0.preferred == .old ? 0 : 1 }
       (options.verdict, options.caveats) = (verdict, [])

@@ -26,7 +26,7 @@ struct DesignDecision {
   var benefits: [String] = []
   var consequences: [String] = []
   var alternatives: [Alternative] = []
-  /// The indices of the report's comparisons that are evidence for the choice.
+  /// The indices of the report's benchmarks that support the choice.
   var benchmarks: [Int] = []
   /// The options that lost in a benchmark. They are used only if `alternatives` is empty.
   var variants: [String] = []
@@ -187,8 +187,8 @@ struct DesignDecisions {
 
   // MARK: Other topics
 
-  /// Builds the decision for a topic that needed no design search. The topic's arguments are
-  /// omitted, because their wording assumes an existing system.
+  /// Builds the decision for a topic that needed no design search. The knowledge base's reasons for
+  /// the option are omitted, because their wording assumes an existing system.
   func decision(for group: DecisionGroup) -> DesignDecision {
     let bindings = target.analysis.facts.bindings(group.decisions[0].subject)
     let chosen = MarkdownText.fragment(group.option.title)

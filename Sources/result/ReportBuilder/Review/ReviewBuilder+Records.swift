@@ -92,7 +92,8 @@ extension ReviewBuilder {
     let stores = analysis.description.stores.names.map { (DesignDecisions.storeTopic, $0) }
     // Also keep the records of decisions that the target leaves open.
     let open = report.applicableDecisions.map { ($0.topic.id, $0.subject.name) }
-    // Only proposals choose patterns, so keep a pattern's record as long as its subject exists.
+    // Keep a pattern's record active as long as its subject exists. Only proposals choose patterns,
+    // so a review of the built system would otherwise deprecate the record.
     let patterns = analysis.knowledge.topics.filter { $0.use != nil && !report.isProposal }.flatMap
     {
       topic in

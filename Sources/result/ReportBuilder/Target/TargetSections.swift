@@ -148,7 +148,8 @@ package struct TargetSections: Sendable {
       $0.replacing(",", with: "")
     }
     let needsStore = approach.value.approach.decisions(on: .replication).isEmpty
-    // The comma keeps the last phrase from reading as a part of the one before it.
+    // Put a comma before "and" even for two phrases, so that the last does not read as part of the
+    // previous one.
     let phrases = ((needsStore ? kinds : []) + all).prefix(3)
     return phrases.count < 2
       ? phrases.joined()
@@ -299,7 +300,7 @@ package struct TargetSections: Sendable {
     target.alternatives.map { "**Rejected:** \($0.summary). \($0.reason)" }
   }
 
-  /// The load at which the design has to change.
+  /// A paragraph on how far the load can grow before the design must change.
   package var revisit: [String] {
     guard let growth = target.growth, target.declined.isEmpty else { return [] }
     let holds =

@@ -34,7 +34,8 @@ package struct ReviewContent: Sendable {
   package let failureModes: FailureModes
   /// The reasoning for each of `ReportResult.problems`, in the same order, up to the row limit.
   package let reasoning: [Reasoning]
-  /// The number of all causes of open findings, and whether any has several findings.
+  /// The total number of causes of open findings. `areGrouped` is true if a cause has several
+  /// findings.
   package let problemCount: Int
   package let areGrouped: Bool
   package let sagas: [Saga]
