@@ -135,8 +135,8 @@ struct RequirementFlow {
       (callee.plan.requirements[keyPath: field], inherited[keyPath: field]) = (new, new)
       isChanged = true
     }
-    /// Whether every caller of the service has this requirement. Only then is a nonzero bound
-    /// passed on, because it permits loss or staleness.
+    /// Whether every caller of the service has this requirement. Only then does the callee inherit
+    /// a nonzero bound, which permits data loss or staleness that other callers might not accept.
     func isBoundByAll<Value>(_ field: KeyPath<Requirements, Stated<Value>?>) -> Bool {
       service.callers.allSatisfy { demands(of: $0)[keyPath: field] != nil }
     }

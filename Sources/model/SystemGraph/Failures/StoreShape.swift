@@ -250,8 +250,9 @@ package struct StoreShape: Hashable, Sendable {
   package var hasOneLeader: Bool { !nodes.contains { $0.leadsShard && !$0.leads } }
   package var replication: String? { scheme.replication }
   package var isConsensus: Bool { scheme.isConsensus }
-  /// Whether a voter replaces a failed leader automatically. If all voters are in one region, the
-  /// store does so itself, and `failover.mode` describes the move to another region.
+  /// Whether a voter replaces a failed leader automatically. This is always so if the voters are
+  /// confined to a home region, because `failover.mode` then describes only the failover to another
+  /// region.
   package var promotesVoters: Bool? { scheme.home == nil ? scheme.isAutomatic : true }
 
   /// Whether enough detectors remain to start a failover. A consensus group needs none.

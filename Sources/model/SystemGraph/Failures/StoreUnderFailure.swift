@@ -52,7 +52,8 @@ package struct StoreUnderFailure {
 
   // MARK: Availability
 
-  /// Returns the outcome of a write that is sent from `region` to the items of the `client` region.
+  /// Returns the outcome of a write that is sent from `region` on behalf of users in the `client`
+  /// region.
   package func write(from region: String?, for client: String?) -> StoreOutcome {
     // Clients queue the writes that they cannot send yet.
     if shape.access.hasClientReplicas { return .unaffected }
@@ -61,7 +62,8 @@ package struct StoreUnderFailure {
     }
   }
 
-  /// Returns the outcome of a read that is sent from `region` for the items of the `client` region.
+  /// Returns the outcome of a read that is sent from `region` on behalf of users in the `client`
+  /// region.
   ///
   /// - Parameter isOwn: Whether the data exists only in the instance where it was written.
   package func read(from region: String?, for client: String?, isOwn: Bool) -> StoreOutcome {
@@ -263,8 +265,8 @@ package struct StoreUnderFailure {
       }
     let leaders = leaders(instance, client)
     guard shape.scheme.hasLeader, !leaders.isEmpty else {
-      // Any replica accepts writes. If the replication mode is unknown, the outcome of a node
-      // failure is also unknown.
+      // Without a leader, any reachable replica can serve the request. If some are unreachable and
+      // the replication mode is unknown, so is the outcome.
       let left = holders.filter { sees(region, $0) }
       guard left.contains(where: isBacked) else { return StoreOutcome(state: .unavailable) }
       let isKnown = shape.replication != nil || left.count == holders.count
@@ -293,8 +295,9 @@ package struct StoreUnderFailure {
     guard isAutomatic, !leavesRegion || shape.regionMode != .manual || shape.mode == .manual else {
       return StoreOutcome(state: .unavailable)
     }
-    // A store with two voters is assumed to have a third vote elsewhere. Promoting a replica
-    // requires at least half of the nodes, unless external observers make the decision.
+    // Failover observers without a location are assumed to run on the voters, so failover is
+    // uncertain if fewer than half survive. Half is enough, because a pair is assumed to have a
+    // tiebreaker elsewhere.
     let voters = instance.voters.nodes
     if shape.hasUnplacedObservers, voters.count(where: isUp) * 2 < voters.count {
       return StoreOutcome(state: .unknown, lacksMajority: true)
@@ -302,8 +305,9 @@ package struct StoreUnderFailure {
     return StoreOutcome(state: .pauses(isRemote ? .remotePromotion : .promotion))
   }
 
-  /// Writes that wait for one named standby block while that standby is down. The spec does not
-  /// identify the standby, so it may be any standby that the leader cannot reach.
+  /// Returns the outcome of a write that waits for one designated standby, and so blocks while that
+  /// standby is down. The spec does not identify the standby, so it may be any that the leader
+  /// cannot reach.
   private func withoutStandby(_ instance: StoreInstances.Instance, _ leaders: [Int])
     -> StoreOutcome
   {

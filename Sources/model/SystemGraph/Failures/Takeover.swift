@@ -12,7 +12,8 @@ extension ServiceNode {
       ? nil : Wait(run.capacity?.value.coldStart, "capacity.cold_start", of: self)
   }
 
-  /// The waits until a standby takes over; empty without an automatic failover and its timeout.
+  /// The delays before a standby takes over: the failover timeout and any cold start. The list is
+  /// empty unless failover is automatic and has a timeout.
   package var takeover: [Wait] {
     guard value.failover?.value.mode?.value == .automatic, let timeout = failoverTimeout else {
       return []

@@ -35,8 +35,8 @@ package struct Access: Hashable, Sendable {
       self.inRegion = inRegion
     }
 
-    /// Returns the number of responses needed from `copies` replicas. A region with a different
-    /// replica count uses a majority of its own replicas.
+    /// Returns the number of responses needed from `copies` replicas. If the quorum is region-local
+    /// and `copies` differs from `inRegion`, at most a majority of `copies` is needed.
     package func answers(of copies: Int) -> Int {
       let isUsual = inRegion == nil || inRegion == copies || answers == 1
       return max(1, min(answers, isUsual ? copies : copies / 2 + 1))
@@ -230,8 +230,8 @@ extension Access.Write {
   {
     if store.provided.has(.clientCopies) { return .staysAvailable }
     if store.nodes.nodes.count == 1 { return .refuses }
-    // A request from a client that cannot reach the leader is rejected, even if the behavior of a
-    // deposed leader is unknown.
+    // Unless its facts say otherwise, assume that a store with a leader or linearizable writes
+    // rejects writes on the minority side of a partition.
     let hasTotalOrder =
       store.scheme.hasLeader || store.models(.writes)?.implies(.linearizable) == true
     guard let minority = store.provided[.minorityWrites] ?? (hasTotalOrder ? "refuse" : nil) else {

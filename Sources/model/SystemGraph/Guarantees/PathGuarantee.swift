@@ -54,7 +54,8 @@ package enum PathGuarantee {
         store.nodes.nodes.count == 1, store.copies == 1, !store.isDeployedPerSite,
         item.value.derivedFrom.values.isEmpty, item.writers.allSatisfy({ $0.consumes.isEmpty })
       else { return false }
-      // Reading from a cache or a replica implies a second copy, unless the store is that cache.
+      // A read from a cache or a replica uses a second copy of the item, unless the item's only
+      // store is itself the cache.
       let isCache = store.value.roles?.value.all.contains(.cache) == true
       let isDirect =
         !operation.readsFromNonLeader || isCache && operation.value.readsFrom?.value == .cache
@@ -62,8 +63,8 @@ package enum PathGuarantee {
     }
   }
 
-  /// Returns the stores that determine the operation's guarantees. Requirements that come from the
-  /// written data do not apply to stores that the operation only reads.
+  /// Returns the stores that determine the operation's guarantees. `forWritesOnly` excludes stores
+  /// that it only reads, for checking a requirement that is inferred from the written data.
   package static func stores(of operation: OperationNode, forWritesOnly: Bool) -> [StoreNode] {
     // Updating a cache or an index does not weaken the write to the source of truth.
     let written = unique(operation.plan.writes.flatMap(\.authoritativeStores))
@@ -120,7 +121,7 @@ package enum PathGuarantee {
       let kept = [ConsistencyModel.readYourWrites, .monotonicReads].filter(sets[0].implies)
       common = common.join(ModelSet(kept))
     }
-    // Every store converges once writes stop, regardless of its other guarantees.
+    // Add the transaction's isolation level, and eventual consistency, which every store provides.
     common = common.join(TransactionIsolation.given(by: store, to: operation))
       .join(ModelSet([.eventual]))
     if hasSingleLeaderPerItem(store, operation)
@@ -291,8 +292,8 @@ package enum PathGuarantee {
     let isInvalidated = store.value.cache?.value.invalidation?.value == .beforeAck
     return operation.reads.contains { item in
       guard item.stores.contains(where: { $0 === store }) else { return false }
-      // A store that is a cache only as a secondary role owns the items with no other source of
-      // truth.
+      // If caching is only a secondary role of the store and the item has no other source of truth,
+      // the store holds the original and not a copy.
       if store.role != .cache, !store.isProjection,
         !item.stores.contains(where: { $0 !== store && $0.isSourceOfTruth })
       {

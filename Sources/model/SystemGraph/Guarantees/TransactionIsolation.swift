@@ -21,8 +21,9 @@ enum TransactionIsolation {
     }
     if hasLevels || operation.value.isolation != nil, readsOnSeparateReplica(store, operation) {
       if !isWriting, let there = operation.models(.replicaIsolation, of: store) { return there }
-      // Voting replicas serve a possibly stale snapshot of a single total order. If the operation
-      // also writes, its replica read is outside the write transaction.
+      // Cap the isolation of a replica read. A majority-based store can still be serializable,
+      // because its replicas share one total order. An operation that also writes gets at most read
+      // committed, because the read is outside its write transaction.
       let isOrdered = hasLevels && store.scheme.tolerance == .majority
       let most: ConsistencyModel =
         isWriting ? .readCommitted : isOrdered ? .serializable : .snapshotIsolation
@@ -51,8 +52,8 @@ enum TransactionIsolation {
       return usual.implies(.strictSerializable) && isAlwaysGiven ? usual : model
     }
     if usual.isEmpty { return asked.implies(.readCommitted) ? ModelSet([.readCommitted]) : usual }
-    // If a transaction is a single request, an operation that asks for less than serializable is
-    // assumed to read before the transaction starts.
+    // If the store has no interactive transactions, assume that a writer that requests less than
+    // serializable reads outside its transaction, and so gets only the requested level.
     let readsBefore =
       operation.flag(.oneRequestTransactions, of: store) == true && !operation.writes.isEmpty
       && !asked.implies(.serializable)

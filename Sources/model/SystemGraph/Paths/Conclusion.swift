@@ -35,7 +35,8 @@ package struct Conclusion: Sendable {
     case unfenced
     /// A setting is unsafe or unknown, which a finding about that setting explains.
     case setting
-    /// The requirement is only inferred from the data, so only findings can count against it.
+    /// The requirement was not checked, because it is inferred from the data and not stated in the
+    /// spec. A finding can still put it at risk.
     case unchecked
   }
 
@@ -53,9 +54,10 @@ package struct Conclusion: Sendable {
   package var fix: String?
   /// The names of the operations, items and components that cause the shortfall.
   package var causes: [String] = []
-  /// The attained value as a multiple of the limit. For equal statuses, a larger ratio is worse.
+  /// The achieved value divided by the required limit, such as 2 for twice the allowed staleness.
+  /// For equal statuses, a larger ratio is worse.
   package var ratio = 0.0
-  /// The attained value in spec notation; empty if there is no such value.
+  /// The value that the design achieves, written as in a spec; empty if there is no such value.
   package var attained = ""
   package var basis = Basis.mechanism
   package var caveat: Caveat?

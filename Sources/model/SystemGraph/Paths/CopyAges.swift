@@ -124,7 +124,8 @@ package struct CopyAges {
       let dropped = workers.filter { !$0.consumes.isEmpty }.map(\.abandonment)
       let carried = upstream + hops + DataAge(obstacle: worst(route.map(\.loss), dropped))
       guard let origin = start.operation else {
-        // A route can start at an event only if the spec describes no publisher for that event.
+        // Ignore a route that starts at an event, unless the spec describes no publisher for that
+        // event.
         return graph.flow.edges(into: start).isEmpty ? Feed(origin: nil, age: carried) : nil
       }
       if origin.value.every != nil || origin.value.polls != nil, origin.consumes.isEmpty {
@@ -150,7 +151,8 @@ package struct CopyAges {
         return origin.value.calledBy.isEmpty ? nil : Feed(origin: nil, age: carried)
       }
       if source === copy, route.isEmpty { return nil }
-      // The source's writer may be another consumer of the event that updates the copy.
+      // Also look for the source's writer among the event's other consumers, because one event may
+      // update both the source and the copy.
       let siblings =
         route.last.map { graph.flow.edges(outOf: $0.to).compactMap(\.to.operation) } ?? []
       let changer = ([origin] + origin.awaitedOperations + siblings).first {

@@ -118,7 +118,8 @@ package struct DataFlow: Sendable {
     var queue: ArraySlice<FlowPoint> = [start]
     while let point = queue.popFirst(), paths.edges.count < Self.edgeLimit {
       let edges = next(point)
-      // A point's edge list is capped before filtering, so a full list may be incomplete.
+      // Each vertex's edge list is cut off at `edgeLimit`, so a list of that length may be
+      // incomplete.
       if edges.count >= Self.edgeLimit { paths.isTruncated = true }
       for edge in edges where isCrossed(edge) {
         paths.edges.append(edge)

@@ -143,7 +143,7 @@ package indirect enum FlowEdge: Sendable {
 }
 
 extension OperationPlan.Call {
-  /// How often one request runs a handler.
+  /// Returns how many times `handler` runs for each request of the caller.
   package func count(of handler: OperationNode) -> Int {
     handlers.invoked.first { $0.operation === handler }?.count.value ?? 1
   }

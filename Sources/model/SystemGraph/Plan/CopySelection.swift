@@ -19,8 +19,8 @@ struct CopySelection: Sendable {
       for writer in item.writers {
         for event in writer.publishes { publishers[event.event, default: []].append(writer) }
       }
-      // If changes to the item trigger one of its writers, assume that this writer only copies
-      // them.
+      // If changes to the item trigger one of its writers, assume that this writer only copies the
+      // changes to the item's derived stores.
       let names = item.writers.filter { writer in
         if case .poll(let polled, let cursor) = writer.plan.trigger {
           return polled === item && cursor != nil
@@ -112,8 +112,9 @@ struct CopySelection: Sendable {
     }
   }
 
-  /// Returns the item's stores. If the operation only reads the item, or concurrent changes are
-  /// merged, a source of truth in the operation's own regions replaces those elsewhere.
+  /// Returns the item's stores that the operation uses. Remote sources of truth are omitted if the
+  /// operation's regions have one, and either the operation only reads the item or concurrent
+  /// changes are merged.
   private func nearStores(of item: DataNode, _ operation: OperationNode) -> [StoreNode] {
     guard item.stores.count > 1, let here = operation.service?.places.map(\.region),
       [.merge, .application].contains(item.value.conflict?.value)

@@ -36,8 +36,9 @@ extension OperationNode {
   /// Whether acquiring the lock needs a commit. Native database locks live in the leader's memory.
   package var commitsLock: Bool { plan.lock.value?.value.scope == nil }
 
-  /// The events that the operation publishes along with its writes, in an unknown way. The
-  /// operation is assumed to wait for the brokers of these events.
+  /// The events that are assumed to be dual writes, because the operation also writes data and the
+  /// spec does not say how it publishes them (`via`). The operation is assumed to wait for their
+  /// brokers.
   package var assumedDualWrites: [(event: String, store: StoreNode)] {
     publishes.compactMap { publication in
       guard !writes.isEmpty, publication.via.value == nil, let store = publication.store,

@@ -61,8 +61,8 @@ package struct OperationPlan: Sendable {
   package struct Call: Sendable {
     package let service: ServiceNode
     package let handlers: CallHandlers
-    /// The number of parallel calls. It is assumed if the operation's `fan_out` could also refer to
-    /// another service.
+    /// The number of parallel calls, from the operation's `fan_out`. The value is `.assumed` if
+    /// `fan_out` could also describe the calls to another service.
     package var fanOut = Resolved<Int>.unknown
     package var hasSideEffect = Resolved<Bool>.unknown
     /// The cache that holds the responses. Only a miss makes the call.
@@ -156,7 +156,8 @@ package struct OperationPlan: Sendable {
   package internal(set) var errorSteps: [Step] = []
   /// The reads and calls that fill a cache after a miss, and that the operation does not list.
   package internal(set) var cacheFills: (reads: [ItemAccess], calls: [Call]) = ([], [])
-  /// The number of parallel reads, if `fan_out` cannot refer to a call.
+  /// The number of parallel reads. The operation's `fan_out` is taken to count reads only if it
+  /// cannot describe a service call.
   package internal(set) var readFanOut = Resolved<Int>.unknown
   /// The guard of the operation as a whole, which is no stronger than that of its weakest step.
   package internal(set) var guardKind = Resolved<GuardKind>.unknown

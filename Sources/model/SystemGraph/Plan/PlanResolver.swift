@@ -335,7 +335,8 @@ package struct PlanResolver: Sendable {
     return call
   }
 
-  /// Returns the location of a key that makes sense only if the step's calls have side effects.
+  /// Returns the source location of a spec key, such as `undo`, that implies that the step's calls
+  /// have side effects.
   private func evidenceOfEffect(in step: OperationPlan.Step, of caller: OperationNode)
     -> SourceSpan?
   {
@@ -400,7 +401,8 @@ package struct PlanResolver: Sendable {
       let jobs = background.filter { if case .message = $0.plan.trigger { false } else { true } }
       for holder in [jobs, background].first(where: { !$0.isEmpty }) ?? candidates {
         holder.plan.lock = .assumed(lock)
-        // If several operations write to a protected store, any of them might work without the lock.
+        // Treat the lock as required only for the sole writer of a store that it protects. If there
+        // are several writers, any of them might work without the lock.
         holder.plan.needsLock =
           lock.value.purpose?.value == .mutualExclusion
           && writers.contains { $0.count == 1 && $0[0] === holder }

@@ -47,8 +47,8 @@ extension DataNode {
       ? unique(writers.flatMap(\.clientRegions)) : writingRegions
   }
 
-  /// The paths that carry the item itself: its copies and exports, and the events of its writers,
-  /// pollers and relays.
+  /// Returns the data flow paths along which the item's content spreads: to its copies and exports,
+  /// and through the events that its writers, pollers and relays publish.
   package func carriers(in graph: Graph) -> [DataFlow.Paths] {
     let starts =
       [FlowPoint.item(self)]

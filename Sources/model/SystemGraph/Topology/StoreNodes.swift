@@ -22,12 +22,14 @@ package struct StoreNodes: Sendable {
     package var replication: String?
     /// The number of acknowledgments that a write waits for, including the leader's.
     package var writeQuorum: Int?
-    /// How many of the item's own replicas must be reachable, if that is fewer than `writeQuorum`.
+    /// How many of an item's designated replicas a write must reach, if that is fewer than
+    /// `writeQuorum`, as in a sloppy quorum.
     var leastForWrite: Int?
     package var copies: Int?
     /// The number of replicas that a quorum is drawn from, if each region forms its own quorum.
     package var copiesInRegion: Int?
-    /// The number of nodes that must be up for a write, if any node can replace a failed node.
+    /// The number of nodes that a write is striped across. That many must be up, but any nodes will
+    /// do.
     package var placedOver: Int?
     /// The region that holds all voting replicas of an item, if there is one.
     package var home: String?
