@@ -51,7 +51,7 @@ extension ComparisonPlanner {
   /// Returns a trial of the option under a fault, or `nil` if it would take too long to simulate.
   private func trial(of option: ProtocolOption, under fault: FaultKind) -> Trial? {
     var target = option.target
-    // Drop the raised request count, which is needed only to measure tail latency.
+    // Restore the default request count. `ProtocolOption` raises it only to measure tail latency.
     target.changes.removeAll { $0.parameter == .calls }
     let deployment = option.built.run.deployment
     let (first, clients) = (option.built.sites[0], deployment.clients.map { deployment.places[$0] })

@@ -29,7 +29,8 @@ extension ComparisonPlanner {
     return PlannedComparison(
       subject: name, standing: standing, estimatedEvents: events(of: options)
     ) {
-      // A crash interrupts only the requests of one instance.
+      // Simulate one service instance's share of the load, because a crash interrupts only its
+      // requests.
       let instances = max(1, operation.instances)
       let rate = direct.built.rate / Double(instances)
       let trials = options.map { FaultTrial(seeded($0.built), rate: rate, faults: depth.faults) }

@@ -79,8 +79,9 @@ extension ComparisonPlanner {
     return detectors(name, [today], .sufficient(for: nil))
   }
 
-  /// The option for a heartbeat or health-check detector. The timing of other detectors depends on
-  /// product internals that the spec does not state.
+  /// Returns a comparison option that simulates a heartbeat or health-check detector. Other
+  /// detectors yield `nil`, because their timing depends on product internals that the spec does
+  /// not state.
   private func heartbeats(_ name: String, _ builder: RunBuilder, isSpecified: Bool = false)
     -> ProtocolOption?
   {

@@ -5,14 +5,16 @@ import SystemGraph
 import SystemModel
 
 extension ComparisonPlanner {
-  /// The option that simulates a store as the spec of `builder` configures it.
+  /// Returns a comparison option that simulates `store` as configured in the builder's spec, with
+  /// the clients of the operation `writer`.
   func option(_ builder: RunBuilder, _ store: String, _ writer: String, isSpecified: Bool = false)
     -> ProtocolOption?
   {
     ProtocolOption(builder, RunTarget(.store(store, operation: writer)), isSpecified: isSpecified)
   }
 
-  /// The option that runs a store on other replicas or with another protocol.
+  /// Returns a variant of the option `today` with other replica locations, another protocol or
+  /// other parameters.
   func variant(
     of today: ProtocolOption, on places: [Place]? = nil, _ kind: ProtocolKind? = nil,
     _ changes: ParameterChange...

@@ -5,7 +5,8 @@ import SystemGraph
 import SystemModel
 
 extension ComparisonPlanner {
-  /// The option that runs an operation's steps, or `nil` if no protocol matches what the spec declares.
+  /// Returns a comparison option that simulates an operation's steps, or `nil` if no simulated
+  /// protocol matches how the spec coordinates them.
   private func steps(
     _ builder: RunBuilder, _ name: String, _ kind: ProtocolKind? = nil, isSpecified: Bool = false
   ) -> ProtocolOption? {

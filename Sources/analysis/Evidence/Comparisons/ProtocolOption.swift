@@ -38,8 +38,8 @@ struct ProtocolOption {
   /// How long the leader can be unresponsive before it is replaced, in milliseconds.
   var timeout: Double {
     let settings = built.run.settings
-    // A narrow range is a specified election time ± 10%, so report its midpoint. Otherwise, report
-    // the minimum timeout.
+    // A specified election time is simulated as a range of ± 10%, so report the midpoint of a
+    // narrow range. For a wide range, report the minimum.
     let (low, high) = (settings.electionTimeout.lowerBound, settings.electionTimeout.upperBound)
     let election = 2 * high < 3 * low ? (low + high) / 2 : low
     return Double(kind.hasPrimary ? settings.failoverTimeout : election) / 1e6
@@ -47,7 +47,7 @@ struct ProtocolOption {
 
   var timeoutText: String { "a timeout of \(BuiltRun.text(timeout))" }
 
-  /// A sentence to append to the setup if a location is assumed.
+  /// A sentence to append to `Comparison.setup` if a store's location is assumed; otherwise empty.
   var placementNote: String {
     built.assumesPlace ? " Stores without a location are assumed to be in one zone." : ""
   }

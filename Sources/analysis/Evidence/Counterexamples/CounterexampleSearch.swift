@@ -42,8 +42,8 @@ package struct CounterexampleSearch: Sendable {
     return example
   }
 
-  /// Returns the finding whose fix is applied in the second run, or `nil` if the spec has already
-  /// been fixed.
+  /// Returns the finding that a counterexample demonstrates, which supplies the fix to simulate.
+  /// Returns `nil` if the spec has already been fixed.
   private func finding(of id: CounterexampleID) -> Finding? {
     analysis.findings.first {
       $0.subject.name == id.subject && [$0.rule.counterexample, $0.rule.id].contains(id.scenario)

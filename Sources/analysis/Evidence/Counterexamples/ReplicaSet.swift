@@ -20,7 +20,7 @@ struct ReplicaSet {
   init(_ store: StoreInputs?, _ context: ScenarioContext) {
     let kind = store.map(RunBuilder.protocolKind) ?? .asynchronous
     places = store?.members(for: kind) ?? []
-    // With asynchronous replication, additional replicas in the same locations do not change the
+    // Reduce a large asynchronous cluster to one replica per location, which does not change the
     // result.
     if places.count > 9, kind == .asynchronous, Set(places).count > 1 {
       places = places.map(\.description).uniqued().map { Place($0) }

@@ -82,8 +82,7 @@ extension BuiltRun {
     let seconds = Double(run.load.duration) / 1e9
     let usual = max(0.5, Self.operationsAtMost * clientShare / seconds)
     run.load.perSecond = min(run.load.perSecond, calls.map { $0 * clientShare / seconds } ?? usual)
-    // Measure failover with writes only. Replica reads are measured while the replicas are
-    // partitioned.
+    // If the leader fails, send only writes, unless the run is meant to measure reads.
     let isAboutLeader = run.faults.contains { $0.what == .leaderCrash || $0.what == .leaderLoss }
     if isAboutLeader, run.load.judged != .reads { (run.load.reads, run.load.judged) = (0, .all) }
     // Use distinct keys, so that a later write to the same item cannot mask a lost write.
@@ -170,8 +169,8 @@ extension BuiltRun {
       let names = side.compactMap { target -> String? in
         switch target {
         case .region(let name): name
-        // Clients that use no service get a synthetic zone, whose name is meaningless to the
-        // reader.
+        // Name only zones that have nodes. Clients can be in a synthetic zone, whose name is
+        // meaningless to the reader.
         case .zone(let name): places.contains { $0.zone == name } ? name : nil
         default: nil
         }

@@ -54,7 +54,7 @@ package struct ParameterChange: Sendable, Hashable {
   /// The source text, such as `flush=2ms`.
   package var text: String
 
-  /// - Parameter value: A count, or a duration in milliseconds.
+  /// Creates an override. `value` is a count, or a duration in milliseconds.
   package init(_ parameter: Parameter, _ value: Int) {
     self.parameter = parameter
     self.value = Double(value)

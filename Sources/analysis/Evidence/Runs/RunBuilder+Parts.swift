@@ -111,7 +111,8 @@ extension RunBuilder {
     plan.addNode(home)
     plan.disk = DiskModel(sync: inputs.typicalFlush)
 
-    // The service receives the acknowledgment one round trip after it requests the commit.
+    // The service's disk stands in for its database, so add the round trip to the database to each
+    // flush.
     let trip = inputs.way(operation.entry(from: home.region) ?? home, home).medianMilliseconds
     plan.disks[0] = DiskModel(
       sync: .shifted(byMilliseconds: trip, rows.map(commit)?.sync ?? plan.disk.sync), overlaps: true

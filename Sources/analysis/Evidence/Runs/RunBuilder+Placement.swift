@@ -39,8 +39,8 @@ extension RunBuilder {
     return target
   }
 
-  /// Adds nodes in the unused zones of the members' regions, or else beside the members, until
-  /// there are `count`.
+  /// Pads a list of node locations to `count`, first with unused zones in the same regions and then
+  /// by repeating locations.
   func extended(_ members: [Place], to count: Int) -> [Place] {
     guard members.count < count else { return members }
     let all = inputs.zones(nearest: members.first)

@@ -100,8 +100,8 @@ extension RunBuilder {
   /// The protocol that most closely matches the store as configured.
   static func protocolKind(of store: StoreInputs) -> ProtocolKind {
     switch store.replication {
-    // The leader is elected, but it acknowledges writes as a primary does, without waiting for a
-    // majority.
+    // Simulate an elected leader that acknowledges writes without waiting for a majority as
+    // primary-backup replication.
     case _ where store.answersEarly: (store.writeQuorum ?? 1) > 1 ? .synchronous : .asynchronous
     case "raft", "zab": .raft
     case "paxos": .multiPaxos
@@ -138,7 +138,8 @@ extension RunBuilder {
       }
     }
     let described = Self.protocolKind(of: store)
-    // Compare majority-based protocols on the same set of voters, regardless of its size.
+    // Add no nodes when one majority-based protocol replaces another, so that both run on the same
+    // voters.
     let voting: [ProtocolKind] = [.raft, .multiPaxos, .flexiblePaxos, .singleDecreePaxos]
     let isDescribed =
       kind == described && !(kind.isByzantine && isAsked)

@@ -93,7 +93,8 @@ struct SiteBuilder {
       Simulation.Topology.SimulatedSite(
         place.description, zone: place.description, region: place.region)
     case .clients(let region, let entry?) where entry.region != region:
-      // A partition also affects these clients if it blocks their path to the service.
+      // Record both the clients' region and their service's, so that a partition between the two
+      // cuts the clients off.
       Simulation.Topology.SimulatedSite(
         region, zone: entry.description, region: entry.region, origin: region)
     case .clients(_, let entry?), .callers(let entry):
@@ -107,7 +108,8 @@ struct SiteBuilder {
 
   private func path(_ from: Endpoint, _ to: Endpoint) -> ProtocolDeployment.NetworkPath {
     switch (from, to) {
-    // The whole latency is assigned to the request, so the response is instantaneous.
+    // An external service's whole latency is modeled on the request path, so its response takes no
+    // time.
     case (.outside, .outside), (.outside, _): return .init(roundTrip: 0)
     case (_, .outside(_, let latency)):
       var path = ProtocolDeployment.NetworkPath(roundTrip: 0, jitter: latency)
