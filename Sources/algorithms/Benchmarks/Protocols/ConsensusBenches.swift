@@ -140,8 +140,8 @@ struct PBFTBench: ClientBench {
     configuration.resendInterval = max(run.settings.heartbeat, 3 * trip)
     configuration.clientTimeout = clients(of: 0..<replicas, retries: true).timeout
     configuration.clientDeadline = run.load.deadline
-    // The paper uses a checkpoint interval of 100 and a window of 200 (section 4.3). Use larger
-    // values if that window would throttle the load.
+    // The PBFT paper checkpoints every 100 requests and allows 200 between the low and high
+    // watermarks (section 4.3). Use larger values if that window would throttle the load.
     let perSecond = max(run.load.perSecond, run.load.perSecondBeforeFault)
     let inFlight = perSecond * Double(run.deployment.clients.count) * Double(4 * trip) / 1e9
     configuration.checkpointInterval = Int(min(1e6, max(100, inFlight)))

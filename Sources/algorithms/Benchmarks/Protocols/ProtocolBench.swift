@@ -68,8 +68,8 @@ extension ClientBench {
     if run.kind != .tendermint { clients.batchInterval = run.settings.blockInterval }
     if let first = run.faults.map(\.at).min(), run.load.perSecondBeforeFault > 0 {
       let at = run.load.warmUp + first
-      // Extend the burst briefly past a leader failure, because unavailability is measured from the
-      // first operation invoked after the failure.
+      // Keep the raised request rate briefly after a leader failure, because unavailability is
+      // measured from the first operation invoked after the failure.
       let isLeader = run.faults.contains { $0.what == .leaderCrash || $0.what.destroysDisks }
       let untilLast = min(run.load.lead, (run.faults.map(\.at).max() ?? first) - first)
       clients.burst = .init(

@@ -76,7 +76,8 @@ package struct ProtocolRun: Sendable, Hashable {
     let quiet: Double
     switch kind {
     case .raft, .multiPaxos, .flexiblePaxos:
-      // Use the election timeout if it is shorter, because nodes then start elections continuously.
+      // Estimate idle traffic from the heartbeat interval, or from the election timeout if that is
+      // shorter, because nodes then start elections continuously.
       let period = min(settings.heartbeat, settings.electionTimeout.lowerBound)
       quiet = 3 * nodes / max(0.001, Double(period) / 1e9)
     case .asynchronous, .semiSynchronous, .synchronous:

@@ -66,7 +66,8 @@ package struct ProtocolSettings: Sendable, Hashable {
   package var readQuorum: Int?
   /// The write quorum, or `nil` for a majority of the replicas.
   package var writeQuorum: Int?
-  /// The replicas that a sloppy quorum must reach, or `nil` if the quorum is strict.
+  /// How many of a key's designated replicas a sloppy read quorum must reach, or `nil` if the
+  /// quorum is strict.
   package var minimumReadQuorum: Int?
   package var minimumWriteQuorum: Int?
   /// Whether concurrent versions are kept as siblings. Otherwise the last writer wins.

@@ -24,7 +24,8 @@ package struct ClockTrial: Sendable {
     package var reversedIndependent = 0
     /// The independent pairs that the timestamps mark as concurrent.
     package var concurrent = 0
-    /// The median time by which the clock delays an acknowledgment.
+    /// The median commit wait: how long a write's acknowledgment is delayed to cover clock
+    /// uncertainty.
     package var wait: Nanoseconds = 0
 
     package var reversedShare: SampleMean {

@@ -7,8 +7,8 @@ package struct RequestTimeline: Sendable, Hashable {
   package var answered: [Double?]
   package var interval: Nanoseconds
   package var fault: ClosedRange<Nanoseconds>
-  /// The period in which accepted requests are later lost. `lostShare` is the fraction that is
-  /// lost.
+  /// The period in which requests are acknowledged only to be lost later. `lostShare` is the
+  /// fraction of that period's requests that are lost.
   package var lostSpan: ClosedRange<Nanoseconds>?
   package var lostShare = 1.0
 

@@ -64,7 +64,7 @@ package struct PauseTrial: Sendable {
     var run = run
     run.deployment.nodes = Array(run.deployment.nodes.prefix(4))
     let (term, renewal) = (run.settings.term, min(run.settings.renewal, run.settings.term))
-    // The rival is down until the holder has the lease.
+    // Keep the rival node down at first, so that the intended holder acquires the lease.
     let restart = (term / renewal + 3) * renewal
     let start = restart + 2 * renewal + phase.holder
     var scenario = LeaseBench(run: run).scenario
