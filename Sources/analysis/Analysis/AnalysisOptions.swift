@@ -12,8 +12,8 @@ public struct AnalysisOptions: Sendable {
   /// The names of the subjects whose findings are exempt from the `remediesPerRule` limit on the
   /// search for corrective settings.
   package var subjectsToFix: Set<String> = []
-  /// The number of findings per rule for which the analyzer searches for corrective settings.
-  /// `RemedyStage` has the exceptions.
+  /// The number of findings per rule for which the analyzer searches for settings that fix them.
+  /// `RemedyStage.worthTrying` selects some further findings beyond this limit.
   package var remediesPerRule = 3
   /// A function that drops or rewrites each finding of a scan before `rules` is applied.
   package var scanFilter: (@Sendable (Finding) -> Finding?)?

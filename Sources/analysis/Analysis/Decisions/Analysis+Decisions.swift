@@ -17,7 +17,8 @@ extension FactBase {
     let viable = decision.verdicts.filter {
       $0.excluded.isEmpty && !topic.options[$0.option].isFlaw
     }
-    // Check viability too, because an omitted key can select a flawed option, such as no backup.
+    // Still offer alternatives if the kept option is excluded or an antipattern. An omitted key can
+    // select such an option, for example "no backup".
     if decision.isKept, viable.contains(where: { $0.option == decision.current }) { return [] }
     return viable.sorted { $0.score > $1.score }.map { (topic.options[$0.option], $0.score) }
   }

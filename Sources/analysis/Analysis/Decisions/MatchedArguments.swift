@@ -9,7 +9,7 @@ public struct MatchedArguments: Sendable, Sequence, IteratorProtocol {
 
   public var isEmpty: Bool { bits == 0 }
 
-  /// - Parameter index: The index to insert, which must be less than `Considerations.most`.
+  /// Adds an argument's index, which must be less than `Considerations.most`.
   mutating func insert(_ index: Int) { bits |= 1 << UInt64(index) }
 
   public mutating func next() -> Int? {

@@ -12,7 +12,8 @@ extension Finding {
       return broken.map(Self.isCalculated) == true ? .calculation : .pattern
     }
     let isDocumented = premises.contains { keys, premise in
-      // An absent feature is not evidence. It only means that a rule's exception does not apply.
+      // A false fact does not count as evidence from product documentation. It only means that the
+      // product lacks a feature that would exempt it from the rule.
       guard premise.origin != .unknown, premise.value != .bool(false), let last = keys.last else {
         return false
       }

@@ -8,8 +8,8 @@ final class FindingOrder {
 
   init(weights: FindingWeights) { self.weights = weights }
 
-  /// The number of findings whose premises are traced. Tracing is slow and matters only for the
-  /// findings that can appear at the top of a report.
+  /// How many top findings are checked for a declared weakness, such as an absent safeguard, which
+  /// adds weight. The check is slow and matters only at the top of a report.
   private static let tracedFindings = 50
 
   /// The sort key of a finding. It holds no references, so that sorting needs no retain or release.
@@ -31,7 +31,8 @@ final class FindingOrder {
   private struct Repeats<Key: Hashable> {
     private var counts: [Key: Int] = [:]
 
-    /// Counts an occurrence and returns the number of earlier ones, up to two.
+    /// Counts `key` and returns how often it occurred before. The result is capped at two, which
+    /// limits the ranking penalty for repetition.
     mutating func count(_ key: Key) -> Int {
       defer { counts[key, default: 0] += 1 }
       return min(counts[key] ?? 0, 2)

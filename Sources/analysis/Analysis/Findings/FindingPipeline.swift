@@ -82,8 +82,8 @@ struct FindingPipeline {
       return stage.reporting(checked, in: rated, knowledge, isProposal: isProposal)
     }
     merged = merging(includingUnlikely: false)
-    // If no finding is serious, an unlikely counterexample decides the verdict. Report it, so that
-    // the plan has a step for it.
+    // Unlikely counterexamples are normally hidden, but they still block approval. Report them if
+    // there is no serious finding, so that the plan has a step for them.
     if !verification.unlikelyViolations.isEmpty,
       !filter.applied(to: merged).reported.contains(where: \.finding.isSeriousProblem)
     {

@@ -91,7 +91,8 @@ extension Question {
     ]
   }
 
-  /// Asks whether a row is meant to skip one of its `states`, where the model checker found it can.
+  /// Asks whether it is intended that a row can skip one of its lifecycle `states`, for each such
+  /// transition that the model checker found.
   static func ofTransitions(_ verification: VerificationReport, facts: FactBase) -> [Question] {
     verification.questions.compactMap { item, text, rule in
       guard let subject = facts.checkedSubject(.data, named: item) else { return nil }

@@ -8,7 +8,8 @@ struct FindingStage {
   let rules: [FindingRule]
   let acceptedRisks: AcceptedRisks
   let presumptions: [Presumption]
-  /// The spec fields whose value can be presumed if omitted, each with its presumption's index.
+  /// The safeguard fields that are presumed absent if omitted, each with its index in
+  /// `presumptions`.
   private let presumable: [(field: OpenQuestions.Key, presumption: Int)]
   /// The safeguards that the spec declares present or absent for the whole system.
   let practices: [String: Bool]

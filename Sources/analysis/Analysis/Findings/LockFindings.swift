@@ -7,10 +7,11 @@ struct LockFindings {
   let weights: FindingWeights
 
   private static let twoHolders = "lock-without-fencing"
-  /// A lease that outlasts the usual pauses and network partitions.
+  /// The lease duration from which a lock is assumed to outlast ordinary pauses and partitions.
   private static let longLease = Duration.seconds(300)
 
-  /// Lowers to medium the findings about a lock that protects little, or that seldom fails.
+  /// Lowers a lock's findings to medium severity if the lock is unused, guards only low-value data,
+  /// or has a lease so long that it seldom expires while held.
   func rated(_ found: FindingFilter.Found) -> FindingFilter.Found {
     guard !graph.coordination.isEmpty else { return found }
     let holders = Dictionary(grouping: graph.operations) { $0.plan.lock.value?.name }

@@ -48,8 +48,8 @@ extension Analyzer {
   ) -> [Assumption] {
     var stage = AssumptionStage()
     var traced: [String: Int] = [:]
-    /// Counts one use of the rule, and returns whether enough uses have been searched for defaults.
-    /// In a large system, one rule uses the same default many times.
+    /// Counts one result of the rule, and returns whether to skip it. A sample is enough to find
+    /// the defaults that a rule relies on, because they repeat in a large system.
     func isEnough(_ rule: String) -> Bool {
       traced[rule, default: 0] += 1
       return traced[rule]! > 200

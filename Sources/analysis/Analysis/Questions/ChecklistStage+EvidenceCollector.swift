@@ -48,11 +48,10 @@ extension ChecklistStage {
       let field: Int
     }
 
-    /// The subjects involved, each with the index of the `looksAt` entry that selected it.
+    /// The subjects that the item applies to, each with the index of its check in `item.looksAt`.
     private(set) var order: [(subject: Subject, look: Int)] = []
     private(set) var open: [UnspecifiedField] = []
-    /// The subjects for which a `looksAt` entry has no answer and no spec field could provide an
-    /// answer.
+    /// The subjects whose check gives no answer, and for which no spec field could supply one.
     private(set) var unanswerable: [(look: Int, subject: Subject)] = []
     /// The unknown facts that decide whether the item applies to a subject.
     var undecided: [(fact: FactReference, subject: Subject)] = []

@@ -40,8 +40,9 @@ struct ChecklistStage {
       let bindings = facts.bindings(subject)
       if let when = check.when {
         let (value, premises) = when.trace(bindings)
-        // Do not record the premises of the fallback question for a spec without services. Adding a
-        // service already changes the answer's basis through that service's facts.
+        // Some checks apply to the whole system only if it has no services. Do not record the facts
+        // that they read, because a new service's own facts already mark a saved answer as
+        // outdated.
         let isFallback =
           check.subject == .system && check.answers.isEmpty
           && premises.contains { $0.fact.declaration.name == "services" }

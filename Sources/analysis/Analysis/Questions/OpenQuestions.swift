@@ -15,8 +15,8 @@ struct OpenQuestions {
     private(set) var facts: [FactReference] = []
     private(set) var stakes: [Dependent] = []
     private(set) var cases: [Case] = []
-    /// A bit set for each fact, with one bit per dependent rule or topic. The last bit represents
-    /// all remaining dependents.
+    /// For each fact, a bit set of the rules and topics in `stakes` that depend on it. If there are
+    /// more than 64, the rest share the last bit.
     private var dependentBits: [UInt64] = []
     private var seen: [ObjectIdentifier: Int] = [:]
     private var caseCounts: [Dependent: Int] = [:]
@@ -161,7 +161,7 @@ extension FactBase {
       rule: rule, condition: program, subject: subject, facts: self, supposing: supposition)
   }
 
-  /// Adds the path and origin to a fact that was read.
+  /// Describes a fact that a rule read, with its spec path and the origin of its value.
   public func premise(_ premise: Premise) -> FactPremise {
     let origin = origin(of: premise.fact)
     return FactPremise(

@@ -198,7 +198,8 @@ private struct AnswerEffects {
     var isEmpty: Bool { reveals.isEmpty && leavesOpen.isEmpty && changes.isEmpty }
   }
 
-  /// Tries each possible answer on `cases`, the cases in `open` that the question covers.
+  /// Computes the effects by reevaluating the rules and decisions in `cases` with each possible
+  /// value of the unknown field.
   init(
     _ open: OpenQuestions.UnknownField, _ cases: [OpenQuestions.Case], _ stage: QuestionStage,
     _ taken: BaselineDecisions

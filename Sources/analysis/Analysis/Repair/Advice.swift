@@ -87,8 +87,8 @@ extension Analysis {
     } ?? conflict(ofStoresBehind: finding)
   }
 
-  /// The store conflict that explains an unmet requirement; `nil` unless every store at fault has a
-  /// conflict.
+  /// Returns the finding that explains an unmet requirement by conflicting requirements on a store.
+  /// The result is `nil` unless every store at fault has such a conflict.
   private func conflict(ofStoresBehind finding: Finding) -> Finding? {
     let roots = storage.results.lazyConflictRoots.value
     guard !roots.isEmpty, finding.choice == nil,

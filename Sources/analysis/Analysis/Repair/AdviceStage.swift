@@ -47,7 +47,8 @@ struct AdviceStage {
     let layout = layouts.advice(for: finding)
     var advice = layout.advice
     if let choice = layout.choice { return settled(choice, for: finding.with(nil)) }
-    // A layout change replaces the remedy: it needs no other product, and has its own settings.
+    // If a layout change is advised, drop the settings or replacement products found earlier. The
+    // layout keeps the product and has its own settings.
     let isReplaced = advice.contains {
       $0.layout != nil && ($0.layout?.added != [] || finding.remedy?.changes.isEmpty == true)
     }

@@ -162,7 +162,7 @@ final class DesignVariants {
     let store: ChangedStore
     /// The facts that change, such as `store.flush`.
     let facts: Set<String>
-    /// The same facts without their records, such as `flush`.
+    /// The field names of `facts`, such as `flush` for `store.flush`.
     let fields: [String]
   }
 

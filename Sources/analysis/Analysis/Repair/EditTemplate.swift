@@ -61,7 +61,7 @@ enum EditTemplate {
         }
       }
       for var keys in paths {
-        // The name of a setting can contain periods.
+        // Rejoin a setting name that was split at its periods, such as `min.insync.replicas`.
         if keys.count > 4, keys[2] == "settings" {
           keys[3...] = [keys[3...].joined(separator: ".")]
         }

@@ -4,7 +4,7 @@ import SystemGraph
 
 /// The guarantees of a store that a settings change must not weaken.
 struct GuaranteeStrength {
-  /// The values of `ProvidedFact.durability`.
+  /// When the store can lose acknowledged writes, and its flush policy (`ProvidedFact.durability`).
   private let durability: [String?]
   private let loss: Int
   private let isUnconfirmed: Bool
@@ -56,8 +56,8 @@ struct GuaranteeStrength {
     ["interval": 1, "none": 2][value ?? ""] ?? 0
   }
 
-  /// The total number of implied consistency models, as a measure of strength. Guarantees beyond
-  /// the requirements only add cost.
+  /// The total number of implied consistency models. Among otherwise equal fixes the lowest number
+  /// wins, because guarantees beyond the requirements only add cost.
   var size: Int {
     reads.impliedModels.count + writes.impliedModels.count + isolation.impliedModels.count
   }

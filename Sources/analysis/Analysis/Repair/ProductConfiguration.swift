@@ -32,7 +32,8 @@ final class ProductConfiguration {
 
   /// The distinct sets of facts in `outcomes`, indexed by `Outcome.id`.
   private var distinctFacts: [ProvidedFacts] = []
-  /// For each entry in `versions`, the position of each profile's result, and the outcome.
+  /// The outcome of each entry in `versions` before any setting is changed, with the position of
+  /// each profile's cached result in `profileResults`.
   private lazy var baselines: [(positions: [Int], outcome: Outcome)] = versions.map {
     let positions = positions(under: $0.settings)
     return (positions, outcome(at: positions))

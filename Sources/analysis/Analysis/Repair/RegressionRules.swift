@@ -6,7 +6,7 @@ import Synchronization
 /// The finding rules of medium or higher severity, which are evaluated again for each candidate
 /// change. Results identify a rule by its index in the knowledge base.
 final class RegressionRules: Sendable {
-  /// The positions of the conditions whose result for one subject a settings change can affect.
+  /// The indices of the rule conditions to reevaluate for one subject after a settings change.
   private struct Readers {
     /// The conditions that depend on an operation's guarantees.
     var ofGuarantees: [Int] = []

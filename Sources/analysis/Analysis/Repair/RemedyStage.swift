@@ -97,7 +97,7 @@ struct RemedyStage {
     let pending = selected.map {
       completed[Key(findings[$0])] == nil ? attempts(for: findings[$0]) : nil
     }
-    // Precompute only the leading findings, because the budget may run out before the rest.
+    // Search in parallel only for the top-priority findings, as the budget may not reach the rest.
     Self.runAhead(pending.prefix(leading.count).compactMap(\.self))
     var findings = findings
     var budget = Self.budget

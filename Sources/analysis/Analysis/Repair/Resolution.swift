@@ -51,7 +51,8 @@ extension Resolution {
 }
 
 extension Finding {
-  /// The resolution from the recommended option, or else from the remedies or the rule's advice.
+  /// The edits or user input that close this finding. They come from the recommended option if
+  /// requirements conflict, and otherwise from the finding's advice or its rule's advice.
   package var resolution: Resolution {
     if let choice { return resolution(of: choice.recommendedOption) }
     let all = advice.map { resolution(of: $0) }
@@ -103,7 +104,7 @@ extension Finding {
       : decision("where the nodes of \(code(store)) run", placement(of: advice))
   }
 
-  /// The edits of a layout, with its replicas as one list.
+  /// The edits of the advised layout, rewritten to set the whole `replicas` list at once.
   private func placement(of advice: Advice) -> [SpecEdit] {
     guard let layout = advice.layout else { return [] }
     return layout.sites

@@ -11,7 +11,7 @@ final class SettingChoice {
   /// for many findings.
   var effect: DesignVariants.Effect?
 
-  /// What the product provides. Choices with the same result share one instance.
+  /// The product's guarantees under a choice of settings. Equivalent choices share one instance.
   final class Guarantees {
     let id: Int
     /// An upper bound on the strength of the changed store, or `nil` if the spec declares
@@ -56,14 +56,15 @@ final class SettingChoices {
   private let candidates: [Candidate]
   /// The change that each candidate makes.
   private let changes: [ProductConfiguration.Change]
-  /// For each pair of settings, whether they differ and the same condition reads both.
+  /// For each pair of distinct settings, whether one condition reads both, so that they can
+  /// interact.
   private let links: [[Bool]]
   private let configuration: ProductConfiguration?
   private let store: StoreNode
   /// The guarantees for each `ProductConfiguration.Outcome.id` that has occurred.
   private var guarantees: [SettingChoice.Guarantees?] = []
 
-  /// One more than the highest `Guarantees.id` of the choices computed so far.
+  /// The size of an array that is indexed by the `Guarantees.id` of the choices computed so far.
   var outcomeCount: Int { guarantees.count }
 
   /// The candidate changes to a single setting.

@@ -8,7 +8,7 @@ import YAMLDocument
 /// A proposed change to a spec. Its text, cost and edits describe the same change.
 package struct SpecFix: Sendable {
   package enum Origin: Sendable {
-    /// `states` is the number of states that the model checker explored without a violation.
+    /// A fix with which the model checker explored `states` states and found no violation.
     case modelChecker(states: Int)
     case settings([SettingChange])
     case product(ProductRecommendation)

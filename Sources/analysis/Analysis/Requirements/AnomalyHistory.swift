@@ -10,8 +10,8 @@ struct AnomalyHistory {
   private let reads: [DataNode]
   private let writes: [DataNode]
 
-  /// - Parameter isWeak: Returns whether a store allows the anomaly on its own. If no store does,
-  ///   all stores are used.
+  /// Creates a history from the operation's items in the stores that allow the anomaly on their own
+  /// (`isWeak`). If no store does, all stores are used.
   init(operation: OperationNode, at isWeak: (StoreNode) -> Bool) {
     self.operation = operation
     func isInWeakStore(_ item: DataNode) -> Bool { item.stores.contains(where: isWeak) }

@@ -116,8 +116,8 @@ struct GuaranteeGap {
     guard !excess.isEmpty else { return [] }
     let waits = operation.stores.filter { Self.contactsOtherNodes($0, operation) }
       .compactMap { floor.order($0, operation) }.max()
-    // Report no excess if it adds no latency, or if durability requires waiting for other nodes
-    // anyway.
+    // Do not report a stronger model than required if it adds no latency, or if durability requires
+    // waiting for other nodes anyway.
     guard let waits, waits > .zero, !needs.durability else { return [] }
     return excess.map { ExcessGuarantee(model: $0, waits: waits) }
   }

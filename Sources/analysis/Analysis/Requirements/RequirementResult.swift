@@ -6,7 +6,7 @@ import TextFormatting
 /// Whether one operation, one item or the system meets one requirement.
 package struct RequirementResult: Sendable {
   package enum Origin: Hashable, Sendable {
-    /// The path of a `StatedRequirement`.
+    /// The spec states the requirement at this key path.
     case stated([String])
     /// Another operation states the requirement, and that operation's result includes this result.
     case passedOn

@@ -46,7 +46,8 @@ package struct RequirementResults: Sendable {
       func isCritical(_ result: RequirementResult) -> Bool {
         result.finding?.rule.severity == .critical
       }
-      // Omit a protocol requirement without results if blueprints are used, as they report on it.
+      // Blueprints report separately on requirements such as atomicity and ordering. If the spec
+      // uses any, omit such a requirement unless it has results here.
       if results.isEmpty, requirement.kind.dependsOnProtocol, !index.graph.description.uses.isEmpty
       {
         return nil

@@ -13,7 +13,8 @@ package struct Verdict: Sendable {
     case incomplete
     /// There is a serious problem only if an unspecified safeguard is really missing.
     case toVerify
-    /// No serious finding is open, but a stated requirement or a check that matters does not hold.
+    /// No serious finding is open, but a stated requirement fails or the model checker found a
+    /// significant violation.
     case atRisk
     /// No serious finding is reported, but there are less severe, accepted or suppressed ones.
     case nothingSerious
@@ -69,7 +70,7 @@ package struct Verdict: Sendable {
 
     let open = analysis.findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }
     let serious = open.filter(\.isSeriousProblem)
-    // A serious finding already tells the user what to verify.
+    // Omit the claims to verify if there is a serious finding, which already directs the user.
     if !serious.isEmpty { unverified = [] }
     let isDecided =
       undecidedChecks == 0 && unknownGuarantees.isEmpty && undecided.isEmpty

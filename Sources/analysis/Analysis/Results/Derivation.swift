@@ -91,7 +91,8 @@ public struct BoundText: Sendable {
   /// a counterexample.
   public var remedy: String? { wording.lazy.compactMap { template.cases[$0].label }.first }
 
-  /// The annotations of the chosen text variants, bound to the same subject and component.
+  /// The metadata of the chosen text variants, such as their spec edits, bound to the same subject
+  /// and component.
   var annotations: [[String: BoundText]] {
     template.annotations(bindings, supposing: supposition).map {
       $0.mapValues { template in

@@ -210,8 +210,8 @@ public struct SettingCheck {
           harmlessValues: unique(
             products.flatMap { [entry.name, entry.shortName].flatMap($0.harmlessValues) }))
       }
-      // The analysis reads one value per setting, such as the first list member's. Report any
-      // differing value as ignored.
+      // A setting can occur several times, such as once per list member, but the analysis reads
+      // only the first value. Report any differing value as ignored.
       if setting.noEffect == nil, setting.type != .copies,
         setting.type != .text || !setting.values.isEmpty || !setting.defaultValue(in: nil).isEmpty,
         let read = setting.names.lazy.compactMap({ settings[$0] }).first,

@@ -35,10 +35,11 @@ struct LayoutAdvisor {
     (self.facts, self.knowledge, self.operations) = (facts, knowledge, operations)
   }
 
-  /// The advice for each store that causes the finding, or a choice if no layout is sufficient.
+  /// Returns advice for each store that causes the finding, or a choice for the user if no layout
+  /// is sufficient.
   ///
-  /// - Returns: In `deferred`, the stores whose choices are left to their own findings because a
-  ///   service must also change.
+  /// If a service also causes the outage, no choice is returned. The store is listed in `deferred`
+  /// instead, and its own finding presents the choice.
   mutating func advice(for finding: Finding) -> (
     advice: [Advice], choice: RequirementChoice?, deferred: [String]
   ) {

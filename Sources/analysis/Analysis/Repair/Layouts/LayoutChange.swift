@@ -65,7 +65,7 @@ extension LayoutSearch {
       if !probe.outcome(of: keys(with: others), for: strict).isWorse(than: best) { groups = others }
     }
 
-    // If the store already has the layout, leave its settings to the findings about them.
+    // If the store already has the layout, make no edits. Other findings report its bad settings.
     if replicas == existing, groups.allSatisfy({ group in !ofLayout.contains(group.edits) }) {
       groups = []
     }
@@ -153,7 +153,7 @@ extension LayoutSearch {
       else { return nil }
       var edit = SpecEdit(path + ["settings", name], to: entry.value)
       edit.settingAliases = setting.names
-      // A value that was scaled up for `tolerate_faults` is not optional.
+      // Always apply a replica or acknowledgment count that was raised to meet `tolerate_faults`.
       guard layout.keys["settings", entry.key] == entry.value else { return ([edit], false) }
       return (
         [edit],

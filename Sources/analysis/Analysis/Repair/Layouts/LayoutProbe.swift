@@ -27,7 +27,7 @@ struct LayoutNeed: Hashable, Sendable {
 /// user's spec are judged by the same code.
 struct LayoutProbe: Sendable {
   struct Outcome: Sendable {
-    /// One entry for each requirement of each need.
+    /// Whether the layout meets each requirement of each `LayoutNeed`.
     var results: [(kind: RequirementKind, conclusion: Conclusion)] = []
     var isRefused = true
     var provided = ProvidedFacts()

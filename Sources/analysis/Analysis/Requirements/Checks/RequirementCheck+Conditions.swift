@@ -5,8 +5,8 @@ import TextFormatting
 
 /// Tests the lag of background work against the outages, pauses and loads that the spec states.
 extension RequirementCheck {
-  /// Checks whether lags that nothing bounds fit within `slack` seconds. At best, the requirement
-  /// is met on the assumption that they do.
+  /// Checks whether delays with no enforced bound, such as replication lag, fit within `slack`
+  /// seconds. At best, the requirement is met on the assumption that they do.
   ///
   /// - Parameter outlasting: Whether to count the lag during link outages and process pauses.
   func condition(on lags: [DataAge.Lag], within slack: Double, outlasting: Bool, remedy: String)

@@ -79,7 +79,7 @@ extension RequirementCheck {
     let edges = commits + paths.edges + (keepsInput ? node.inputs : [])
     let kept = edges.flatMap { edge -> [Conclusion?] in
       func keeping(_ stores: [StoreNode], _ user: OperationNode) -> [Conclusion?] {
-        // Check a store on a device only for requests, as the loss counts against the request.
+        // Skip on-device stores for background work. Their loss counts against the client request.
         stores.filter {
           user.isRequest || !$0.nodes.regions.contains(where: graph.devices.contains)
         }.map {

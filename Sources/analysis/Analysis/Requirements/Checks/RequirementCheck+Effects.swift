@@ -84,7 +84,8 @@ extension RequirementCheck {
         "the compensation of \(code(step.name.value)) can fail", at: node,
         fix: "Retry the compensation until it succeeds, or add a job that `repairs` \(node.label).")
     }
-    // A job's next run repairs overwritten values, but does not apply a crashed run's increments.
+    // After a periodic job crashes, its next run rewrites absolute values but does not make up for
+    // missed increments, so atomicity is unproven.
     if commits.parts.count > 1, node.value.every != nil, !node.isResumed,
       node.value.progress != nil,
       node.plan.writes.contains(where: { [.increment, .decrement].contains($0.update.value) })
@@ -161,7 +162,7 @@ extension RequirementCheck {
     {
       return .omitted("publishes.\(sent.event).via", of: sender)
     }
-    // An event in the writer's own database is lost only together with its change.
+    // An event in the sender's own database (an outbox) cannot be lost separately from the write.
     guard !sender.writtenStores.contains(identical: broker) else { return .satisfied }
     let kept = durability(
       in: broker, for: sender, within: 0, surviving: sender.plan.requirements.survive?.value)
@@ -317,7 +318,7 @@ extension RequirementCheck {
 }
 
 extension Commits {
-  /// Whether all effects of an operation are those of one call.
+  /// Whether the operation's only side effect is a single call to another operation.
   fileprivate static func isDelegated(by node: OperationNode) -> Bool {
     let calls = node.plan.calls
     return node.writes.isEmpty && node.publishes.isEmpty && calls.count == 1

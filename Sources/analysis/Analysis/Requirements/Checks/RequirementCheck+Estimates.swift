@@ -9,7 +9,7 @@ import TextFormatting
 extension RequirementCheck {
   /// The factor by which an estimate of downtime can be wrong, because failure rates are assumed.
   private static let downtimeError = 4.0
-  /// The quantile that stands in for higher ones, because an estimated latency has no maximum.
+  /// The cap on the quantile that is checked, because a latency estimate has no finite maximum.
   private static let highestQuantile = 0.9999
 
   /// The capacity limits that the path exceeds at peak load. Estimates ignore queueing, so they are
@@ -94,7 +94,8 @@ extension RequirementCheck {
       {
         return .omitted("latency", of: service)
       }
-      // If only the tail exceeds the limit, the result is rough, as its distribution is assumed.
+      // If the median meets the limit, mark the failure as approximate: the tail's shape is
+      // assumed.
       let isRough = estimate.milliseconds(atQuantile: 0.5) <= limit * 1000
       return .notMet(reason, fix: nil).with(
         ratio: ratio, attained: attained, basis: .estimate, caveat: isRough ? .rough : nil)

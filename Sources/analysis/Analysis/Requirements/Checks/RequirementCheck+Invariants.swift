@@ -167,7 +167,8 @@ extension RequirementCheck {
     {
       return .met("\(store.label) increments it atomically")
     }
-    // If other writers decrement rows, the bound is per row and not on a sum, so appends are safe.
+    // If writers decrement rows in place, each row must be non-negative, rather than the sum of all
+    // rows. Inserting a row is then safe.
     if invariant == .nonNegative, write.update.value == .append,
       item.writers.contains(where: {
         $0.plan.writes.contains { $0.item === item && $0.update.value == .decrement }
@@ -355,8 +356,8 @@ extension RequirementCheck {
       return .notShown(
         "\(writer.label) lists no read or constraint that checks it (`guard`)", at: writer)
     }
-    // The model treats a locked write as an update. With several written items, it may instead be
-    // an insert that the row lock does not protect.
+    // The model checker treats a write under a row lock as an update. If the operation writes
+    // several items, this write may instead be an insert, which a row lock does not protect.
     if kind == .rowLock, invariant == .unique, writer.writes.count > 1, write.update.stated == nil,
       write.fields.isEmpty, write.newState == nil,
       !item.writers.flatMap(\.plan.writes).contains(where: {

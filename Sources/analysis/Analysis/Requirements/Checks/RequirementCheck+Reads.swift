@@ -162,7 +162,7 @@ extension RequirementCheck {
     if let separation = worst(read.stores.map { user.separation(of: item, in: $0) }) {
       return separation
     }
-    // A copy that can miss a change never converges.
+    // Eventual consistency fails if an update can be lost on its way to this copy.
     if model.family == .liveness {
       return item.age.obstacle.flatMap {
         $0.status == .notMet || $0.unexamined == .searchLimit ? $0 : nil

@@ -55,7 +55,8 @@ final class RequirementCheck: Sendable {
     budgets = Dictionary(grouping: facts.budgets.budgets) { ObjectIdentifier($0.subject) }
   }
 
-  /// The results that follow from an operation's stores, failures and estimates.
+  /// Checks the operation's requirements that do not need the model checker, because they depend
+  /// only on stores, failure outcomes and estimates.
   func results(of node: OperationNode, _ subject: Subject, gap: GuaranteeGap) -> [RequirementResult]
   {
     let needs = gap.needs
@@ -88,7 +89,7 @@ final class RequirementCheck: Sendable {
       + constraintResults(budget: budget)
   }
 
-  /// The results that follow from an operation's steps.
+  /// Checks exactly-once, atomicity and ordering, which depend on the operation's steps.
   private func protocolResults(of node: OperationNode, _ operation: OperationAnalysis)
     -> [RequirementResult]
   {

@@ -207,7 +207,8 @@ struct FeasibilityModel: Sendable {
       if kinds.count == 1 { value = number }
     }
     let gained = demands.kinds.first { !kinds.contains($0) }?.priority ?? "correctness"
-    // Name no design if the relaxation only allows more requests to be rejected.
+    // Append a description of the design, unless the relaxation merely allows more rejected
+    // requests.
     let isAboutDesign = kinds != [.availability] && kinds != [.partition]
     return Relaxation(
       text: texts.joined(separator: ", and ") + (isAboutDesign ? design(best) : ""),

@@ -141,7 +141,7 @@ struct FeasibilityStage {
     if node.consumes.isEmpty || !node.value.from.values.isEmpty {
       demands.latencyMilliseconds = stated(\.latency)?[atLeast: 99]?.value.inMilliseconds
     }
-    // An item with a home region is local to the clients that own it.
+    // An item with a home region is near its clients, so it needs no cross-region coordination.
     let items = node.reads + node.writes
     let touches = !items.isEmpty
     let isHomed = touches && items.allSatisfy { $0.value.home != nil || $0.isStoredPerSite }
