@@ -55,7 +55,7 @@ package enum Property: String, CaseIterable, Sendable {
     }
   }
 
-  /// What the property says about some subjects, as a clause.
+  /// Returns a clause for reports that asserts this property of the named subjects.
   package func claim(about subjects: String) -> String {
     switch self {
     case .noLostUpdate: "no read-modify-write of \(subjects) loses an update"
@@ -144,7 +144,7 @@ package struct Check: Sendable {
   let transitions: Set<Transition>?
   /// The per-search state limit that the check last ran with.
   package let stateLimit: Int
-  /// The part of the spec's state budget that the last run used.
+  /// The number of states that the check's latest run charged to the `StateBudget`.
   let spent: Int
 
   package var isComplete: Bool { limit == nil }
@@ -153,7 +153,7 @@ package struct Check: Sendable {
   package var property: Property { id.property }
   package var subject: String { id.subject }
 
-  /// The limit as a sentence that says what to do about it.
+  /// A sentence that tells the user which limit ended the search, and what to do about it.
   package var limitText: String? {
     switch limit {
     case .states:

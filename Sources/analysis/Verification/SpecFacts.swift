@@ -19,7 +19,8 @@ package protocol SpecFacts: Sendable {
   )
     -> [(setting: ProductSetting, value: String)]
 
-  /// Whether the spec and the catalog show that the edit's precondition holds.
+  /// Whether the system can implement the edit: the knowledge base's precondition for the new
+  /// value, if there is one, is known to hold.
   func canBuild(_ edit: SpecEdit, knowledge: KnowledgeBase) -> Bool
 
   /// Returns the graph of an edited spec, with its plans but without any facts.

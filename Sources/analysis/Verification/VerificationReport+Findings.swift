@@ -46,8 +46,8 @@ extension VerificationReport {
             && own[0].witness.group.operations.contains {
               checker.design.operations[$0].lacksDeliverySafeguard
             }
-        // Use the search's text as advice only if there is no patch. A patch is shown only after a
-        // full analysis has checked it.
+        // Use the fix search's description as advice only if it found no patch. A patch must not be
+        // shown until a full analysis has checked it.
         let usesAdvice =
           key == cause.violations[0].key && cause.fix == nil && own[0].kind != .dualWrite
 
@@ -79,8 +79,8 @@ extension VerificationReport {
   }
 
   private func describingRules(of violation: PropertyViolation) -> [String] {
-    // Match these kinds only to their own rules, because each needs its own fix, whatever else can
-    // interrupt the operation.
+    // For these kinds, ignore the rules of the trace's other kinds. A dual write, for example,
+    // needs its own fix, whatever else can interrupt the operation.
     let isDistinct =
       [.dualWrite, .swallowedError, .staleLockHolder, .lostInMemory].contains(violation.kind)
       || violation.blamed != nil

@@ -187,7 +187,7 @@ package final class VerificationReport: Sendable {
     return ranked.sorted(by: <).map { all[$0.5] }
   }
 
-  /// The problem, as a clause.
+  /// Describes the violation as a clause, for use inside a longer sentence.
   package func clause(for violation: PropertyViolation) -> String {
     English.lowercasingFirst(String(Narrator.message(of: violation, in: checker.design).dropLast()))
   }

@@ -15,7 +15,8 @@ struct KeyFields: Sendable {
 
   func overlaps(_ other: KeyFields) -> Bool { !names.isDisjoint(with: other.names) }
 
-  /// Whether both keys are declared, and have no field in common. A bare `id` can stand for any field.
+  /// Whether both keys are declared, and have no field in common. A key that is just `id` never
+  /// differs, because it can be another name for any field.
   func differs(from other: KeyFields) -> Bool {
     [names, other.names].allSatisfy { !$0.isEmpty && $0 != ["id"] } && !overlaps(other)
   }

@@ -2,7 +2,8 @@ import SystemModel
 
 /// Finds the operations that can acknowledge work that they have not done.
 extension AbstractDesign {
-  /// A state test that an event can fail merely because the event arrived too early.
+  /// A condition on a row's state that an event's handler can fail merely because the event arrived
+  /// too early.
   struct AwaitedState {
     let cell: Int
     let test: StateSet
@@ -19,7 +20,8 @@ extension AbstractDesign {
       guard let test = tests.first, discards(test, on: cell, in: operation) else { continue }
       let item = item(of: cell)
       var early = item.states(before: test.states)
-      // A callee can send its webhook before the caller has stored the row.
+      // A missing row also means that the event is early, because a callee can send its webhook
+      // before the caller has stored the row.
       if case .webhook = operation.trigger, !test.states.has(0), item.hasDeclaredInsert {
         early.insert(.absent)
       }

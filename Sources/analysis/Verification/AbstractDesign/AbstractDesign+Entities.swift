@@ -190,7 +190,8 @@ extension AbstractDesign.Item {
     return found
   }
 
-  /// The direct successors of `state`, plus the later states from which `state` is unreachable.
+  /// Returns the states that may follow `state` if a row can skip ahead: the direct successors, and
+  /// every later state with no path back to `state`.
   func successors(skippingFrom state: UInt8) -> StateSet {
     let later = reachable(from: state)
     return successors[Int(state)].union(states { later.has($0) && !reachable(from: $0).has(state) })

@@ -129,7 +129,7 @@ extension AbstractDesign {
     var inferredEntity: Int?
     /// Whether each process runs the job on a buffer in its own memory.
     var drainsOwnBuffer = false
-    /// The states that a poll selects.
+    /// For a poll, the cell that it scans and the row states that it selects.
     var selection: (cell: Int, states: StateSet)?
     var olderThan: Duration?
     var lease: Duration?

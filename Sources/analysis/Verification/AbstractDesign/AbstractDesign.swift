@@ -132,7 +132,7 @@ struct AbstractDesign: Sendable {
     /// Whether the service deduplicates requests by their idempotency key.
     var deduplicates: Bool?
     var offersLookup: Bool?
-    /// How long the service remembers a key.
+    /// How long the service remembers an idempotency key.
     var keyWindow: Duration?
 
     /// The cell that represents the service's state, if a data item is derived from the service.
@@ -144,7 +144,7 @@ struct AbstractDesign: Sendable {
     var dataClass: DataClass?
     var type: DataType?
     var invariants: [Invariant] = []
-    /// The fields of its declared key.
+    /// The fields of the item's declared key.
     var key = KeyFields()
     /// The item's primary cell, followed by its cells in other stores.
     var cells: Range<Int> = 0..<0

@@ -36,8 +36,8 @@ extension DesignReader {
     for (position, step) in steps.enumerated() {
       guard let names = step.listed?.handledSteps.values, !names.isEmpty else { continue }
       let handled = steps.indices.filter { operation.steps[$0].name.map(names.contains) == true }
-      // If all the named steps were omitted as empty, none can fail. Name the error step itself,
-      // because an empty list would mean all steps.
+      // If every step that this error step handles was omitted as empty, it must never run. List
+      // its own index, because an empty list would mean all steps.
       operation.steps[position].handledSteps = handled.isEmpty ? [position] : handled
     }
     operation.listedSteps = stated.steps.count

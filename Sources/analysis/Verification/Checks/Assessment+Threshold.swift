@@ -131,7 +131,8 @@ extension Assessment {
     case .noLostUpdate, .invariant:
       return !witness.group.isApproval
         && actors.prefix(1).allSatisfy {
-          // A durable workflow with a key counts too, because its engine may allow one run per key.
+          // A durable workflow with an idempotency key counts as protection, because its engine may
+          // allow only one run per key.
           isGuarded($0) || $0.statesIsolation || $0.likelyLock != nil
             || $0.progress == .durable && $0.hasKey
         }

@@ -63,7 +63,8 @@ struct Assessment {
     let isReported = !isQuestion && passesThreshold(impact, faults: faults)
     let isEveryday = (witness.isStated || isSpecific) && trace.cost == 0 && !isCoincidence
     let rating = isReported ? severity(impact, faults: faults, isEveryday: isEveryday) : .low
-    // Cap a consequence at medium, so that one race yields only one serious finding.
+    // Cap the severity at medium if another finding reports the root cause, so that one race yields
+    // only one serious finding.
     let severity = cause == nil ? rating : min(rating, .medium)
     let discount = discount(faults: faults)
 

@@ -129,8 +129,9 @@ struct Checker: Sendable {
       bound.faults = max(bound.faults, group.faultBudget)
       assess(group, search)
       guard !group.isAlone, !group.allowsSkippedStates else { continue }
-      // Each write gets only one trace, so a skipped state could hide a backward transition or an
-      // exit from a final state. Search again with skipping allowed.
+      // The search reports one trace per write. A trace that merely skips a lifecycle state could
+      // hide a backward transition or an exit from a final state, so search again with skipping
+      // allowed.
       if search.witnesses.contains(where: { $0.undeclaredTransition(in: design) != nil }) {
         var lenient = group
         lenient.allowsSkippedStates = true
@@ -146,8 +147,8 @@ struct Checker: Sendable {
             Transition(actor: group.roles[$0.actor].operation ?? -1, old: $0.old, new: $0.new)
           })
       }
-      // Stop early: these properties yield one finding, and no later group can improve on a certain
-      // violation with no faults.
+      // Stop early: a convergence or read-your-writes check yields one finding, and no later group
+      // can improve on a certain violation with no faults.
       if check.id.property.tracksCopies,
         best.values.contains(where: { $0.basis == .stated && $0.faults == 0 })
       {
@@ -295,16 +296,19 @@ struct Checker: Sendable {
 
   private func inferences(of witness: Witness) -> [Inference] {
     let group = witness.group
-    // List only a row's last assumed transition, which implies the earlier ones.
+    // If code outside the spec is assumed to change a row's state several times, list only the last
+    // change, which implies the earlier ones.
     var transitions: [Int: Inference] = [:]
     for case .transition(let cell, _, let state) in witness.roles {
       transitions[cell] = .transition(item: design.cells[cell].item, to: state)
     }
     let given = group.inferences.filter {
       switch $0 {
-      // Drop this guess if the writer evicts the entry, which shows that a stale value is unwanted.
+      // The default staleness bound is irrelevant if the writer evicts the cache entry, which shows
+      // that a stale value is unwanted.
       case .defaultStaleness: witness.kind != .evictedBeforeCommit
-      // Drop this guess if nothing checks the bound, because a single request can then exceed it.
+      // If nothing checks the bound, one request can exceed it, so it is irrelevant whether several
+      // entities share the row.
       case .sharedByEntities: witness.kind != .uncheckedBound
       default: true
       }

@@ -63,8 +63,8 @@ struct Group: Sendable {
   var ignoresDefaultLag = false
   /// Whether a row may skip intermediate states of its lifecycle.
   var allowsSkippedStates = false
-  /// Whether the workflow has only the operations that the spec links to the checked one. Such a
-  /// group is searched only if the others have no violation.
+  /// Whether the workflow has only the operations that the spec links to the checked operation.
+  /// Such a group is searched only if the check's other groups have no violation.
   var isAlone = false
 
   /// If only a part of a workflow is searched, the operations that run. Only the first has faults.

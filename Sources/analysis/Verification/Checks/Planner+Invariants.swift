@@ -65,7 +65,8 @@ extension Planner {
       groups += reservationGroups(of: item)
       groups += item.readers.flatMap { approvalGroups(by: $0, of: index) }
     }
-    // If the writers read nothing, they rely on their guards to check the invariant in the store.
+    // If no race was found to check, pair a guarded writer with itself. A writer that reads nothing
+    // relies on its guard to enforce the invariant in the store.
     guard groups.isEmpty, !isInferred,
       let guarded = writers.first(where: {
         design.operations[$0].steps.contains(where: \.isGuarded)

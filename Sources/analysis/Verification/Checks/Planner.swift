@@ -102,8 +102,8 @@ struct Planner: Sendable {
       isTruncated: groups.count > Self.maximumGroups)
   }
 
-  /// Returns the group, and a copy for each differently delivered event that can start its
-  /// operations.
+  /// Returns the group, plus variants in which a consumer is started by another of its events that
+  /// has different delivery guarantees.
   private func withEachDelivery(_ group: Group) -> [Group] {
     // A group with one request needs no copies, because `soloGroups` already covers every event.
     guard group.roles.count > 1 || group.roots.count > 1 else { return [group] }
@@ -172,7 +172,8 @@ struct Planner: Sendable {
     {
       groups.append(pair(.atMostOnce, operation, operation, cells: [cell]))
     }
-    // Without redelivery, a duplicate can still come from the publisher.
+    // A consumer without redelivery can still get a duplicate from a publisher that retries, so
+    // search it together with such publishers.
     guard anyPlan(of: operation, { $0.delivery.afterCrash == .never }) else { return groups }
     for (position, consumption) in design.operations[operation].consumes.enumerated() {
       for publisher in representatives(design.publishers[consumption.event] ?? [], cell: nil)

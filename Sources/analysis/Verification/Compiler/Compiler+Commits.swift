@@ -200,8 +200,8 @@ extension Compiler {
     } else if operation.hasKey, !step.hasKey, (step.isIdempotent ?? operation.isIdempotent) == nil,
       step.hasOwnGuard, unit.writes.allSatisfy(isUniqueInsert)
     {
-      // The idempotency key is stored only by the last commit, so the unique index rejects a retry
-      // first.
+      // A retry stops at this step's unique index. The idempotency key cannot detect the retry,
+      // because only the last commit stores it.
       return .stops
     } else if step.hasKey || operation.hasKey && step.isIdempotent != false
       || isTransactionalConsumer

@@ -13,8 +13,8 @@ extension Compiler {
     let cannotViolate =
       details.update == .increment && item.invariants == [.nonNegative]
       || details.update == .decrement && item.invariants == [.upperBound]
-    // An unguarded write can violate a bound or uniqueness with or without a prior read, so the
-    // read matters only if the runs exclude each other.
+    // For a bounded or unique item, add a read only for an upsert or if the runs exclude each
+    // other. Otherwise, an unguarded write can violate the invariant with or without the read.
     let dependsOnRead =
       !item.isBounded && !item.isUnique || plan.lock != nil || plan.mutex != nil
       || details.update == .upsert
@@ -93,8 +93,8 @@ extension Compiler {
     if lags || action.cache != nil || isCopy, !operation.writes(listed), waitsForOwnWrites() {
       lags = false
       action.cache = nil
-      // Model the read as a read of the source, unless it goes to the leader of a separate view,
-      // which still lags behind the source.
+      // To give read-your-writes, read the source instead of the copy. The exception is a read from
+      // the leader of a derived store, which still lags behind the source.
       if isCopy,
         operation.sessionBy != .leader || design.isCache(cell)
           || design.cells[cell].sources.contains(where: operation.reads)

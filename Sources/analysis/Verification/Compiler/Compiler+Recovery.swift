@@ -114,7 +114,8 @@ extension Compiler {
     if claimsValue || operation.isPeriodic && !design.item(of: cell).isCounter {
       return true
     }
-    // An idempotent read-modify-write often just returns early on a retry, and so skips its event.
+    // Unless republishing is assumed, a retry of an idempotent read-modify-write returns early and
+    // skips its event, as such code often does.
     guard operation.isIdempotent == true, !operation.testsState, plan.modifies(cell),
       let publication = plan.actions.lazy.compactMap(\.publication).first
     else { return false }

@@ -102,8 +102,8 @@ struct Compiler {
       for cell in step.writes where hasUnlistedRead(of: cell, step: step) {
         plan.inferences.append(.unlistedRead(operation: index, item: design.cells[cell].item))
         compileRead(of: cell, step: position)
-        // The spec does not put this check in the transaction, so the isolation level does not
-        // protect it.
+        // With `guard: none`, keep the implied read outside the transaction, so that the isolation
+        // level does not protect it.
         if step.details(of: cell).guardKind == .unguarded {
           openReads[openReads.count - 1].transaction = nil
         }

@@ -74,8 +74,8 @@ extension Plan {
         effects.append(
           Effect(
             identity: identity, position: position, isOwed: counts && !tolerates.contains(.loss),
-            // A call that tolerates duplicates can just be repeated, so it does not require the
-            // later effects. A commit always does.
+            // Once a commit is applied, atomicity requires the later effects. A call that tolerates
+            // duplicates creates no such obligation, because it can just be repeated.
             obliges: counts
               && (!tolerates.contains(.duplicate) || action.instruction.opcode == .commit),
             isOncePerEntity: accumulates && step?.oncePer != nil && !tolerates.contains(.duplicate))
@@ -118,8 +118,8 @@ extension Plan {
           effects[effects.count - 1].obliges = false
         }
         guard item.transient.has(state) else { continue }
-        // The write sets a transient state, so leave the later effects to `no-stuck-state`. If the
-        // row was already transient, that check also detects the loss of this write.
+        // The write sets a transient state, so the `no-stuck-state` check detects missing later
+        // effects. If the row was already transient, it also detects the loss of this write.
         let wasTransient =
           operation.steps.contains {
             $0.tests(of: write.cell).contains { $0.states.isSubset(of: item.transient) }

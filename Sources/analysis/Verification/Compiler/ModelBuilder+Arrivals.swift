@@ -58,7 +58,8 @@ extension ModelBuilder {
       workflow.ownerTransient = design.item(of: owner.cell).transient
     }
     workflow.awaited = programs[group.subject].accesses.first { !$0.early.isEmpty }
-    // If the event only sets a state, nothing is lost when another operation sets that state.
+    // If the event's only effect is to set a state, discarding the event is harmless once another
+    // operation has set that state.
     if plans[group.subject].effectCount == 1,
       let write = programs[group.subject].accesses.first(where: { $0.to != 0 })
     {
@@ -119,7 +120,7 @@ extension ModelBuilder {
       for other in programs.indices where roles >> other & 1 != 0 {
         programs[other].arrival.isRecorded = true
         guard design.operations[earlier].workTime ?? .zero <= gap else { continue }
-        // The jobs that the earlier operation starts have ended too, unless they are delayed.
+        // Also wait for the jobs that the earlier operation triggers, unless they are delayed.
         let jobs = self.programs { job in
           triggered[other] >> job & 1 != 0 && triggered[role] >> job & 1 == 0 && job != role
             && operation(job).map { $0.notBefore.isEmpty && $0.workTime ?? .zero <= gap } == true
@@ -136,8 +137,8 @@ extension ModelBuilder {
         design.operations[$0.operation].writes(cell) && $0.window + (other.workTime ?? .zero) <= age
       }
     }
-    // A request keeps running after its client times out, so treat it as finished only after ten
-    // times as long.
+    // A request keeps running after its client gives up, so treat it as finished only after ten
+    // times the client's total wait.
     let abandoned = self.programs { other in
       operation(other)?.clientSpan.map { $0 * 10 + design.longestPause <= age } == true
     }
@@ -208,7 +209,7 @@ extension ModelBuilder {
       }
       return arrival
     }
-    // A run that inserts its own row cannot complete an earlier run's work.
+    // If each run inserts a new row, a repeated request cannot complete an earlier run's work.
     let isRepeatSeparate =
       group.property == .atomicity && first.change == .insertNew
       && !program.code.contains(where: \.isKeyedByEntity)

@@ -49,7 +49,8 @@ extension ModelBuilder {
       if program.delivery.isSubject && !isErrorStep || !isAtomicity && program.delivery.isSubject {
         if effect.obliges || !isAtomicity { program.code[position].begins |= same }
       } else if isAtomicity {
-        // Setting the state that marks the work as done requires the remaining effects too.
+        // If an error step or another operation sets the state that marks the work as done,
+        // atomicity requires the checked operation's remaining effects too.
         if effect.identity.state != 0, isErrorStep || onlyMarksRows(design.operations[index]) {
           program.code[position].begins |= same & watched.mask(where: \.obliges)
         }
@@ -125,7 +126,8 @@ extension ModelBuilder {
     guard effect.identity.state != 0 else {
       return instruction.reverts |= watched.mask(where: effect.mayUndo)
     }
-    // A new state records the failure, but undoes nothing.
+    // An error step that sets a state records the failure. Earlier writes to that row stay applied,
+    // but no longer require the operation to finish.
     instruction.excuses |= watched.mask { $0.identity.target == effect.identity.target }
     instruction.performs |= statuses(replacedBy: effect, among: watched)
   }

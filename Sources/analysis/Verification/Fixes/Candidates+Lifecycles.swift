@@ -89,7 +89,8 @@ extension Candidates {
     guard write.details.to != 0 else { return guards(for: write, of: operation, in: action) }
     let item = design.item(of: write.cell)
     let accepted = witness.outdatedTest?.states ?? write.details.from ?? .any
-    // Keep allowing skipped states, because forbidding them is the user's decision.
+    // The new condition still allows a row to skip lifecycle states, because forbidding that is the
+    // user's decision.
     let legal = item.states { item.successors(skippingFrom: $0).has(write.details.to) }
       .intersection(accepted)
     // For a retry to reach later steps, the condition must accept the state that the first attempt
@@ -360,8 +361,8 @@ extension Candidates {
         worker.trigger == .message
           && worker.steps.flatMap { $0.tests(of: cell) }.first?.states.has(state) != false
       }
-      // Republish only an event of the operation that sets this state, because the state implies no
-      // other.
+      // Republish only events of the operations that set the stuck state. The state does not show
+      // that any other event was due.
       let due = workers.filter { $0.steps.contains { $0.details(of: cell).to == state } }
         .flatMap(\.publishes).map(\.event)
       if next.count == 1, let job = next[0].consumes.first, let broker = job.broker,

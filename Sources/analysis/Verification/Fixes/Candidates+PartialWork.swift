@@ -156,7 +156,8 @@ extension Candidates {
       guard steps[step].undo == nil, let name = steps[step].name, let from = steps[step].position,
         let to = steps[failed].position
       else { return [] }
-      // If the failed step is listed earlier, the failure was its transaction's commit at the end.
+      // A step that fails after a later step has taken effect must have failed at its transaction's
+      // final commit.
       let failure = to < from ? "the final commit" : code(failedName)
       let undo = Candidate(
         summary: "Add a compensation for \(code(name)), and run it if \(failure) definitely fails.",

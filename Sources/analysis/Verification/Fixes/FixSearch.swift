@@ -100,8 +100,8 @@ struct FixSearch {
     start.obstacle = target
     if !earlier.isEmpty, var repaired = edit(start, prerequisites: earlier) {
       self.repaired = repaired.checker
-      // Skip the recheck if the earlier fixes change no operation in the trace, which must still be
-      // possible.
+      // If the earlier fixes change no operation in the trace, the violation remains, so skip the
+      // recheck.
       if earlier.operations.isDisjoint(with: target.operations) {
         start = repaired
         start.obstacle = target

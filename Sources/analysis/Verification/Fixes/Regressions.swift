@@ -32,8 +32,8 @@ extension AbstractDesign {
     }
   }
 
-  /// The transitions from states that are reached legally. A write that changes nothing counts only if
-  /// its operation names that state in a test.
+  /// Returns the transitions that a fix must preserve: those from legally reachable states. A write
+  /// that keeps the row's state counts only if its operation tests for that state.
   private func intendedTransitions(in check: Check) -> Set<Transition> {
     guard let all = check.transitions, let item = items.first(where: { $0.name == check.subject })
     else { return [] }

@@ -77,8 +77,8 @@ extension VerificationReport {
         continue
       }
       if let failed = failedSearches.withLock({ $0[first.key] }) {
-        // Deduct the failed search's cost again, so that its budget does not go to further
-        // searches.
+        // Do not repeat a fix search that failed earlier. Still deduct its cost, so that skipping
+        // it does not free budget for more searches.
         attempts -= failed.attempts
         states -= failed.states
         add(cause)

@@ -4,7 +4,7 @@ extension Machine {
   enum ArrivalFlag {
     static var isEnabled: UInt8 { 1 }
     static var hasArrived: UInt8 { 2 }
-    /// The time in which the work could start has passed.
+    /// Set once it is too late for the program to start.
     static var isClosed: UInt8 { 4 }
     /// The polled row has used up its retry attempts.
     static var isExhausted: UInt8 { 8 }
@@ -61,8 +61,8 @@ extension Machine {
         }
       }
       guard claimants & arrival.waitsFor == 0 else { continue }
-      // A backlog counts as a fault only if no fault has occurred yet, because after a fault a
-      // retry can come arbitrarily late.
+      // A delay caused by a queue backlog counts as a fault only if no fault has occurred yet,
+      // because after a fault a retry can come arbitrarily late.
       let isFirstDelay = needsBacklog && state[Global.faults] == 0
       let overtakes =
         needsBacklog || holders != 0 || claimants != 0 && job.pointee.delivery.waitsForAge

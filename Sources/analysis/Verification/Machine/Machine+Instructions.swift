@@ -49,7 +49,7 @@ extension Machine {
     case .publish:
       let isRepeat = context.isApplied
       _ = applyEffect(context)
-      // A message that is sent before the commit carries a change that is not yet stored.
+      // If the message is sent before the commit, add the uncommitted change to its payload.
       send(
         context, isRepeat: isRepeat,
         payload: instruction.pointee.appended & 1 == 0
@@ -247,7 +247,8 @@ extension Machine {
   private func count(_ context: Context) {
     let instruction = context.instruction
     let onRepeat = instruction.pointee.onRepeat
-    // An aggregate that counts a change twice no longer matches its source.
+    // Also detect repeated updates of an aggregate copy, which no longer matches its source if it
+    // counts a change twice.
     let isWatched =
       property == .atMostOnce && context.job.pointee.delivery.isSubject
       || copyIsAggregate && (instruction.pointee.appended | instruction.pointee.modified) & 3 == 2
@@ -277,7 +278,8 @@ extension Machine {
       (reached.pointee | instruction.pointee.reaches) & ~instruction.pointee.withdraws
     let performs = instruction.pointee.performs
     if property == .oncePerEntity {
-      // For this property, `begun` holds the effects made with a per-entity idempotency key.
+      // For `once-per-entity`, `begun` is reused to record the effects made with a per-entity
+      // idempotency key, whose repeats are deduplicated.
       let isKeyed = instruction.pointee.isKeyedByEntity
       let isDropped =
         isKeyed && begun.pointee & performs != 0

@@ -5,7 +5,8 @@ extension Machine {
   ///
   /// - Parameter stale: The state that a lagging replica returned.
   func passesTests(_ context: Context, stale: UInt8? = nil) -> Bool {
-    // A test sees the earlier writes of its own commit. Each byte holds a cell's state plus 1.
+    // The row states written earlier in this commit, which its later tests must see. Each byte
+    // holds a cell's state plus 1, or 0 if it is unset.
     var uncommitted: UInt64 = 0
     var index: Int = 0
     while index < context.instruction.pointee.accessCount {
@@ -23,8 +24,8 @@ extension Machine {
         uncommitted = uncommitted & ~(0xFF &<< shift) | next &<< shift
       } else if access.otherwise != .skip {
         log?.rows.append(RowChange(cell: access.cell, old: status, new: status))
-        // Only the row's current state, not a stale read, shows that this run's earlier writes were
-        // superseded.
+        // If another operation has overwritten the state that this run set, the run need not
+        // finish. A stale read is no evidence of that.
         if status != 0, status == context.state[statuses + access.cell], access.otherwise == .stop {
           context.begun.pointee &= ~access.superseded
         }

@@ -13,8 +13,8 @@ extension Machine {
       scratch.update(from: words, count: wordsPerState)
       guard apply(action, to: Self.bytes(scratch)) else { return }
       if action.move == .advance { hasAdvanced = true }
-      // Charge for `overtake` even after a fault. If it were free, the cheapest trace would blame
-      // an unrelated fault for the delay.
+      // Add the cost of `overtake` (a poll selects a row whose work is unfinished) even after a
+      // fault. Otherwise, the cheapest trace would blame an unrelated fault for the delay.
       let isLate = action.move == .overtake && state[Global.faults] != 0
       frontier.add(
         action: action.encoded, cost: isLate ? action.move.cost : action.cost,
@@ -105,7 +105,7 @@ extension Machine {
       }
     }
     if run[RunField.epoch] != 0 { offerHazard(.expireLease, job.pointee.delivery.leaseExpiry) }
-    // An acknowledged message is not delivered again.
+    // Allow an overlapping redelivery only until the run has acknowledged its message.
     if slot == 0, job.pointee.code.pointee.opcode != .acknowledge || position == 0 {
       offerHazard(.overlap, job.pointee.delivery.overlap)
     }

@@ -42,8 +42,8 @@ final class Machine: TransitionSystem {
   /// Offsets from the start of the state.
   enum Global {
     static var faults: Int { 16 }
-    /// The offset of the `Faults` set of events that have occurred without counting as faults. If
-    /// one of them occurs again, it counts as a fault.
+    /// The offset of a `Faults` set: the kinds of failure, such as an expected timeout, that have
+    /// occurred once without using the fault budget. A second occurrence counts as a fault.
     static var hazards: Int { 17 }
     static var isViolated: Int { 18 }
     /// The offset of the request that took the earlier timestamp or sequence number.

@@ -74,10 +74,12 @@ struct Faults: OptionSet, Hashable, Sendable {
   static let all: Faults = [.crash, .lostResponse, .overlap, .failedStep, .leaseExpiry]
 }
 
-/// Whether an event can happen, and whether it counts as a fault.
+/// Whether a failure, such as a timeout or a lease expiry, can happen, and whether it uses the
+/// fault budget.
 enum Likelihood: UInt8, Sendable {
   case never, fault
-  /// The event needs no fault, because it follows from the durations or instances in the spec.
+  /// The failure uses no fault budget, because it follows from the durations or instances in the
+  /// spec.
   case ordinary
 }
 
@@ -299,8 +301,8 @@ struct Instruction: Equatable, Sendable {
   var keyMemory = KeyMemory.nothing
   /// The bit that identifies the call's idempotency key if other programs send it too, or else 0.
   var sharedKey: UInt8 = 0
-  /// Whether the operation distinguishes the rejection of a call with an idempotency key from other
-  /// errors. `effect + 1` records that rejection.
+  /// Whether the operation handles a definite rejection of this call, which has an idempotency key,
+  /// differently from other errors. The effect bit at index `effect + 1` records the rejection.
   var mayBeRefused = false
   var fencing = Fencing.exempt
 

@@ -27,7 +27,7 @@ struct Transition: Hashable, Sendable {
 /// lifecycle. In such a model, new requests keep arriving, and reuse the intent numbers of finished
 /// ones.
 struct Workflow: Hashable, Sendable {
-  /// Effects that count as done while a row is in one of the states.
+  /// A set of row states in which some of the checked operation's effects count as done.
   struct Milestone: Hashable, Sendable {
     let effects: UInt64
     let cell: Int
