@@ -47,7 +47,8 @@ extension Value {
     .list(records.map { .record($0) })
   }
 
-  /// A placeholder for an unknown value, which the builder replaces with a reference to the fact.
+  /// The result of a computation that cannot determine its fact. `FactBuilder` replaces it with an
+  /// unknown value that names the fact.
   package static let unstated = Value.unknown(UnknownFacts())
 
   /// A map with string keys. For duplicate keys, the first entry wins.

@@ -119,7 +119,8 @@ struct FactBuilder: @unchecked Sendable {
 
   // MARK: Specified facts
 
-  /// Stores are filled first because product guarantees depend on their specified fields.
+  /// Copies each store's spec fields to its facts. This runs first because product guarantees
+  /// depend on those fields.
   private func fillStores() {
     for node in graph.stores { fillSpecified(node.record, FactTypes.store, RecordView(node.value)) }
   }

@@ -88,8 +88,8 @@ enum FaultFacts {
       store.record.set("dependents", .records(unique(all).map(\.record)))
       let needingQuorum = store.writers + locking + (store.scheme.isConsensus ? depending : [])
       store.record.set("quorum_users", .records(unique(needingQuorum).map(\.record)))
-      // An operation that declares no fallback or optional dependency requires each source of
-      // truth.
+      // Count the operations that cannot work without this store. A source of truth is always
+      // required unless the operation declares a fallback or optional dependencies.
       let users = unique(store.readers + store.writers + store.messaging).filter {
         store.isSourceOfTruth && $0.value.fallback == nil && !$0.value.optionalDependencies.isStated
           || !($0.optionalComponents + $0.ignoredComponents).contains(identical: store)

@@ -33,7 +33,8 @@ extension SystemDescription {
       result.team = team.replacing(value)
     }
     if let constraints {
-      // Keep a name that implies a setting, such as `rds-mysql`: its ID would match more stores.
+      // Do not replace a name that implies a setting, such as `rds-mysql`. With the bare product
+      // ID, the constraint would also match stores without that setting.
       func constrained(_ name: String) -> String {
         knowledge.reference(to: name).flatMap { $0.settings.isEmpty ? $0.product.id : nil } ?? name
       }

@@ -68,7 +68,8 @@ extension ProductStage {
       }
       guard let provided else { continue }
       let own = StoreNode(over: store)
-      // Point these facts at the operation's settings, which cause any difference from the store.
+      // Use the operation's settings as the source location of these facts, because those settings
+      // cause any difference from the store's facts.
       let value = operation.value
       let span =
         value.settings?.span ?? value.isolation?.span ?? operation.plan.guardKind.stated?.span

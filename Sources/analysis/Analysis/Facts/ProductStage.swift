@@ -32,9 +32,8 @@ struct ProductStage: @unchecked Sendable {
     inChunks(operationsWithSettings()) { $0.applyRequestSettings($1) }
   }
 
-  /// Registers the writers of each store that persists its data in a backing store as writers of
-  /// that backing store. Operations whose progress a workflow engine records are registered in the
-  /// same way.
+  /// Counts an operation as a writer of a database if it writes to a store that persists its data
+  /// there, or if such a store (a workflow engine) records the operation's progress.
   private func registerBackingStoreWriters() {
     for store in graph.stores where store.provided.has(.keepsElsewhere) {
       let recording = graph.operations.filter { operation in
@@ -256,8 +255,8 @@ struct ProductStage: @unchecked Sendable {
       hasLeader: !isMultiWriter && tolerance != .quorum && replication != nil, tolerance: tolerance)
   }
 
-  /// Returns whether the specified quorum's replica count equals the number of replicas in the
-  /// declared leader's region, while other regions have additional replicas.
+  /// Returns whether the declared quorum covers only the leader's region: its replica count equals
+  /// the number of voters there, although other regions have voters too.
   private func isQuorumNearLeader(_ store: StoreNode) -> Bool {
     guard let counted = store.value.guarantees?.quorum?.replicas?.value,
       let leader = store.nodes.nodes.first(where: { $0.role == .leader })

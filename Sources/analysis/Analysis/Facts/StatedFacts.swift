@@ -10,7 +10,7 @@ struct StatedFacts {
   private(set) var types: [String: RecordType] = [:]
   private var layouts: [String: StatedLayout] = [:]
 
-  /// - Parameter records: Every record type that can be nested in a subject.
+  /// Creates a converter, given every record type that can be nested in a subject.
   init(nested records: [any SystemModel.Record.Type]) {
     for record in records {
       types[record.recordName] = Self.type(of: record)

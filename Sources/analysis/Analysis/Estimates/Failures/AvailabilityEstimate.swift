@@ -373,7 +373,8 @@ struct AvailabilityModel {
     }
     let key: AssumedValues.Key =
       shape.promotesVoters == true ? .automaticFailover : .manualFailover
-    // Record this assumption, because `SurvivalModel` uses it for a failover to a standby region.
+    // List the manual failover time among the assumptions, because `SurvivalModel` uses it for a
+    // failover to a standby region.
     if successors.contains(where: { !$0.0.votes }) { elements.keys.insert(.manualFailover) }
     // If the store can place a new write on any nodes, it only needs enough of them to be up.
     let spread = shape.scheme.placedOver.flatMap {

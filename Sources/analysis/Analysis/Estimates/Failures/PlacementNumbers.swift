@@ -32,7 +32,7 @@ public struct PlacementNumbers: Sendable {
 
 struct PlacementModel {
   let graph: Graph
-  /// The number of stores above which only leader placements are compared.
+  /// The number of stores above which the search moves only each store's leader, not its voters.
   static let searchLimit = 64
 
   func numbers() -> [PlacementNumbers] {

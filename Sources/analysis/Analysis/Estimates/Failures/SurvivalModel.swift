@@ -255,7 +255,8 @@ final class SurvivalModel {
       single: events.map { event in
         let found =
           known[event.kind] ?? outcome(event, alike, against: event.component == nil ? nil : intact)
-        // An outcome that refers to specific locations cannot be reused for equivalent events.
+        // Do not cache a partial outage: the locations that it names differ for equivalent
+        // failures.
         if found.refusedIn.isEmpty { known[event.kind] = found }
         return (event.loss, found)
       }, cutOff: cutOff(alike), areLinksLeftOut: areLinksLeftOut)
@@ -347,7 +348,7 @@ final class SurvivalModel {
         return (region, found)
       }
       let found = outcome(cutOff: region, alike)
-      // An outcome that refers to other locations cannot be reused for equivalent regions.
+      // Cache the outcome for equivalent regions only if it names no location other than `region`.
       if found.refusedIn.allSatisfy({ $0 == region }) { known[kind] = found }
       return (region, found)
     }
@@ -490,8 +491,8 @@ final class SurvivalModel {
     let key = [region, uses.isHomed ? client : nil]
     if baseline.degraded[key] == nil {
       let all = uses.needed.map { ($0, outcome(of: $0, region, client, baseline.world)) }
-      // If only outages matter, it is enough to cache three unavailable components. At most two
-      // components are evaluated again, so at least one cached outage still applies.
+      // If only outages matter, cache at most three unavailable components. A pair of node failures
+      // invalidates at most two entries, so the third still shows the outage.
       baseline.degraded[key] = Array(
         all.filter { $0.1.state >= baseline.least }.prefix(baseline.least == .refuses ? 3 : .max))
     }
@@ -656,7 +657,8 @@ final class SurvivalModel {
       guard let stated = shape.survivesLossOf else { return kind != .node }
       guard lost.count > 1 || stated != .node && !lost.isEmpty else { return false }
       let places = Set(lost.map { shape.instances[$0] })
-      // Instances in a single zone fail together with that zone.
+      // Capacity is short if the lost instances span more than the one node, zone or region that
+      // the service is sized to lose.
       return switch stated {
       case .node: true
       case .zone: places.count > 1 || places.contains { $0.zone == nil }

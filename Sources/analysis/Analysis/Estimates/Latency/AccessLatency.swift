@@ -328,8 +328,8 @@ final class AccessLatency: Sendable {
         : max(2, shape.scheme.writeQuorum ?? majority(shape, nodes))
     let flush = flush(shape)
     guard shape.isConsensus else {
-      // A primary writes its own log first and then waits for its standbys. For a managed store,
-      // the spec may list one location without listing the replicas there.
+      // A primary writes its own log first and then waits for its standbys. Cap the quorum at the
+      // listed nodes, because the spec may omit a managed store's replicas.
       let others = min(quorum, nodes.filter(\.holdsData).count) - 1
       guard let rest = round(shape, nodes, from: leader, needed: others, flush) else { return nil }
       return table.sum(flush, rest)
@@ -409,7 +409,8 @@ final class AccessLatency: Sendable {
     }
   }
 
-  /// Returns the replica sets that include `member`, or all replica sets if `member` is `nil`.
+  /// Returns the sets of nodes that can replicate one item. If `member` is given, returns only the
+  /// sets that include it.
   private func replicaSets(
     _ shape: StoreShape, _ nodes: [StoreShape.Node], with member: StoreShape.Node?
   ) -> [[StoreShape.Node]] {

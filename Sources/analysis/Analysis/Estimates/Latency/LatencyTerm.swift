@@ -101,8 +101,8 @@ final class LatencyTermCache: Sendable {
   }
 
   /// Returns the time until `count` of the concurrent requests have completed, or `nil` if there
-  /// are fewer than `count` requests. The result has full resolution; `mixture` reduces the
-  /// resolution for use in sums.
+  /// are fewer than `count` requests. The distribution is not coarsened; `mixture` coarsens it for
+  /// use in sums.
   func waiting(for count: Int, of parts: [LatencyTerm]) -> LatencyTerm? {
     guard count > 0 else { return .zero }
     guard count <= parts.count else { return nil }

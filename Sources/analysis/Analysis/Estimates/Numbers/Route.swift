@@ -51,7 +51,8 @@ struct Route: Hashable, Sendable {
   var leaseSeconds: Double?
   /// The number of times that the caller runs the operation in sequence.
   var repeats = 1
-  /// For each component, the maximum number of independent endpoints that one request needs.
+  /// For each called service, the most destinations that one request fans out to. Each destination
+  /// fails independently.
   var endpoints: [Int: Int] = [:]
   /// The fraction of requests that call each service, if the call's cache `hit_ratio` reduces it.
   var callShares: [Int: Double] = [:]

@@ -12,8 +12,7 @@ struct ShapeTable: Sendable {
   private var indices: [ComponentShape: Int] = [:]
   private var known: [ObjectIdentifier: Int] = [:]
   private let indirect: IndirectDependencies
-  /// The shapes of stores that an operation accesses in a non-default way, keyed by operation and
-  /// store.
+  /// The shape index of each store in an operation's `specialUses`, keyed by operation and store.
   private var overridden: [ObjectIdentifier: [ObjectIdentifier: Int]] = [:]
   /// The locations at which each data item is written, for items in a store where any replica
   /// accepts writes.
@@ -68,7 +67,8 @@ struct ShapeTable: Sendable {
     }
   }
 
-  /// The stores that the operation accesses in a non-default way.
+  /// Returns the stores that need a separate `StoreShape` for this operation, because it has its
+  /// own settings, a `reads_from` or a write guard, or uses only items with a home region.
   private static func specialUses(by operation: OperationNode) -> [(store: StoreNode, use: Use)] {
     let selectsReplicas = operation.value.readsFrom != nil || operation.plan.writeGuard != nil
     return unique(operation.stores + operation.publishes.compactMap(\.store)).compactMap { store in

@@ -54,8 +54,8 @@ extension StoreInputs {
       || node.provided[.transactions] != nil && !node.provided.has(.transactions)
   }
 
-  /// The store's priority when replication protocols are compared, from 0 (a source of truth with
-  /// invariants) to 6 (a local store).
+  /// The store's importance when replication protocols are compared, from 0 (highest: a source of
+  /// truth with invariants) to 6 (lowest: a local store).
   package var rank: Int {
     if node.isLocal { return 6 }
     switch node.role {

@@ -63,7 +63,8 @@ extension RenewalTimer {
     let interval = detector.interval?.value
     var isCounted = detector.timeout == nil
     if let interval, !isCounted, limit <= interval {
-      // With a `missed` count, or in a health check, this timeout applies to a single probe.
+      // A timeout this short limits a single probe if there is a `missed` count or the detector is
+      // a health check. The detection time then depends on the count.
       if let missed = detector.missed?.value {
         (limit, isCounted) = (interval * missed, true)
       } else if method == .healthCheck {
