@@ -149,7 +149,8 @@ package struct Budget: Sendable {
   /// other guessed input.
   private func threshold(of guess: Estimate.Guess) -> Double? {
     let (best, worst) = (utilization, worstUtilization)
-    // A deadline adds fixed waits to a maximum of drain times, so it cannot be interpolated.
+    // Skip `deadline` budgets: their demand is fixed waits plus the longest of several drain times,
+    // so linear interpolation does not apply.
     guard kind != .deadline, worst.isFinite, guess.worst.isFinite, best < 1 else { return nil }
     // Utilization is inversely proportional to a capacity, and linear in any other input.
     if guess.best > guess.worst, guess.unit != .fraction {

@@ -26,7 +26,9 @@ package struct BudgetSheet: Sendable {
   /// Creates an empty budget sheet.
   package init() {}
 
-  /// - Complexity: O(size of the spec). Times are computed only if a budget needs them.
+  /// Computes every budget of the spec.
+  ///
+  /// - Complexity: O(size of the spec). Latencies are computed only if a budget needs them.
   package init(_ graph: Graph, knowledge: KnowledgeBase) {
     let model = LoadModel(graph)
     let sheet = Worksheet(model: model, knowledge: knowledge)

@@ -24,7 +24,7 @@ struct BurstFlow {
 
   /// The bursts of each event, omitting a burst if another is at least as large and as fast.
   private(set) var published: [String: [Burst]] = [:]
-  /// The bursts of each operation, at the rate at which it runs them.
+  /// The bursts that reach each operation, with their rates capped at the operation's throughput.
   private(set) var processed: [String: [Burst]] = [:]
 
   init(_ model: LoadModel) {
@@ -82,8 +82,8 @@ struct BurstFlow {
       }
   }
 
-  /// The rate of an operation while a queue releases a burst, averaged over a window in seconds. It is
-  /// zero if the spec states the operation's `rate`, which is its peak.
+  /// Returns an operation's rate while a queue drains a burst, averaged over `window` seconds.
+  /// Returns zero if the spec gives a `rate`, because that is already the peak.
   func rate(of operation: OperationNode, over window: Double) -> Estimate {
     guard operation.value.rate == nil, operation.period == nil else { return .zero }
     return processed[operation.name, default: []].filter(\.isQueued).reduce(.zero) {

@@ -116,6 +116,7 @@ extension LoadModel {
 }
 
 extension OperationNode {
-  /// Whether each message starts a run. The duration of a scheduled consumer covers many messages.
+  /// Whether each message starts a run. This is false for a scheduled consumer, which handles many
+  /// messages per run.
   var isDrivenByMessages: Bool { !consumes.isEmpty && value.every == nil }
 }

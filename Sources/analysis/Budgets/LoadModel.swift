@@ -6,7 +6,7 @@ import SystemModel
 final class LoadModel {
   let graph: Graph
   private var plans: [ObjectIdentifier: RequestPlan] = [:]
-  /// The operations whose plans are finished, or wait for the plan of a callee.
+  /// The operations whose `RequestPlan` is built, or will be once their callees' plans are.
   private var planned: Set<ObjectIdentifier> = []
   private var flows: [Budget.Scenario: LoadFlow] = [:]
   private var limits: [LimitKey: Limit?] = [:]
@@ -146,7 +146,8 @@ final class LoadModel {
       ?? call.cache.map(missRatio)
   }
 
-  /// Returns the fraction of requests that make the calls under `invokes`.
+  /// Returns the fraction of the caller's requests that reach the operations that it `invokes` in
+  /// `service`. It is below 1 only if every call to that service is cached.
   func invokingShare(of caller: OperationNode, in service: ServiceNode, _ scenario: Budget.Scenario)
     -> Estimate
   {
@@ -176,7 +177,8 @@ final class LoadModel {
       .reduce(.zero) { $0 + $1.count * share($1.misses, scenario) }
   }
 
-  /// Returns the number of times that one execution of an operation runs a handler that it always calls.
+  /// Returns how many times one execution of `caller` runs `handler`, an operation that it always
+  /// calls.
   func calls(from caller: OperationNode, to handler: OperationNode) -> Estimate {
     guard let service = handler.service else { return .one }
     let invoked = handlers(of: caller, in: service)?.invoked.first { $0.operation === handler }

@@ -59,7 +59,7 @@ struct RequestPlan {
       for var part in own where !step.isEmpty || step.position != nil {
         part.time = time(of: part, step.listed, model)
         parts.append(part)
-        // Count a transaction that the spec does not declare only while it holds a row lock.
+        // If a transaction is only assumed, treat it as open only in parts that take a row lock.
         let isOpen =
           !step.transaction.isAssumed || step.guardKind.value == .rowLock && !part.accesses.isEmpty
         transactions.append(isOpen ? step.transaction.value : nil)
@@ -186,8 +186,8 @@ struct RequestPlan {
     return (reads, calls, writes)
   }
 
-  /// Whether a row lock is meant for an item that the operation only reads. That is so if the lock has no
-  /// read-modify-write to protect, or if the operation tests the item's state.
+  /// Returns whether the row lock applies to an item that the operation only reads. It does if the
+  /// operation tests this item's state, or if no item that it reads is tested or written.
   private func isLockTarget(_ read: OperationPlan.ItemAccess, in step: OperationPlan.Step) -> Bool {
     let reads = step.listed?.guardKind == nil ? operation.plan.reads : step.reads
     return !read.states.isEmpty

@@ -119,7 +119,8 @@ extension Worksheet {
     }
   }
 
-  /// The minimum share of a transfer on the busiest node. It can be zero if the nodes are unknown.
+  /// Returns a lower bound on the fraction of a transfer's bytes that the store's busiest node
+  /// handles. It can be zero if the node count is unknown.
   private func shareOfBusiestNode(_ transfer: Transfer) -> Estimate {
     let store = transfer.store
     let isDistributed =

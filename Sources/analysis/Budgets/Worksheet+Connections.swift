@@ -19,8 +19,8 @@ extension Worksheet {
     var total: Double { instances.low * processes.low * pool.low }
   }
 
-  /// Alternative fixes that reduce connections, and the new pool size if the first shrinks one
-  /// pool.
+  /// Alternative fixes that reduce connections. `pool` is the new pool size, if the first fix
+  /// shrinks a single pool.
   private typealias Reduction = (changes: [String], pool: Double?)
 
   func addConnections(of store: StoreNode) {
@@ -169,7 +169,8 @@ extension Worksheet {
         // An operation that holds a database lock keeps its connection for the whole run.
         time = plan.duration.mean
       } else {
-        // A declared duration is that of one item, unless `duration_per` says otherwise.
+        // Convert the connection time to a time per item of a batch. A declared `duration` is
+        // already per item, unless `duration_per` says otherwise.
         let isPerRun = operation.value.duration == nil && !operation.countsRuns
         time =
           plan.connectionTime(store)
@@ -203,7 +204,7 @@ extension Worksheet {
           : Estimate(
             best: Double(range?.min ?? 1), worst: .infinity, nil,
             "the maximum number of \(name) instances", path: service.path("instances.max")))
-      // If no pool is specified at all, the store may be used without persistent connections.
+      // If no service declares a pool for the store, the best case is no persistent connections.
       let pool =
         service.value.pools[store.name].map { Estimate($0.value.total, "pools", at: $0.span) }
         ?? Estimate(

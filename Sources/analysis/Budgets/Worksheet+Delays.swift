@@ -65,7 +65,8 @@ extension Worksheet {
     }.min { $0.time.low < $1.time.low }
   }
 
-  /// The longest declared delay in a scenario. A store's failover counts against availability instead.
+  /// Returns the longest delay that retries, a link outage or a failed worker's lease adds in a
+  /// scenario. A store's failover is excluded, because it counts against availability.
   func delay(of operation: OperationNode, in scenario: Budget.Scenario) -> Delay? {
     guard scenario == .failure else {
       guard scenario == .retries, let retries = operation.value.retries?.value,
@@ -80,7 +81,8 @@ extension Worksheet {
     return all.max { $0.time.low < $1.time.low }
   }
 
-  /// A message that must cross a link waits about as long as the link is down.
+  /// Returns the delays from declared outages of the links that the operation's work must cross. A
+  /// message waits about as long as the link is down.
   private func outages(of operation: OperationNode) -> [Delay] {
     func regions(_ node: ComponentNode?) -> Set<String> { Set(node?.places.map(\.region) ?? []) }
     let links = (graph.description.topology?.value.links.values ?? []).filter { $0.outage != nil }
@@ -127,6 +129,6 @@ extension Worksheet {
 }
 
 extension OperationNode {
-  /// Whether the operation's work waits in a queue or table. Other jobs are due on their schedule.
+  /// Whether the operation takes its work from a queue or a polled table.
   package var isQueued: Bool { value.polls != nil || !consumes.isEmpty }
 }

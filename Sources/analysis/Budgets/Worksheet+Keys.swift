@@ -60,7 +60,7 @@ extension Worksheet {
     guard access.isWrite, let rows = Estimate(access.rows.stated, "rows") else {
       return batch * key.share
     }
-    // The rows of a run are distinct, so an update reaches the key at most once.
+    // One run updates each row at most once, so cap its locks on the hot key at one.
     return access.locksRow
       ? (rows.raised(to: batch) * key.share).capped(at: .one) : rows * key.share
   }

@@ -142,8 +142,8 @@ extension Worksheet {
 }
 
 extension Budget {
-  /// The utilization of a locked row if every commit were as fast as is plausible, or `nil` unless the
-  /// lock time is assumed. It does not depend on how the store replicates.
+  /// The utilization of a locked row with the fastest plausible commit, regardless of replication.
+  /// It is `nil` unless this is a row-lock budget whose lock time is assumed.
   package var utilizationWithLocalCommit: Double? {
     bound == .rowLock && !limit.guesses.isEmpty
       ? min(utilization, demand.low * Worksheet.commitTime.best) : nil

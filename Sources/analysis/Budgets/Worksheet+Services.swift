@@ -7,7 +7,8 @@ extension Worksheet {
   static let lowestAverageShare = 0.1
   /// The lowest plausible number of messages per second that one process pushes to its clients.
   private static let fewestPushes = 10_000.0
-  /// The seconds over which a burst is averaged for a callee's workers. A shorter excess only delays calls.
+  /// The seconds over which a burst of calls is averaged when sizing the callee's worker pool. A
+  /// shorter overload only delays calls.
   private static let burstWindow = 60.0
 
   func addWorkers(of service: ServiceNode) {
@@ -267,7 +268,7 @@ extension Worksheet {
     guard window > 3600 else { return rate }
     // A daily quota is consumed at the average rate, unless the rate is already specified per day.
     if let stated = operation.value.rate?.value, stated.window >= window { return rate }
-    // A consumer with a backlog keeps running after the peak.
+    // Average the rate before queue limits, because a consumer drains its backlog after the peak.
     return (model.offered.rate(of: operation).raised(to: rate) * averageShare).capped(at: rate)
   }
 

@@ -81,7 +81,8 @@ extension Worksheet {
     }
   }
 
-  /// Returns the number of shards, or fewer if the largest tenant alone outgrows an even share.
+  /// Returns the effective number of shards, given that a tenant cannot be split. For example, it
+  /// is at most 4 if the largest tenant has 25% of the data.
   func usableShards(of store: StoreNode) -> Estimate {
     let shards = Estimate(store.value.shards, "shards") ?? .one
     guard shards.low > 1, !store.provided.has(.splitsItself) else { return shards }
@@ -162,7 +163,7 @@ extension DataNode {
     return (count, each)
   }
 
-  /// The size before compression, if the spec gives it or its factors.
+  /// The size before compression: the declared `size`, or else the item count times the item size.
   var declaredBytes: Estimate? {
     Estimate(value.size, "size") ?? factors.map { $0.count * $0.each }
   }

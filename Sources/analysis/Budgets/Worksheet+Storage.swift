@@ -92,7 +92,7 @@ extension Worksheet {
     if model.homeStores == 1, !store.isCache, store.data.contains(where: { !$0.hasSize }),
       let whole = Estimate(model.scale?.dataSize, "data_size"), whole.low > total.high
     {
-      // The system's size is before compression.
+      // `data_size` is uncompressed, so subtract the bytes that compression is known to save.
       let saved = store.data.reduce(0) { $0 + ($1.declaredBytes?.low ?? 0) } - total.low
       return whole.map { max($0 - saved, total.low) }
     }

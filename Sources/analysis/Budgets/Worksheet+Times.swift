@@ -70,7 +70,8 @@ extension Worksheet {
 
   func addRunTime(of operation: OperationNode) {
     var limits: [(value: Estimate, bound: Budget.Bound, name: String, change: String)] = []
-    // Each run of a poll for due rows claims different rows, so runs may overlap.
+    // A run must end before the next one starts, unless the job polls for due rows. Such runs claim
+    // different rows, so they may overlap.
     if let every = Estimate(operation.period, "every"),
       operation.value.polls?.value.dueWithin == nil
     {
@@ -93,8 +94,8 @@ extension Worksheet {
     for case let most? in platforms {
       limits.append((most, .platform, "the platform stops it after", "use a platform that allows"))
     }
-    // The shutdown grace period does not limit a durable workflow, which resumes after a restart.
-    // With a `shutdown_delay`, the service's shutdown margin covers the comparison.
+    // A run must fit in the shutdown grace period, unless it is a durable workflow, which resumes
+    // after a restart. With a `shutdown_delay` and a `duration`, `MarginModel` checks this instead.
     if let grace = Estimate(operation.service?.value.shutdownGrace, "shutdown_grace"),
       operation.value.progress?.value != .durable,
       (operation.service?.value.shutdownDelay?.value ?? .zero) == .zero

@@ -48,7 +48,7 @@ extension Worksheet {
 
     func budget(_ bottleneck: Bottleneck?, after delay: Delay?) -> Budget {
       var (demand, terms) = sum(of: waits)
-      // The text that replaces the sum if the backlog grows without bound.
+      // The explanation to show instead of the summed waits if the backlog grows without bound.
       var endless: String?
       var keys = [delay?.key, longest(of: waits)].compactMap(\.self)
       var hasBacklog = false
@@ -99,7 +99,7 @@ extension Worksheet {
     add(.deadline, operation, degraded: [.failure, .retries]) { scenario in
       let delay = delay(of: operation, in: scenario)
       guard scenario == .peak || delay != nil else { return [] }
-      // If the declared retries last far beyond the deadline, apply it to the first attempt only.
+      // If retries are declared to last far longer, apply the deadline to the first attempt only.
       if scenario == .retries, bound != .expiry, operation.value.retries?.value.maxElapsed != nil,
         delay?.time.low ?? 0 > 10 * limit.low
       {
@@ -130,7 +130,8 @@ extension Worksheet {
     }.filter { $0 > 0 }.max()
   }
 
-  /// The items that wait behind a bottleneck after a burst, at the end of a peak of the given length.
+  /// Returns the number of items queued at a bottleneck, from one burst plus `peak` seconds of peak
+  /// load.
   private func backlog(of operation: OperationNode, behind bottleneck: Bottleneck, peak: Estimate)
     -> Estimate
   {
@@ -143,7 +144,8 @@ extension Worksheet {
     let waiting = (burst(of: operation, fasterThan: most.low) ?? .zero).map {
       bottleneck.spansRuns ? max(0, roundedUp($0 / size) - 1) * size : max(0, $0 - size)
     }
-    // If a day's volume drains within a day, the peak ends when that volume has arrived.
+    // A peak cannot outlast the arrival of the whole daily volume. Apply that cap only if each
+    // day's backlog drains within the day.
     let longest = dailyShare(of: operation).flatMap {
       $0 * arrivals.high < most.low ? $0 * 86400 : nil
     }
@@ -218,7 +220,8 @@ extension Worksheet {
     }
     for (call, calls) in calls(of: operation) {
       let callee = call.service
-      // The largest tenant's work goes to one destination.
+      // Each destination has its own quota, but the largest tenant sends all of its calls to one
+      // destination, which limits how far the load can spread.
       let tenant = callee.value.destinations == nil ? nil : model.tenantShare(of: operation)
       let usable = destinations(of: callee).capped(at: tenant.map { .one / $0 } ?? .unlimited)
       let spread = usable.low
@@ -324,7 +327,7 @@ extension Worksheet {
     )
   }
 
-  /// Formats a sum as `a + b = total`. A single term has no total unless it is a quotient.
+  /// Formats a sum as `a + b = total`. A single term omits `= total` unless it is a division.
   private func total(_ terms: [String], _ total: Estimate, hasQuotient: Bool = false) -> String {
     let (text, result) = (terms.joined(separator: " + "), Unit.seconds.text(total.low))
     return terms.count == 1 && !hasQuotient ? text : "\(text) = \(result)"
