@@ -154,8 +154,8 @@ package enum Designer {
     brief.schemes = approach.sketch.schemes.filter { brief.spec.data[$0.key] != nil }
     var design = withoutOwnDefects(brief)
     design.approachScore = approach.score
-    // Reuse the product design's choices other than stores, which price may have decided, so that
-    // the reports with and without products agree.
+    // Carry the choices other than stores over to the vendor-free design. Price may have decided
+    // them, and the reports with and without products must agree.
     let paths = design.selection.filter { !$0.key.hasPrefix("store ") }
     design.lazyVendorFree = Once { [brief = brief.vendorFree, products = design.stores] in
       let selection = approach.sketch.selection.merging(paths) { own, _ in own }
@@ -295,7 +295,7 @@ extension TargetDesign {
     let (editor, keepsLayout) = tree.text(editing: brief.analysis.facts.file)
     guard replaceSpec(editor, comments: comments) else { return nil }
     self.keepsLayout = keepsLayout
-    // Several options can share a rewrite, so the analysis says which of them the design uses.
+    // Several options can make the same edits, so take each choice's option ID from the analysis.
     let used = analysis.decisions.compactMap { decision in
       decision.current.map {
         ("\(decision.topic.id) \(decision.subject.name)", decision.topic.options[$0].id)

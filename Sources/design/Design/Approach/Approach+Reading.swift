@@ -111,7 +111,8 @@ extension Approach {
     case .partition:
       return topic.options.firstIndex { $0.id == behavior?.stance?.rawValue.lowercased() }
     case .consistency where decision.current == nil:
-      // The spec names no model, so the topic gives the weakest one that the data needs.
+      // The spec names no consistency model. Use the topic's choice, which is the weakest model
+      // that the data needs, if the design provides it.
       let isMet = decision.subject.record["met"]?.isTrue == true
       return isMet ? decision.choice : nil
     default:

@@ -56,7 +56,7 @@ struct ApproachFigures {
     pause.flatMap { $0 < seconds ?? 0 ? timeText($0) : nil }
   }
 
-  /// Figures for how far an escrow share can be overspent because of stale reads.
+  /// The placeholder values that say how far stale reads can overspend an escrow share.
   private func overspend(of item: DataNode) -> Figures {
     let readers = item.readers.filter { !$0.writes.contains(identical: item) }
     let rate = unique(item.writers).reduce(0) { $0 + analysis.budgets.rate(of: $1) }

@@ -38,7 +38,8 @@ extension DecisionOption {
 }
 
 extension Brief {
-  /// The vendor-free store of a scheme; `nil` if the option has no such layout.
+  /// The placement that implements a replication option without a product; `nil` if the option does
+  /// not support the layout, or if the spec has too few regions for it.
   func reference(_ archetype: Archetype, _ option: DecisionOption, in layout: StoreLayout)
     -> Placement?
   {

@@ -80,7 +80,7 @@ package struct ScoredDesign: Sendable {
       guard let product = store.product else {
         return (store.name, store.value.product?.value ?? "no product")
       }
-      // A service with a choice of engines has a title for each.
+      // If a managed service offers several database engines, use its title for the selected one.
       let engine = store.engineSetting.flatMap { product.engine(selectedBy: $0) }
       let offering = analysis.knowledge.archetypes.archetype(of: product.id)?.products.first {
         $0.id == product.id && engine != nil && $0.skill == engine?.id

@@ -12,7 +12,8 @@ package struct SettledSpec: Sendable {
   package struct ResolvedConflict: Sendable {
     /// The findings that state the conflict.
     package let findings: [Finding]
-    /// Empty if the option changes an operation's flow, which an outline then describes.
+    /// The option's edits of the spec; empty if the option changes an operation's steps, which an
+    /// outline describes instead.
     package let edits: [SpecEdit]
   }
 

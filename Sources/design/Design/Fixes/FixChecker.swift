@@ -64,7 +64,8 @@ package struct FixChecker: Sendable {
         let affordable = batches.compactMap { batch -> [SpecFix]? in
           let count = min(batch.count, budget - Self.analysisCost)
           guard count > 0 else { return nil }
-          // Do not charge for the model checker's own edits, whose states it has already explored.
+          // Do not charge the state budget for edits that the model checker proposed, because it
+          // has already explored their states.
           let edited = batch.filter { !$0.isFromModelChecker }.edits.operations
           let searched = analysis.verification.states(
             involving: edited, fixing: batch.map(\.finding).violatedChecks)

@@ -17,7 +17,8 @@ extension NeedsTable {
     return Answer.worst(of: answers)
   }
 
-  /// Whether the blueprints meet a need stated on a service; `nil` if it has other callers too.
+  /// Whether the blueprints meet a need stated on a service; `nil` if an operation outside the
+  /// blueprints calls the service.
   func blueprintAnswer(_ need: StatedNeed, of service: ServiceNode) -> Answer? {
     let designs = target.blueprints.filter { $0.instance.services.contains(service.name) }
     guard service.callers.allSatisfy({ target.blueprints.owning($0.name) != nil }) else {

@@ -97,7 +97,7 @@ extension NeedsTable {
     }
   }
 
-  /// The callees that the outline of an operation calls after the response.
+  /// The services that an operation calls after it responds, as text; `nil` if it defers no calls.
   func deferredCalls(of operation: String) -> String? {
     guard
       choice(for: operation, topic: "remote-calls")?.id == "send-after-commit"

@@ -149,7 +149,7 @@ struct NeedsTable {
       .map(Answer.init)
   }
 
-  /// Compares demand with the limit for the subjects' most utilized budget of a kind.
+  /// An answer that compares demand with capacity, for the subject that is closest to its limit.
   func budget(_ kind: Budget.Kind, of subjects: [Node]) -> Answer? {
     let all = analysis.budgets.budgets.filter { budget in
       budget.kind == kind && budget.status != .question && budget.bound != .expiry

@@ -11,7 +11,7 @@ enum CallLimits {
   private static let capFactor = 10.0
   /// The minimum number of concurrent calls worth reporting.
   private static let notableCalls = 5.0
-  /// The share of a quota that a burst gets even if the other callers would need all of it.
+  /// The minimum share of a callee's quota for draining a burst, whatever its other callers need.
   private static let leastShare = 0.1
 
   static let timeout: Rewrite = { name, sketch, workload in

@@ -6,7 +6,7 @@ import SystemModel
 
 /// Completes a failure detector for which a new system states no method.
 enum Detectors {
-  /// The seconds between probes, and the fewest probes that must fail.
+  /// The seconds between probes, and the fewest missed probes that mark a node as failed.
   private static let (interval, missed) = (1.0, 3.0)
 
   static let healthCheck = declaring(["method": "health-check", "quorum_of_observers": "false"])

@@ -11,11 +11,12 @@ struct Events {
   private var receivers: [String: [OperationNode]] = [:]
   private var open: [String] = []
 
-  /// The events per second that consumers can poll from a table.
+  /// The highest event rate, per second, for which a polled table can replace a broker.
   private static let tableLimit = 1000.0
   /// The events per second that one relay is planned to move from an outbox to a broker.
   private static let relayLimit = 2000.0
-  /// The longest handler, in seconds, that may keep its row locked. A slower one takes a lease.
+  /// The longest time, in seconds, for which a handler may lock its event's row. A slower handler
+  /// leases the row instead.
   private static let quickHandler = 2.0
   /// The handler duration, in seconds, above which a consumer extends its message's deadline.
   private static let longHandler = 10.0

@@ -9,11 +9,11 @@ enum Feeds {
   private static let gatewayLimits = (pushes: 200_000.0, connections: 50_000.0)
   /// A gateway tier has spare capacity for the loss of one zone in three, and an instance in each.
   private static let gateways = (headroom: 1.5, least: 3, most: 900)
-  /// The bounds on the time for which a frame collects messages, in seconds. Timers are no more
-  /// precise than the shortest, and users notice more than the longest.
+  /// The bounds, in seconds, on how long a gateway batches messages into one frame. Timers are too
+  /// imprecise for a shorter wait, and users notice a longer one.
   private static let frameWait = (shortest: 0.001, longest: 0.1)
 
-  /// Counts the rows that a consumer writes for each event, or the lists that a reader merges.
+  /// Sizes a feed's fan-out: the rows written per event, or the lists merged per read.
   static let fanOut: Rewrite = { name, sketch, workload in
     guard let operation = workload.graph.operation(name), let count = operation.value.fanOut?.value
     else { return nil }

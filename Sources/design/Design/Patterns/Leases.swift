@@ -55,7 +55,8 @@ enum Leases {
   ) -> Figures {
     let holders = holders(of: lock, workload)
     let protected = protectedStores(of: lock, workload).map(\.name)
-    // The lease outlasts a pause, unless a takeover would then use more than half of the recovery time.
+    // Make the lease outlast a process pause, but limit it to half of the required recovery time,
+    // because a new holder must wait for it to expire.
     let pause = workload.brief.topology.pauses?.value.max?.value.inSeconds ?? 0
     let recovery = holders.compactMap { $0.plan.requirements.recoveryTime?.value.inSeconds }.min()
     let wanted = min(max(term.usual, 3 * pause), (recovery ?? .infinity) / 2)

@@ -42,7 +42,8 @@ enum OfflineWork {
       sketch.addWorker("\(name)-online", beside: nil, online)
       value["from"] = .texts(regions)
     }
-    // Session guarantees at an offline location do not cover the writes of online clients.
+    // Limit session guarantees (`follows`) to the writers at the offline location, because the
+    // local copy can lack the writes of online clients.
     let own = unique(operation.reads.flatMap(\.writers)).filter {
       $0.value.from.values.contains { regions.contains($0.region) }
     }

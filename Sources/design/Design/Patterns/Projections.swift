@@ -144,12 +144,12 @@ enum Projections {
     let isBulk =
       rate > bulkRate && items.allSatisfy { $0.isOf(.analytics, .telemetry, .search) }
       || items.contains { rate * ($0.hottestShare?.low ?? 0) > HotWrites.rowLimit }
-    // The wait takes at most half of the tightest staleness bound.
+    // Wait for a batch to fill for at most half of the readers' tightest staleness bound.
     let wait = min(1, (items.flatMap(\.readers).compactMap(\.stalenessBound).min() ?? 2) / 2)
     var value: YAMLValue = ["consumes": events, "writes": writes]
     if isBulk, wait > 0 {
       value["batch"] = ["size": .number(batchSize), "wait": .time(wait)]
-      // A batch is summed by key, so it changes each row once.
+      // Cap a batch's writes at the counter's row count, because increments are summed by key.
       for item in items where item.isCounter {
         guard let rows = item.value.items?.value, rows < batchSize else { continue }
         value.fill(["writes": [item.name: ["rows": .number(max(1, Int(rows)))]]])

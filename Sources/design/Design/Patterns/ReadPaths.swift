@@ -9,11 +9,11 @@ enum ReadPaths {
   private static let edgeHitRatios = (pulled: 0.95, pushed: 0.999)
   /// The longest TTL, in seconds. A longer one adds few hits.
   private static let longestTTL = 300.0
-  /// The staleness bound below which entries are invalidated, in seconds.
+  /// The staleness bound, in seconds, below which a cache needs invalidation and not just a TTL.
   private static let tightBound = 20.0
-  /// The reads per second that one replica is planned for, and the rows that it scans.
+  /// The planned capacity of one replica, in reads and in scanned rows per second.
   private static let replicaLimits = (reads: 20_000.0, rows: 10e6)
-  /// The data that each process can hold in full, in bytes.
+  /// The largest data set that each process can keep in memory, in bytes.
   private static let localLimit = 250e6
   /// The size from which a response is worth a conditional request, in bytes.
   private static let largeResponse = 100e3
@@ -71,7 +71,8 @@ enum ReadPaths {
     return ["copies": stores.allSatisfy { isUniform($0, workload) } ? nil : ""]
   }
 
-  /// Whether every endpoint of a store reads and writes current data, so that it has no replicas to choose from.
+  /// Whether every region of a store accepts writes and serves current data, so that reads need not
+  /// choose between a primary and a replica.
   private static func isUniform(_ store: (name: String, placement: Placement), _ workload: Workload)
     -> Bool
   {

@@ -29,7 +29,7 @@ enum Transitions {
     return [:]
   }
 
-  /// Applies if the operation has an unguarded read-modify-write.
+  /// Limits an option to operations with an unguarded read-modify-write. It makes no edits itself.
   static let unguarded: Rewrite = { name, _, workload in
     guard let operation = workload.graph.operation(name) else { return nil }
     let isOpen = operation.reads.contains { item in

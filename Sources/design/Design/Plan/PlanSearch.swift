@@ -68,7 +68,7 @@ package struct PlanSearch {
 
   // MARK: Rounds
 
-  /// Adds the fixes that pass together on the current spec. Returns whether there are any.
+  /// Adds to the plan the fixes that `FixChecker` accepts together. Returns whether it added any.
   @discardableResult
   private mutating func addPatches(
     to steps: Range<Int>, _ checker: FixChecker, fixes: [String: CheckedFix]? = nil

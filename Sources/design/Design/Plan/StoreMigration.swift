@@ -132,7 +132,8 @@ struct StoreMigration {
       }
   }
 
-  /// Whether a read guards an effect, or must see the latest write.
+  /// Whether an operation cannot read a lagging copy, because it has side effects or requires
+  /// current data.
   private func needsCurrentData(_ operation: OperationNode) -> Bool {
     guard operation.writes.allSatisfy({ !$0.value.derivedFrom.isEmpty }), operation.calls.isEmpty,
       operation.publishes.isEmpty,

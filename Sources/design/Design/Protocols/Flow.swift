@@ -11,7 +11,8 @@ enum Flow {
     "service", "reads_from", "session_by", "settings", "call_timeout", "circuit_breaker",
     "load_shedding",
   ]
-  /// The safeguards of an operation, a step or a write. An outline only describes them.
+  /// The spec keys that add a safeguard to an operation, step or write. For an outlined operation,
+  /// the design describes these safeguards instead of setting them.
   private static let safeguards: Set = [
     "guard", "isolation", "from", "ordering_by", "timers", "timeout", "retries",
   ]
@@ -55,7 +56,7 @@ enum Flow {
       case "coordinated_by"
       where entry.value == "local-transaction" && ignored.contains("transaction"):
         nil
-      // How an event travels is not part of the flow.
+      // Keep only the event names, because delivery settings are not business logic.
       case "publishes", "consumes": .init(entry.key, .texts(entry.value.keys))
       case "steps":
         .init(entry.key, .list(entry.value.items.map { flow(of: $0, ignoring: ignored) }))

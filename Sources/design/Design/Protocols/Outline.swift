@@ -40,7 +40,7 @@ package struct Outline: Sendable {
   package let rules: [String]
   /// What only the user can decide, and how to write it down.
   package let decisions: [String]
-  /// The categories of the findings that describe the outline's hazard.
+  /// The categories of the findings that the outlined protocol addresses, such as `dual-write`.
   let covers: [String]
   /// The requirements of its operation that hold once it is implemented.
   let provides: [RequirementKind]
@@ -70,7 +70,8 @@ package struct Outline: Sendable {
         else { return nil }
         let wanted = RetiredRewrites.outlines(for: subject, in: facts, topics: own)
         let isPending = operation != nil && pending.contains(subject.name)
-        // A pending request needs an option with a table, so that a job can finish it.
+        // An operation that responds `pending` needs an option that records requests in a table, so
+        // that a background job can finish them.
         let option =
           options.first { wanted.contains($0.id) } ?? options.first {
             !isPending || $0.recipe.table != nil

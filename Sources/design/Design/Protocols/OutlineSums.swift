@@ -9,7 +9,7 @@ struct OutlineSums {
   private let facts: FactBase
   private let callees: [ServiceNode]
 
-  /// The time for which a callee is assumed to remember a key, in seconds.
+  /// The time for which a callee is assumed to remember an idempotency key, in seconds.
   private static let usualWindow = 86400.0
   /// The time after which an unfinished upload counts as abandoned, and the validity of a signed URL.
   private static let upload = (abandoned: 86400.0, signed: 900.0)

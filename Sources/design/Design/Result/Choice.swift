@@ -25,7 +25,7 @@ extension TargetDesign {
     package var problem: String?
     /// What to build. A fix has its own text instead.
     package var recipe: [String] = []
-    /// The configuration of a pattern of the approach, as sentences.
+    /// The option's configuration, as sentences for the description of the approach.
     var parameters: [String] = []
     /// The acceptance test, as a clause.
     package var test: String?

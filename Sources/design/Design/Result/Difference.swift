@@ -22,7 +22,7 @@ struct Difference {
     }
     let after = TargetDesign.NewStore.all(of: candidate, brief)
     stores = after.filter { store in
-      // If the patterns differ, ignore a store that differs only in its items, which they explain.
+      // Different patterns can imply different items, so in that case compare only store titles.
       !before.contains {
         $0.title == store.title && (!choices.isEmpty || Set(store.items).isSubset(of: $0.items))
       }

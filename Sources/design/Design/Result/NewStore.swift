@@ -27,7 +27,7 @@ extension TargetDesign {
     package internal(set) var notes: [String]
     /// The product that the store had before.
     package let replaces: String?
-    /// The product and its layout, without names.
+    /// A short label for the product and its layout, without store or region names.
     package let title: String
     /// The duration of a manual regional failover, in seconds; `nil` if there is none.
     package let manualFailover: Double?
@@ -85,7 +85,7 @@ extension TargetDesign.NewStore {
     mustProvide = placement.mustProvide
     candidates = brief.examples(of: placement, carrying: profile.load)
     var planned = profile.load
-    // A batch counts as one write, but users expect the number of rows.
+    // Report rows written, which users expect, because the write count treats a batch as one.
     planned[.writes] = max(planned[.writes] ?? 0, planned[.rowsWritten] ?? 0)
     if store.isCache { planned[.size] = nil }
     let isShared = placement.layout.has(.separate) && profile.deployments > 1

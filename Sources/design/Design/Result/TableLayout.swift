@@ -47,7 +47,7 @@ package struct TableLayout {
         $0.item === item && [.insertIfAbsent, .upsert].contains(Self.change($0, by: operation))
       }
     }
-    // A column store skips rows only by their sort order, so that order follows the scans.
+    // Key a column store by the queried fields, because only its sort order lets a scan skip rows.
     let scanned =
       item.home?.product?.family == .analytics
       ? reads.first { !$0.queryFields.isEmpty }?.queryFields : nil

@@ -6,7 +6,7 @@ struct Charge {
   /// The quantity and the price of one unit, as a phrase.
   let text: String
   let dollars: Double
-  /// The figure that its quantity is proportional to.
+  /// The workload figure that the charge is proportional to.
   var basis: Basis?
 
   enum Basis { case averageLoad, size, instanceRate }
@@ -28,7 +28,8 @@ final class PriceList {
 
   func has(_ subject: String?) -> Bool { entries[subject ?? ""] != nil }
 
-  /// The last entry with a unit that applies to a store's settings; `nil` if there is none or it is free.
+  /// The last catalog entry that prices `unit` and matches the store's settings; `nil` if there is
+  /// none or the unit is free.
   func entry(_ unit: ListPrice.Unit, of subject: String?, with settings: [String: String] = [:])
     -> ListPrice?
   {

@@ -26,7 +26,7 @@ struct Pricing {
     prices = PriceList(knowledge)
   }
 
-  /// The new services, and their load balancers.
+  /// The bill's line for the servers and load balancers of the new services.
   func serverLine() -> CostEstimate.Line? {
     let services = facts.graph.services.filter { service in
       !service.isExternal && (!service.operations.isEmpty || service.value.instanceRange != nil)
@@ -121,7 +121,7 @@ struct Pricing {
     let isNewToTeam = isUnfamiliar(profile) && profile.archetype?.role == nil
     let addsVendor =
       profile.isManaged && store.product?.platform == nil && profile.archetype?.isGeneral == true
-    // Penalize other relational engines, so that a few dollars do not displace the catalog's first.
+    // Penalize a non-default SQL engine, so that it cannot win by saving a few dollars.
     let isOtherEngine =
       spec.isNew && spec.team?.value.skills.isEmpty != false
       && profile.archetype?.kind == .sql

@@ -31,7 +31,7 @@ package struct Score: Sendable {
   private let ports: [(use: String, fit: BlueprintDesign.Fit)]
   let nonDefaultStores: [NonDefaultStore]
   let misplacements: [StoreFit.Misplacement]
-  /// The outlined operations that count against the design.
+  /// The operations that are penalized because their steps are only outlined, and so unchecked.
   private let unspecified: [String]
   private let priorities: PriorityOrder
 

@@ -21,7 +21,8 @@ package struct Shortfall: Sendable {
   let goal: Priority
   /// How badly the requirement is missed. It is 0 for a condition that the team must watch.
   package var size: Int
-  /// The value of `size` if an assumption held. It ranks designs, but is not reported as unmet.
+  /// The weight of a shortfall that rests on an unconfirmed assumption, used in place of `size`. It
+  /// affects the ranking of designs, but the requirement is not reported as unmet.
   var risk = 0
   /// Whether the shortfall is within the error of an estimate or of a guessed figure.
   var isRough = false

@@ -145,7 +145,7 @@ struct StoreBill {
       "\(machines) × \(countText(cores)) \(burstable == nil ? "" : "burstable ")vCPUs")
   }
 
-  /// The vCPUs of one node, for its requests or for its data.
+  /// The vCPUs of one node, sized for its request load or its data, whichever needs more.
   private var cores: Double {
     let full = profile.hasSinglePrimary ? Self.fullSize.primary : Self.fullSize.shard
     let perCore =
@@ -155,7 +155,7 @@ struct StoreBill {
       case .objects, .engine, .log, .queue: Double.infinity
       default: Self.bytesPerCore.rows
       }
-    // A search index is half as large as its rows.
+    // Allow for a database's own search index, assumed to be half the size of the indexed rows.
     let index =
       store.role == .searchIndex
       ? 0 : (profile.load[.searchedSize] ?? 0) / 2 / Self.bytesPerCore.searchIndex
@@ -177,7 +177,7 @@ struct StoreBill {
         profile.bytes > 0 ? 1e9 : Self.assumed.store) / 1e9
     let note =
       profile.billedShare < 1 ? " after a year" : profile.bytes > 0 || isBroker ? "" : " (assumed)"
-    // Objects are backed up as a second copy, which nothing reads.
+    // Price an object store's backup as a second copy in cold storage, because nothing reads it.
     let backupTiers =
       store.role == .blob
       ? listed(.coldGB) ?? listed(.storedGB) ?? plain(.gb) : listed(.backupGB) ?? plain(.backupGB)

@@ -61,7 +61,8 @@ struct StoreFit {
     }
   }
 
-  /// Whether an operation spans stores only because it rarely writes an item that belongs elsewhere.
+  /// Whether an operation writes several stores only because of its incidental writes to an item
+  /// that belongs in memory or in a column store.
   func splits(_ name: String) -> Bool {
     guard let operation = facts.graph.operation(name), operation.effects.isEmpty else {
       return false

@@ -54,7 +54,7 @@ struct StoreProfile {
   private static let cacheEntry = 2000.0
   /// The TTL that is assumed for a cache that states none, in seconds.
   private static let assumedTimeToLive = 3600.0
-  /// The least size that is assumed for a row that is read, and the largest billed unit, in bytes.
+  /// The minimum row size and the maximum size of a read unit, in bytes, for pricing reads.
   private static let billedRead = (row: 200.0, unit: 4096.0)
   /// The bytes per second that a node of full size is planned to return.
   private static let readBandwidth = 1e9
@@ -158,7 +158,7 @@ struct StoreProfile {
     for operation in unique(store.writers) where !store.isCache {
       guard let rate = facts.budgets.rates[operation.name] else { continue }
       let writes = operation.plan.writes.filter { $0.stores.contains(identical: store) }
-      // An idempotency key and each event in an outbox are rows too.
+      // Count the extra rows that each run writes: its idempotency key and its outbox events.
       let own =
         store.isSourceOfTruth && store.provided.has(.transactions)
         ? (operation.plan.idempotencyKey.value == nil ? 0 : 1)
@@ -209,7 +209,7 @@ struct StoreProfile {
         let rows = Double(read.rows.value ?? 1)
         reads += atPeak
         if !read.item.isBlob, read.query.value != .aggregate { readBytes += atPeak * rows * size }
-        // An object store bills a request, whatever its size.
+        // Count one read unit per blob, because an object store bills per request, not by size.
         traffic.readUnits +=
           rate
           * (read.item.isBlob
@@ -336,7 +336,7 @@ struct StoreProfile {
       })
   }
 
-  /// The regions that share the reads.
+  /// The number of regions over which the read load is spread.
   private var readingRegions: Int {
     store.scheme.hasLeader && !store.readers.contains(where: \.readsFromNonLeader)
       ? 1 : max(regions.count, 1)

@@ -86,7 +86,8 @@ final class Builder: Sendable {
     let ranked = workload.facts.options(of: topic, for: subject)
     var options = ranked.enumerated().filter { $0 == 0 || $1.score > 0 }.map(\.element.option)
     if options.count > 1, topic.use?.compares == true || topic.use?.stage == .safeguards {
-      // Another safeguard is worth a try only if the first one leaves a problem.
+      // Unless the topic always compares its options, the search tries the others only if the
+      // subject still has a problem.
       let chosen = sketch.choose(
         "\(topic.id) \(subject.name)", among: options.map(\.id),
         remedies: topic.use?.compares == true ? nil : [subject.name])

@@ -37,7 +37,7 @@ struct Search {
   /// subsystems or stores.
   private static let (subsystemLimit, combinationLimit) = (3, 16)
 
-  /// - Parameter start: The choices of the first candidate.
+  /// Runs the search, starting from the candidate with the choices in `start`.
   init(_ brief: Brief, from start: Selection = [:], limit: Int = analysisLimit) {
     self.brief = brief
     builder = Builder(brief)
@@ -81,8 +81,8 @@ struct Search {
         .merging(own.candidates[index].sketch.selection) { $1 }
     }
     guard let largest = searched.first else { return }
-    // Vary only the smaller subsystems, so that they adapt to the largest, as by sharing its
-    // stores.
+    // Vary only the smaller subsystems, so that they adapt to the largest, for example by sharing
+    // its stores.
     let movable = others(than: largest)
     let known = candidates.count
     budget = Self.budget(for: brief, within: Self.combinationLimit)
@@ -132,8 +132,8 @@ struct Search {
     return index == ranking.first ? nil : index
   }
 
-  /// The indices of the candidates, best first. Vendor-free stores have no price, so the order of the
-  /// topics breaks their ties.
+  /// The indices of the candidates, best first. Vendor-free stores have no price to break a tie, so
+  /// the candidate that was built first wins.
   var ranking: [Int] {
     brief.isVendorFree
       ? candidates.indices.sorted { candidates[$0].score.isBetter(than: candidates[$1].score) }

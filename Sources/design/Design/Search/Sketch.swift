@@ -116,7 +116,8 @@ struct Sketch: Sendable {
     operations[operation] = value
   }
 
-  /// Adds details to an operation's reads, writes or events of one name, wherever it lists them.
+  /// Adds `details` to the entry `name` under `key`, such as `stock` under `writes`, wherever the
+  /// operation or its steps list that entry.
   mutating func fill(_ key: String, _ name: String, of operation: String, _ details: YAMLValue) {
     editParts(of: operation) { $0[key, name]?.fill(details) }
   }
@@ -133,7 +134,7 @@ struct Sketch: Sendable {
     return details
   }
 
-  /// Moves the operation's `update` to its writes, so that it does not apply to writes that are added.
+  /// Moves the operation-level `update` key into each write, so that new writes do not inherit it.
   mutating func spellOutUpdates(of operation: String) {
     guard let update = operations[operation].take("update") else { return }
     editParts(of: operation) { part in

@@ -31,9 +31,9 @@ struct Subsystem {
 }
 
 extension Brief {
-  /// The user's spec without some of its entries. The rest keeps the system's totals.
+  /// The brief without the named stores, items and operations. System-wide totals are unchanged.
   ///
-  /// - Returns: `nil` if the rest refers to those entries, or leaves nothing to choose.
+  /// - Returns: `nil` if the remaining spec refers to a removed entry, or leaves nothing to choose.
   func without(_ names: Set<String>) -> Brief? {
     guard var tree = SpecTree(analysis.facts.file) else { return nil }
     let whole = tree

@@ -19,7 +19,7 @@ struct DataGroup {
   var users: [OperationNode] { unique(items.flatMap { $0.readers + $0.writers }) }
   var writers: [OperationNode] { unique(items.flatMap(\.writers)) }
 
-  /// A phrase for each capability that data can need.
+  /// The report's wording for each store capability that `needs` can return.
   static let phrases = [
     "transactions": "transactions over several items", "invariants": "conditional writes",
     "total-order": "a total order", "indexes": "secondary indexes",

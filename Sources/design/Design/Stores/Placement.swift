@@ -15,7 +15,8 @@ struct WitnessRegion: Sendable {
 struct Placement: Sendable {
   let archetype: Archetype
   let offering: Archetype.Offering
-  /// What distinguishes the offering within its archetype.
+  /// Identifies the offering within its archetype: the product's index, or the replication option's
+  /// ID for a vendor-free store.
   let variant: String
   let layout: StoreLayout
   /// Whether the application spreads the keys over several primaries.
@@ -161,7 +162,8 @@ extension Brief {
   func placements(of archetype: Archetype, in layout: StoreLayout, named product: String? = nil)
     -> [Placement]
   {
-    // Engines and CDNs are vendor-free already, so they need no reference store.
+    // Build vendor-free stores from replication options. State machine engines and CDNs are exempt,
+    // because their catalog entries already name no vendor.
     if isVendorFree, let id = archetype.replication, ![.engine, .cdn].contains(archetype.kind) {
       let options = (archetype.kind == .device ? ["backup-only", id] : [id])
       return options.compactMap(replicationOption).compactMap {
@@ -181,7 +183,8 @@ extension Brief {
         archetype: archetype, offering: archetype.products[position], variant: "\(position)",
         layout: layout)
       let offering = placement.offering
-      // A cloud's own service for a product replaces the generic entry.
+      // If the catalog has an entry for the product on this cloud, use it instead of the generic
+      // one.
       let hasService =
         cloud != nil && archetype.products.contains { $0.id == offering.id && $0.platform == cloud }
       guard placement.keys != nil, offering.platform == (hasService ? cloud : nil),
@@ -268,7 +271,7 @@ extension Sketch {
       "product": .text(offering.id), "role": (role ?? placement.archetype.role).map(YAMLValue.text),
       "per": placement.layout.has(.separate) ? "region" : nil,
     ])
-    // A layout's keys override those of the product.
+    // Fill in reverse, so that the layout's keys take precedence over the product's.
     for entry in (placement.keys ?? []).reversed() {
       stores[name].fill([entry.key: entry.value])
     }

@@ -60,7 +60,7 @@ enum Servers {
         : stated.flatMap {
           $0.description == $0.region ? brief.zones(of: $0.region) : [$0.description]
         }
-      // The other regions must carry the load of a lost one.
+      // If clients fail over between regions, add the capacity to absorb a failed region's load.
       let count = Set(zones.map { $0.prefix { $0 != "/" } }).count
       let isRerouted = count > 1 && rerouted.contains(name)
       let spare = isRerouted ? max(spare, Double(count) / Double(count - 1)) : spare

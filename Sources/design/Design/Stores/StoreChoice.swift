@@ -128,7 +128,8 @@ struct StoreChoice {
     }
     let isNamed = group.store?.value.product != nil
     let isTables = group.holdsTables(workload)
-    // A search copy needs a search store. In its source's database it would only be an index.
+    // Put a copy that the designer added for search in a search store. In the source's database,
+    // the copy would amount to an index.
     if group.items.allSatisfy({ $0.isOf(.search) && brief.spec.data[$0.name] == nil }) {
       return [brief.catalog.archetype(.search)].compactMap(\.self)
     }

@@ -9,7 +9,8 @@ typealias Figures = [String: String?]
 /// Rounds up to an integer of at least 1, capped so that extreme loads cannot overflow.
 func whole(_ value: Double) -> Int { max(1, Int(min(value * (1 - 1e-9), 1e12).rounded(.up))) }
 
-/// The unit in which a time is a whole number.
+/// Expresses a duration as a whole number of the largest possible unit, with the unit's symbols for
+/// specs and for prose.
 private func timeUnit(_ seconds: Double) -> (count: Int, spec: String, prose: String) {
   let units: [(Double, String, String)] = [
     (86400, "d", "d"), (3600, "h", "h"), (60, "m", "min"), (1, "s", "s"),

@@ -105,7 +105,8 @@ extension FactBase {
     max(graph.defaults.outage, roundTime(longestPause(of: operations) ?? 1))
   }
 
-  /// An operation's average rate as a share of its peak. A schedule, and a rate per day, are averages.
+  /// An operation's average rate as a share of its peak. It defaults to 1 for a scheduled job or a
+  /// daily rate, because such a rate is already an average.
   func averageShare(of operation: OperationNode) -> Double {
     let isAverage =
       operation.value.rate.map { $0.value.window > 3600 }
