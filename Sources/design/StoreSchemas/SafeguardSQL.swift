@@ -42,7 +42,7 @@ package struct SafeguardSQL {
     }
     switch (keys.last, value) {
     case ("idempotency_key", _):
-      // Keys for a `once_per` effect never expire, or the effect could happen again.
+      // Never expire the idempotency keys of a `once_per` step, or the step could run again.
       let expires = operation.plan.steps.allSatisfy { $0.oncePer == nil }
       let record = IdempotencyKeys(name: "idempotency_keys").insert(
         value, of: operation.name, window: nil, keepsResponse: false, expires: expires)

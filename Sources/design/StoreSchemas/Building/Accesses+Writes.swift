@@ -167,7 +167,8 @@ extension Accesses {
     return [Condition(start, .greater, .time(-lifetime.inSeconds))]
   }
 
-  /// The inserts for a write. A balanced posting of two rows gets a debit and a matching credit.
+  /// The inserts for a write. Two rows of a double-entry ledger become a debit and a matching
+  /// credit.
   private func inserts(_ write: OperationPlan.ItemAccess, failure: Statement.NoRowAction)
     -> [Statement]
   {

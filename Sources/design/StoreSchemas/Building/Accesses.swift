@@ -60,7 +60,7 @@ struct Accesses {
     }
   }
 
-  /// The query of a poll with a cursor.
+  /// The query that polls for the rows updated since a given time.
   var changes: Statement {
     Statement(.select, rows.name, onNoRow: .end).with {
       $0.conditions = [Condition(.updatedAt, .greater, .computed("since_at"))]

@@ -1,6 +1,7 @@
 import Design
 
-/// The table in which an outline records its attempts. It refers to none of the user's data.
+/// The table in which an outlined protocol records each attempt of an operation. It does not
+/// reference the user's tables.
 struct Attempts {
   private let operation: String
   private let name: String

@@ -26,7 +26,7 @@ struct ItemTable {
     addConstrainedColumns(&names)
   }
 
-  /// Adds what the operations need beyond the key and the constraints.
+  /// Adds the columns, indexes and notes that the item's operations need.
   mutating func complete(names: inout Names) {
     addColumns(&names)
     addIndexes()

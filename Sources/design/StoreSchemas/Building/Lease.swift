@@ -12,7 +12,7 @@ struct Lease {
   /// first attempt.
   var spanStartsWithState = false
 
-  /// The time in which a dependency fails over, in seconds.
+  /// The seconds added to a lease, so that it outlasts the failover of a dependency.
   private static let margin = 60.0
   private static let attempt = "attempt"
   static let fence = Condition(.attempts, .equal, .computed(attempt))

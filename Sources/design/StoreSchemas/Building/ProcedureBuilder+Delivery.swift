@@ -90,7 +90,8 @@ extension ProcedureBuilder {
     procedure.steps.insert(
       .init(name: procedure.unusedName("poll"), actions: lease.claim(polled.poll, key: rows.key)),
       at: 0)
-    // A sweep without `retries` or a stated lease needs no backoff: it waits for lease expiry.
+    // Add no backoff step if the poller declares neither `retries` nor a lease. A failed row is
+    // then retried when the default lease expires.
     guard operation.value.retries != nil || operation.value.polls?.value.lease != nil else {
       return
     }

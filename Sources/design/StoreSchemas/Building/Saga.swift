@@ -2,8 +2,8 @@ import Design
 import SystemGraph
 import SystemModel
 
-/// Adds compensations to a procedure. If its progress is durable, a row names the next step, and
-/// only the worker that advances that row may go on.
+/// Adds compensations to a procedure. A durable saga stores its next step in a progress row, and a
+/// worker may continue only if its update of that row succeeds.
 struct Saga {
   private typealias Step = Procedure.Step
 

@@ -63,7 +63,7 @@ struct StoreModel {
 
   func table(_ name: String) -> Table? { tables.first { $0.name == name } }
 
-  /// The parameters that some steps need and do not read themselves, as columns.
+  /// A column for each parameter that the steps use but do not obtain from their own queries.
   func inputs(of steps: [Procedure.Step]) -> [Column] {
     var known: Set<String> = []
     var columns: [Column] = []

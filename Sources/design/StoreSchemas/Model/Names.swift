@@ -19,13 +19,13 @@ struct Names {
     return text.isEmpty || systemColumns.contains(text) ? text + "_" : text
   }
 
-  /// An identifier that keeps its suffix, however long the name is.
+  /// Returns `name_suffix` as an identifier, truncating a long name to leave room for the suffix.
   static func identifier(_ name: String, _ suffix: String) -> String {
     let suffix = identifier(suffix, reserving: 20)
     return "\(identifier(name, reserving: suffix.utf8.count + 1))_\(suffix)"
   }
 
-  /// A name as one word that cannot end a comment.
+  /// Replaces a name's special characters with underscores, so that it is safe in a SQL comment.
   static func word(_ name: String) -> String {
     name.unicodeScalars.map { isWordCharacter($0) || $0 == "-" ? String($0) : "_" }.joined()
   }

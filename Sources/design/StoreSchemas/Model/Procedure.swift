@@ -14,7 +14,8 @@ struct Procedure {
 
     var kind = Kind.call
     let service: String
-    /// The parameters that identify the work, and whether they are sent as an idempotency key.
+    /// The parameters that identify the request. If `isKeyed`, they form the call's idempotency
+    /// key.
     var subject: [String] = []
     var isKeyed = false
   }

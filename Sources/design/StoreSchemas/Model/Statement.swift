@@ -1,7 +1,7 @@
 /// An expression in a statement.
 indirect enum Value: Hashable, Sendable {
   case column(String)
-  /// A parameter that identifies the work, and so stays the same for all attempts.
+  /// An input of the request or job, such as a row ID, which stays the same across retries.
   case parameter(String)
   /// A parameter that the application works out during the run.
   case computed(String)
@@ -117,7 +117,7 @@ struct Statement {
     return copy
   }
 
-  /// Each parameter that identifies the work, with the column that gives its type.
+  /// Each `Value.parameter` in the statement, with the column that determines its type.
   var inputs: [(parameter: String, column: String)] {
     (key + alternatives.joined() + assignments + initial).flatMap { binding in
       binding.value.parameters.map { ($0, binding.name) }

@@ -15,7 +15,7 @@ struct KeyLayout {
   /// The key of each table, and the indexes that its queries use.
   var tables: [String] {
     model.tables.map { table in
-      // One index serves the polls of several states.
+      // Merge the indexes that differ only in the row states that they cover.
       var indexes: [Table.Index] = []
       for index in table.indexes where !index.isForPruning {
         if !index.states.isEmpty,
