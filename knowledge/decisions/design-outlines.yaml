@@ -1,4 +1,4 @@
-# Outlines: patterns in words that are true for any purpose. They change nothing in the spec. `OutlineSums` has the
+# Outlines: patterns in words that are true for any purpose. They change nothing in the spec. `OutlineParameters` has the
 # figures, and `man dsdesign-rules` describes the keys.
 
 - topic: remote-calls

@@ -22,7 +22,7 @@ package enum DataFacts {
     ) {
       .records(
         $0.node.value.resident?.value == true
-          ? $0.node.storesAbroad(in: $0.graph).map(\.record) : [])
+          ? $0.node.storesOutsideRegion(in: $0.graph).map(\.record) : [])
     },
     .init(
       "rival_owners", .list(.record("operation")),

@@ -218,7 +218,7 @@ package struct PropertyViolation: Sendable {
   /// missing from the spec.
   package let isQuestion: Bool
   /// Whether the spec shows that the violation can occur without any fault.
-  package let isEveryday: Bool
+  package let occursWithoutFault: Bool
   /// The rank of the violation on the scale of `weights.yaml`. Higher weights are listed first.
   package let weight: Int
   /// The amount deducted from `weight` because the trace needs extra faults, concurrent runs or
@@ -237,7 +237,7 @@ package struct PropertyViolation: Sendable {
   let component: String?
   let item: String?
   /// The stale write that starts a race, if this violation reports that write as the root cause.
-  let blamed: Witness.StaleWrite?
+  let rootCauseWrite: Witness.StaleWrite?
   /// Whether the operation already has the safeguard that the rule advises.
   let hasSafeguard: Bool
 

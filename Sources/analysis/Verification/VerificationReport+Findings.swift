@@ -64,7 +64,7 @@ extension VerificationReport {
         return reports.map {
           SearchFinding(
             violation: model, report: $0, isStated: own[0].basis == .stated,
-            isPressing: own[0].isEveryday)
+            isPressing: own[0].occursWithoutFault)
         }
       }
     }
@@ -83,7 +83,7 @@ extension VerificationReport {
     // needs its own fix, whatever else can interrupt the operation.
     let isDistinct =
       [.dualWrite, .swallowedError, .staleLockHolder, .lostInMemory].contains(violation.kind)
-      || violation.blamed != nil
+      || violation.rootCauseWrite != nil
     return (isDistinct ? [violation.kind] : violation.witness.kinds).flatMap { kind in
       checker.labels[kind]?.searchKinds.first { $0.id == kind.rawValue }?.describedBy ?? []
     }

@@ -187,15 +187,15 @@ package enum Designer {
     var search = Search(brief)
     search.searchSubsystems()
     search.mergeStores()
-    search.repairPlainest()
+    search.repairSimplest()
     var finalists: [(design: TargetDesign, candidate: Candidate)] = []
-    let plainest = search.plainest
-    for index in unique(search.ranking.prefix(finalistLimit) + [plainest].compactMap(\.self)) {
+    let simplest = search.simplest
+    for index in unique(search.ranking.prefix(finalistLimit) + [simplest].compactMap(\.self)) {
       let candidate = search.candidates[index]
       // Model checking only worsens a score, so skip candidates that cannot win. The one closest to
       // the default stores is an exception, because fixing a setting can still make it win.
       let isRepairable =
-        index == plainest && !candidate.score.flaws.contains { $0.kind == .overloaded }
+        index == simplest && !candidate.score.flaws.contains { $0.kind == .overloaded }
       guard
         isRepairable || finalists.allSatisfy({ candidate.score.isBetter(than: $0.design.score) }),
         var design = TargetDesign(candidate, brief)

@@ -54,10 +54,10 @@ package struct RecoveryGoal {
   var detectionMilliseconds: Double { recoveryMilliseconds - takeoverMilliseconds }
 
   private func verdict(_ total: Double, _ perMonth: Double) -> String {
-    var misses: [String] = []
-    if total > recoveryMilliseconds { misses.append("too slow") }
-    if perMonth > falsePerMonth { misses.append("too many false positives") }
-    return misses.isEmpty ? "meets the goal" : misses.joined(separator: ", ")
+    var unmetGoals: [String] = []
+    if total > recoveryMilliseconds { unmetGoals.append("too slow") }
+    if perMonth > falsePerMonth { unmetGoals.append("too many false positives") }
+    return unmetGoals.isEmpty ? "meets the goal" : unmetGoals.joined(separator: ", ")
   }
 
   /// Adds rows that report whether the given parameters meet the goal, and which parameters would

@@ -75,7 +75,7 @@ extension AnalysisResult {
     guard result.notes.unmet.isEmpty, result.target.obstacles.isEmpty else { return result }
     let free = try design().target
     guard free.obstacles.isEmpty else {
-      result.notes.lacksRival = true
+      result.notes.lacksBaseline = true
       return result
     }
     result.notes.alreadyMet = request.alreadyMet(by: free.analysis)

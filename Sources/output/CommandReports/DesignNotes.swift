@@ -11,7 +11,7 @@ package struct DesignNotes: Sendable {
   package var unmet: [ProductRequest.Outcome] = []
   package var alreadyMet: [ProductRequest.Outcome] = []
   /// Whether no design is available for comparison when the user's product constraints are ignored.
-  package var lacksRival = false
+  package var lacksBaseline = false
   package var comparison: ScoreComparison?
 
   private var target: TargetDesign { sections.target }
@@ -47,7 +47,7 @@ package struct DesignNotes: Sendable {
   /// are the same or cannot be compared.
   private var answer: [String] {
     let remarks =
-      lacksRival
+      lacksBaseline
       ? ["There is no unconstrained design to compare it with."] : alreadyMet.map(\.markdown)
     let shown = comparison.map(\.reported).flatMap {
       $0.isChanged || remarks.isEmpty ? [$0.markdown()] : nil

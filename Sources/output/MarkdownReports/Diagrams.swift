@@ -44,7 +44,7 @@ extension FlowDiagram {
       return "  n\(index)\(open)\(MermaidText.quoted([box.title] + box.details))\(close)"
     }
     let arrows = edges.map { edge in
-      let arrow = (edge.isTwoWay ? "<" : "") + (edge.isDashed ? "-.->" : "-->")
+      let arrow = (edge.isBidirectional ? "<" : "") + (edge.isDashed ? "-.->" : "-->")
       let label =
         edge.label.map { "|\(MermaidText.quoted($0.wrapped(to: Self.labelColumns)))|" } ?? ""
       return "  n\(edge.from) \(arrow)\(label) n\(edge.to)"
@@ -78,7 +78,7 @@ extension LifecycleDiagram {
       boxes: boxes,
       edges: transitions.filter { $0.from != $0.to }.map {
         .init(
-          from: $0.from, to: $0.to, label: $0.label, isTwoWay: false,
+          from: $0.from, to: $0.to, label: $0.label, isBidirectional: false,
           isDashed: $0.operations.isEmpty)
       }, flows: transitions.map { .init(from: $0.from, to: $0.to, text: $0.label) },
       omitted: 0)

@@ -20,11 +20,11 @@ package struct FlowDiagram: Sendable {
     package let from: Int
     package let to: Int
     package let label: String?
-    package let isTwoWay: Bool
+    package let isBidirectional: Bool
     package let isDashed: Bool
 
-    package init(from: Int, to: Int, label: String?, isTwoWay: Bool, isDashed: Bool) {
-      (self.from, self.to, self.label, self.isTwoWay) = (from, to, label, isTwoWay)
+    package init(from: Int, to: Int, label: String?, isBidirectional: Bool, isDashed: Bool) {
+      (self.from, self.to, self.label, self.isBidirectional) = (from, to, label, isBidirectional)
       self.isDashed = isDashed
     }
   }

@@ -22,11 +22,11 @@ import Testing
     (107, 26, 81, 3, 78),
   ])
   func `the margins follow from the limit and the interval`(
-    limit: Int, interval: Int, pause: Int, misses: Int, outage: Int
+    limit: Int, interval: Int, pause: Int, toleratedLosses: Int, outage: Int
   ) {
     let timer = RenewalTimer(limit: .seconds(limit), interval: .seconds(interval))
     #expect(timer.pause == .seconds(pause))
-    #expect(timer.misses == misses)
+    #expect(timer.toleratedLosses == toleratedLosses)
     #expect(timer.outage == .seconds(outage))
   }
 
@@ -111,6 +111,6 @@ import Testing
       failure_detection:
         probe: {watches: hosts, method: health-check, interval: 20s, timeout: 2s, missed: 2, on_suspect: evict}
       """)
-    #expect(found.timers.map(\.timer.misses) == [1] && timing(found).isEmpty)
+    #expect(found.timers.map(\.timer.toleratedLosses) == [1] && timing(found).isEmpty)
   }
 }

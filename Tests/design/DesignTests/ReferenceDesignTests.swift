@@ -100,7 +100,8 @@ struct ReferenceDesignTests {
     let scores = try [pair.worse, pair.reference].map {
       Score(try analyze(spec(pair.workload, $0)))
     }
-    #expect(Score.ranking(scores) == [1, 0], "\(scores[1].objection(preferring: scores[0]) ?? "")")
+    #expect(
+      Score.ranking(scores) == [1, 0], "\(scores[1].rejectionReason(preferring: scores[0]) ?? "")")
     let proposal = try Proposal(spec(pair.workload))
     #expect(Set(proposal.target.stores.map(\.archetype)) == pair.kinds, "\(proposal.text)")
     #expect(Score.ranking([scores[0], proposal.target.score]) == [1, 0])

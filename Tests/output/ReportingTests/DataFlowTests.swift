@@ -13,7 +13,7 @@ import Testing
   private func edges(_ diagram: FlowDiagram) -> Set<String> {
     Set(
       diagram.edges.map { edge in
-        "\(diagram.boxes[edge.from].title) \(edge.isTwoWay ? "<>" : ">") \(diagram.boxes[edge.to].title)"
+        "\(diagram.boxes[edge.from].title) \(edge.isBidirectional ? "<>" : ">") \(diagram.boxes[edge.to].title)"
           + (edge.label.map { ": \($0)" } ?? "")
       })
   }

@@ -26,7 +26,7 @@ struct DecisionStage {
       switch when.evaluate(bindings, supposing: supposition) {
       case .bool(true): break
       case .unknown(let unknown):
-        questions.note(unknown, stake: .decision(index), of: subject)
+        questions.note(unknown, dependent: .decision(index), of: subject)
         return nil
       default: return nil
       }
@@ -44,14 +44,15 @@ struct DecisionStage {
     if case .string(let id)? = topic.current?.evaluate(bindings, supposing: supposition) {
       current = topic.options.firstIndex { $0.id == id }
     }
-    let stays =
+    let keepsCurrent =
       current.map {
-        $0 != best && !topic.options[$0].isFlaw && Self.stays($0, best, verdicts)
+        $0 != best && !topic.options[$0].isFlaw && Self.shouldKeep($0, best, verdicts)
       } ?? false
-    let choice = stays ? current! : best
-    let confidence = Self.confidence(choice, verdicts, margin: stays ? Self.migrationMargin : 0)
+    let choice = keepsCurrent ? current! : best
+    let confidence = Self.confidence(
+      choice, verdicts, margin: keepsCurrent ? Self.migrationMargin : 0)
     if confidence == .low {
-      for facts in unknown { questions.note(facts, stake: .decision(index), of: subject) }
+      for facts in unknown { questions.note(facts, dependent: .decision(index), of: subject) }
     }
     if case .bool(true)? = topic.options[choice].met?.evaluate(
       bindings, supposing: supposition)
@@ -127,7 +128,7 @@ struct DecisionStage {
   /// Returns whether to keep the current option. Migrating has a cost, so an option with no
   /// arguments against it is replaced only if another option exceeds its score by at least the
   /// weight of one strong argument.
-  private static func stays(_ current: Int, _ best: Int, _ verdicts: [OptionVerdict]) -> Bool {
+  private static func shouldKeep(_ current: Int, _ best: Int, _ verdicts: [OptionVerdict]) -> Bool {
     let verdict = verdicts[current]
     return verdict.excluded.isEmpty && verdict.opposed.isEmpty
       && verdicts[best].score - verdict.score < migrationMargin

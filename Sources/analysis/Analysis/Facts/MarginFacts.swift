@@ -92,7 +92,9 @@ struct MarginFacts {
     guard let found else { return }
     base.timers.append(found)
     record.set("tolerated_pause", .duration(found.timer.pause))
-    if let misses = found.timer.misses { record.set("tolerated_misses", .count(misses)) }
+    if let toleratedLosses = found.timer.toleratedLosses {
+      record.set("tolerated_misses", .count(toleratedLosses))
+    }
     if let outage = found.timer.outage { record.set("tolerated_outage", .duration(outage)) }
     guard let safe = found.adjusted, let interval = safe.interval else { return }
     record.set("safe_limit", .duration(safe.limit))

@@ -4,7 +4,7 @@ import Knowledge
 /// Sorts findings by importance to the reader.
 final class FindingOrder {
   private let weights: FindingWeights
-  private var stakesOfBrokers: [String: Int] = [:]
+  private var brokerWeights: [String: Int] = [:]
 
   init(weights: FindingWeights) { self.weights = weights }
 
@@ -96,35 +96,35 @@ final class FindingOrder {
   private func weight(_ finding: Finding) -> Int {
     weights.weight(of: finding.rule) + (finding.isPressing ? weights.pressing : 0)
       - (finding.presumption.map { penalty("\($0.likelihood.rawValue)_missing") } ?? 0)
-      + stake(of: finding.subject) - (finding.violation?.discount ?? 0)
+      + dataWeight(of: finding.subject) - (finding.violation?.discount ?? 0)
   }
 
   /// Returns the weight of the data at risk, based on the class of the data that an operation
   /// writes or a store holds. For a broker, or for a consumer that writes nothing, the weight is
   /// that of the data written by the publishers.
-  private func stake(of subject: Subject) -> Int {
+  private func dataWeight(of subject: Subject) -> Int {
     switch subject.kind {
-    case .data: stake(of: [subject.record])
+    case .data: dataWeight(of: [subject.record])
     case .store:
       records(subject.record["data"]).isEmpty
-        ? stakeOfMessages(in: subject.record) : stake(of: records(subject.record["data"]))
+        ? messageWeight(in: subject.record) : dataWeight(of: records(subject.record["data"]))
     case .operation:
       records(subject.record["writes"]).isEmpty
         ? records(subject.record["consumes"]).flatMap { records($0["from"]) }
-          .map { stakeOfMessages(in: $0) }.max() ?? 0
-        : stake(of: records(subject.record["writes"]))
+          .map { messageWeight(in: $0) }.max() ?? 0
+        : dataWeight(of: records(subject.record["writes"]))
     default: 0
     }
   }
 
-  private func stakeOfMessages(in broker: Record) -> Int {
-    if let known = stakesOfBrokers[broker.path] { return known }
-    let stake = stake(of: records(broker["writers"]).flatMap { records($0["writes"]) })
-    stakesOfBrokers[broker.path] = stake
-    return stake
+  private func messageWeight(in broker: Record) -> Int {
+    if let known = brokerWeights[broker.path] { return known }
+    let brokerWeight = dataWeight(of: records(broker["writers"]).flatMap { records($0["writes"]) })
+    brokerWeights[broker.path] = brokerWeight
+    return brokerWeight
   }
 
-  private func stake(of data: [Record]) -> Int {
+  private func dataWeight(of data: [Record]) -> Int {
     data.compactMap { $0.string("class") }.compactMap { weights.stake[$0] }.max() ?? 0
   }
 

@@ -122,7 +122,7 @@ struct FindingPipeline {
       knowledge: knowledge, facts: facts, operations: operations,
       regressionRules: RegressionRules(knowledge.findings, facts: facts, found: ruleFindings))
     var advice = AdviceStage(
-      facts: facts, knowledge: knowledge, operations: operations, clashes: conflicts)
+      facts: facts, knowledge: knowledge, operations: operations, feasibilityConflicts: conflicts)
     return advice.advised(remedies.withRemedies(findings, options: options))
   }
 

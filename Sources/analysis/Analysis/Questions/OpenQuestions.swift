@@ -13,9 +13,9 @@ struct OpenQuestions {
   /// One field of a record type, with every record in which it is unknown.
   struct UnknownField {
     private(set) var facts: [FactReference] = []
-    private(set) var stakes: [Dependent] = []
+    private(set) var dependents: [Dependent] = []
     private(set) var cases: [Case] = []
-    /// For each fact, a bit set of the rules and topics in `stakes` that depend on it. If there are
+    /// For each fact, a bit set of the rules and topics in `dependents` that depend on it. If there are
     /// more than 64, the rest share the last bit.
     private var dependentBits: [UInt64] = []
     private var seen: [ObjectIdentifier: Int] = [:]
@@ -26,15 +26,15 @@ struct OpenQuestions {
     private static let sampleLimit = 3
 
     mutating func add(_ new: Case) {
-      guard caseCounts[new.stake, default: 0] < Self.sampleLimit else { return }
-      caseCounts[new.stake, default: 0] += 1
+      guard caseCounts[new.dependent, default: 0] < Self.sampleLimit else { return }
+      caseCounts[new.dependent, default: 0] += 1
       cases.append(new)
     }
 
     /// Records that a rule or topic depends on `fact`. The rule or topic must already have been
     /// added.
-    mutating func add(_ fact: FactReference, for stake: Dependent) {
-      let bit = stakes.firstIndex(of: stake).map(Self.bit) ?? 0
+    mutating func add(_ fact: FactReference, for dependent: Dependent) {
+      let bit = dependents.firstIndex(of: dependent).map(Self.bit) ?? 0
       // Subjects arrive in order, so this is usually the previous fact or a new one.
       if let last = facts.last, last.record === fact.record {
         dependentBits[facts.count - 1] |= bit
@@ -49,16 +49,16 @@ struct OpenQuestions {
       dependentBits[index] |= bit
     }
 
-    mutating func add(_ stake: Dependent) {
-      if !stakes.contains(stake) { stakes.append(stake) }
+    mutating func add(_ dependent: Dependent) {
+      if !dependents.contains(dependent) { dependents.append(dependent) }
     }
 
     /// Merges the results for the same field from another part of the analysis.
     mutating func add(_ other: UnknownField) {
-      for stake in other.stakes { add(stake) }
+      for dependent in other.dependents { add(dependent) }
       for (fact, bits) in zip(other.facts, other.dependentBits) {
-        for (index, stake) in other.stakes.enumerated() where bits & Self.bit(index) != 0 {
-          add(fact, for: stake)
+        for (index, dependent) in other.dependents.enumerated() where bits & Self.bit(index) != 0 {
+          add(fact, for: dependent)
         }
       }
       for item in other.cases { add(item) }
@@ -80,8 +80,8 @@ struct OpenQuestions {
     }
 
     private func bits(of wanted: Set<Dependent>) -> UInt64 {
-      stakes.enumerated().reduce(UInt64(0)) { bits, stake in
-        wanted.contains(stake.element) ? bits | Self.bit(stake.offset) : bits
+      dependents.enumerated().reduce(UInt64(0)) { bits, dependent in
+        wanted.contains(dependent.element) ? bits | Self.bit(dependent.offset) : bits
       }
     }
 
@@ -90,7 +90,7 @@ struct OpenQuestions {
 
   /// A dependency of one rule or topic on one fact, for one subject.
   struct Case {
-    let stake: Dependent
+    let dependent: Dependent
     let subject: Subject
     let fact: FactReference
   }
@@ -120,19 +120,19 @@ struct OpenQuestions {
 
   /// Records that a rule or topic depends on the first unknown fact. Only the first fact is
   /// recorded because questions are asked one at a time.
-  mutating func note(_ unknown: UnknownFacts, stake: Dependent, of subject: Subject) {
+  mutating func note(_ unknown: UnknownFacts, dependent: Dependent, of subject: Subject) {
     guard let fact = unknown.first, !fact.asksAboutAbsentLeader else { return }
     let key = Key(fact)
     let index: Int
-    if let known = last[stake], order[known] == key {
+    if let known = last[dependent], order[known] == key {
       index = known
     } else {
       index = self.fieldIndex(of: key)
-      last[stake] = index
-      open[index].add(stake)
+      last[dependent] = index
+      open[index].add(dependent)
     }
-    open[index].add(fact, for: stake)
-    open[index].add(Case(stake: stake, subject: subject, fact: fact))
+    open[index].add(fact, for: dependent)
+    open[index].add(Case(dependent: dependent, subject: subject, fact: fact))
   }
 
   /// Merges the open questions from another part of the analysis.

@@ -206,7 +206,7 @@ private struct AnswerEffects {
   ) {
     let field = open.facts[0].declaration
     guard let candidates = Candidates(field) else {
-      for stake in open.stakes { note(stake, stage.knowledge) }
+      for dependent in open.dependents { note(dependent, stage.knowledge) }
       return
     }
     var grouped: [(key: Effect, members: [Value])] = []
@@ -215,7 +215,7 @@ private struct AnswerEffects {
       var effect = Effect()
       // For a numeric fact, the report does not say which value has the effect, so skip the rules
       // and topics that an earlier value already affected.
-      for trial in trials where candidates.isComplete || !isNoted(trial.item.stake) {
+      for trial in trials where candidates.isComplete || !isNoted(trial.item.dependent) {
         add(trial, value, stage, &effect)
       }
       grouped.add([value], to: effect)
@@ -238,15 +238,15 @@ private struct AnswerEffects {
     }
   }
 
-  private func isNoted(_ stake: OpenQuestions.Dependent) -> Bool {
-    switch stake {
+  private func isNoted(_ dependent: OpenQuestions.Dependent) -> Bool {
+    switch dependent {
     case .finding(let index): reveals.contains(index)
     case .decision(let index): changes.contains(index)
     }
   }
 
-  private mutating func note(_ stake: OpenQuestions.Dependent, _ knowledge: KnowledgeBase) {
-    switch stake {
+  private mutating func note(_ dependent: OpenQuestions.Dependent, _ knowledge: KnowledgeBase) {
+    switch dependent {
     case .finding(let index):
       if knowledge.findings[index].severity > .low { reveals.insert(index) }
     case .decision(let index): changes.insert(index)
@@ -265,7 +265,7 @@ private struct AnswerEffects {
     init(_ item: OpenQuestions.Case, _ stage: QuestionStage, _ decisions: BaselineDecisions) {
       self.item = item
       bindings = stage.facts.bindings(item.subject)
-      if case .decision(let index) = item.stake {
+      if case .decision(let index) = item.dependent {
         taken = decisions[stage.knowledge.decisions[index], item.subject]
         settled = taken?.verdicts.map { $0.isSettled ? $0 : nil }
       }
@@ -278,7 +278,7 @@ private struct AnswerEffects {
   ) {
     let item = trial.item
     let answer = Supposition(item.fact, is: value)
-    switch item.stake {
+    switch item.dependent {
     case .finding(let index):
       let rule = stage.knowledge.findings[index]
       guard rule.severity > .low else { return }

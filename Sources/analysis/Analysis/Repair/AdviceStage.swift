@@ -10,35 +10,39 @@ struct AdviceStage {
   private let priorities: PriorityOrder
   private var layouts: LayoutAdvisor
   /// The conflicts from the feasibility analysis that no finding reports yet, by operation.
-  private var clashes: [String: FeasibilityConflict]
+  private var feasibilityConflicts: [String: FeasibilityConflict]
   /// For each subject, the partition behavior (CP or AP) that an earlier recommendation chose.
   private var stances: [String: CAPChoice] = [:]
 
   init(
     facts: FactBase, knowledge: KnowledgeBase, operations: [OperationAnalysis],
-    clashes: [FeasibilityConflict]
+    feasibilityConflicts: [FeasibilityConflict]
   ) {
     layouts = LayoutAdvisor(facts: facts, knowledge: knowledge, operations: operations)
     (self.facts, self.knowledge) = (facts, knowledge)
     priorities = PriorityOrder(facts.graph.description)
-    self.clashes = Dictionary(clashes.map { ("operations.\($0.subject)", $0) }) { $1 }
+    self.feasibilityConflicts = Dictionary(
+      feasibilityConflicts.map { ("operations.\($0.subject)", $0) }
+    ) { $1 }
   }
 
   /// Attaches advice to each finding. The findings must be sorted with the most important first.
   mutating func advised(_ findings: [Finding]) -> [Finding] {
     let causes = findings.isEmpty ? [] : knowledge.causes
     let advised = findings.map { advise($0, causes: causes) }
-    for finding in advised where finding.choice != nil { clashes[finding.subject.path] = nil }
+    for finding in advised where finding.choice != nil {
+      feasibilityConflicts[finding.subject.path] = nil
+    }
     return advised.map { finding in
       guard finding.rule.severity >= .medium, !finding.isPresumed,
-        let clash = clashes[finding.subject.path],
+        let clash = feasibilityConflicts[finding.subject.path],
         knowledge.category(of: finding.rule)?.harm == .noFailure,
         finding.rule.id == "requirements-contradict"
           || knowledge.threatened(by: finding.rule).contains(where: {
             clash.requirements.contains($0.rawValue)
           })
       else { return finding }
-      clashes[finding.subject.path] = nil
+      feasibilityConflicts[finding.subject.path] = nil
       return settled(choice(of: clash, for: finding), for: finding)
     }
   }
@@ -76,7 +80,7 @@ struct AdviceStage {
     let site = Site(subject: finding.subject, component: nil, facts: facts)
     guard var choice = site.choice(conflict, of: finding) else { return finding }
     // Use the text of the feasibility analysis, which gives the attainable availability.
-    for relaxation in clashes[finding.subject.path]?.relaxations ?? []
+    for relaxation in feasibilityConflicts[finding.subject.path]?.relaxations ?? []
     where relaxation.gives == ["availability"] {
       for index in choice.options.indices where choice.options[index].gives == [.availability] {
         choice.options[index].summary = sentence(relaxation.text, of: finding)

@@ -70,7 +70,7 @@ extension Analyzer {
     -> [FeasibilityConflict]
   {
     let conflicts = FeasibilityStage(graph: facts.graph, assumed: AssumedValues(knowledge))
-      .clashes(operations, decisions)
+      .feasibilityConflicts(operations, decisions)
     for conflict in conflicts { conflict.fill(operations[conflict.operation].subject.record) }
     return conflicts
   }

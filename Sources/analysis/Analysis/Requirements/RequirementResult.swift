@@ -115,7 +115,7 @@ package struct RequirementResult: Sendable {
 
 extension OperationAnalysis {
   /// Whether the operation's estimate falls short of its SLO of this kind.
-  package func misses(_ kind: RequirementKind) -> Bool {
+  package func violates(_ kind: RequirementKind) -> Bool {
     results.contains { $0.kind == kind && $0.hasGap && !$0.checked.attained.isEmpty }
   }
 }

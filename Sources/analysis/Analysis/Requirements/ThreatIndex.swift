@@ -66,7 +66,7 @@ struct ThreatIndex: Sendable {
       // Do not downgrade a passing result for a finding that already explains the failure of a
       // stricter requirement of the same family.
       let found = findings(around: result).filter {
-        $0.rule.severity >= .medium && $0.rule.reports.isEmpty && bears($0, on: result)
+        $0.rule.severity >= .medium && $0.rule.reports.isEmpty && isRelevant($0, to: result)
           && !(result.checked.holds
             && explained[ObjectIdentifier($0)]?.contains(result.kind.family) == true)
       }
@@ -88,7 +88,7 @@ struct ThreatIndex: Sendable {
 
   /// Whether a finding is relevant to a result. Stale reads and lost updates do not violate
   /// eventual consistency; only unresolved conflicts do.
-  private func bears(_ finding: Finding, on result: RequirementResult) -> Bool {
+  private func isRelevant(_ finding: Finding, to result: RequirementResult) -> Bool {
     result.kind != .consistency || !result.isStated
       || finding.rule.category == "conflict-unresolved"
       || graph.operation(result.subject.name)?.plan.requirements.consistency?.value != .eventual

@@ -31,7 +31,7 @@ extension ComparisonPlanner {
   }
 
   func keptClock(of name: String, isData: Bool) -> PlannedComparison? {
-    guard keeps(.clock, of: name), !misses([.ordering], name),
+    guard keeps(.clock, of: name), !violates([.ordering], name),
       let today = clock(of: name, isData: isData, in: inputs)
     else { return nil }
     let result = isData ? nil : met([.ordering], by: name)
@@ -64,9 +64,9 @@ extension ComparisonPlanner {
 
   private func clocks(
     _ name: String, isData: Bool, _ logical: ClockKind, nodes: Int, inUse: ClockKind?,
-    _ standing: Standing
+    _ preference: Preference
   ) -> PlannedComparison {
-    PlannedComparison(subject: name, standing: standing) {
+    PlannedComparison(subject: name, preference: preference) {
       let (skew, nodes) = (analysis.numbers.clockMilliseconds, min(max(2, nodes), 5_000))
       let gap = gap(of: name, isData: isData)
       // If the clock skew is unbounded, simulate a skew of one minute.
@@ -95,7 +95,7 @@ extension ComparisonPlanner {
         ]
         return Comparison.Row(
           title: title.prefix(1).uppercased() + title.dropFirst(), algorithm: kind.rawValue,
-          isChosen: index == standing.chosen, isInUse: kind == inUse,
+          isChosen: index == preference.chosen, isInUse: kind == inUse,
           figures: [
             .init(id: "harm:reversed-dependent", share: result.reversedShare),
             .init(metadataBytes: result.metadataBytes),
@@ -133,7 +133,7 @@ extension ComparisonPlanner {
         columns: ["Pairs reversed", "Metadata per write", "Wait needed to order them"]
           + (isVector ? ["Reads that miss the first write"] : []),
         rows: rows,
-        conclusion: tradeOff.conclusion(standing)
+        conclusion: tradeOff.conclusion(preference)
           + (remark ?? ""))
     }
   }

@@ -37,12 +37,12 @@ extension ComparisonPlanner {
 
   /// Builds one table row per option. Results under `faults` are added only for the JSON report.
   func rows(
-    _ options: [ProtocolOption], _ standing: Standing, _ columns: [Column],
+    _ options: [ProtocolOption], _ preference: Preference, _ columns: [Column],
     timelines: [RequestTimeline] = [], faults: [FaultKind]
   ) -> [Comparison.Row] {
     options.enumerated().map { index, option in
       var row = Comparison.Row(
-        title: option.title, algorithm: option.kind.rawValue, isChosen: index == standing.chosen,
+        title: option.title, algorithm: option.kind.rawValue, isChosen: index == preference.chosen,
         isInUse: option.isSpecified && !recommendations.isProposal,
         figures: columns.map { $0.figures[index] }, work: option.work,
         timeline: timelines.dropFirst(index).first)

@@ -28,13 +28,13 @@ extension ComparisonPlanner {
           + (kind.isByzantine ? "" : " (no node may lie)"))
     }
     guard options.count == kinds.count, let region = options.clientRegions.first else { return nil }
-    let standing: Standing =
+    let preference: Preference =
       isFix
       ? .fix
       : today.kind.isByzantine
         ? .kept(for: met([.byzantine], by: writer.name)) : .sufficient(for: nil)
     return PlannedComparison(
-      subject: name, standing: standing, estimatedEvents: events(of: options)
+      subject: name, preference: preference, estimatedEvents: events(of: options)
     ) {
       var tradeOff = TradeOff(option: "Byzantine fault tolerance")
       if options.prefix(2).map({ EquivocationTrial($0.built.run).diverges }) == [true, false] {
@@ -62,8 +62,9 @@ extension ComparisonPlanner {
           "Each protocol runs with \(today.timeoutText)\(blocks). Signatures cost no CPU time.",
         heading: "Protocol and quorum",
         columns: columns.map(\.title),
-        rows: rows(options, standing, columns, timelines: crashes.map(\.timeline), faults: faults),
-        conclusion: tradeOff.conclusion(standing), parameters: options.parameters,
+        rows: rows(
+          options, preference, columns, timelines: crashes.map(\.timeline), faults: faults),
+        conclusion: tradeOff.conclusion(preference), parameters: options.parameters,
         partition: measuresDetails && faults.contains(.partition)
           ? options[1].built.partitionText : "",
         replay: (CounterexampleID(scenario: EquivocationScenario.id, subject: name, seed: seed), [])

@@ -20,14 +20,14 @@ extension ComparisonPlanner {
       let outbox = ProtocolOption(builder, target(.outbox), isSpecified: pattern == .outbox)
     else { return nil }
     let options = [direct.titled("Dual write"), outbox.titled("Outbox")]
-    let standing: Standing =
+    let preference: Preference =
       isFix
       ? .fix
       : pattern == .outbox
         ? .kept(for: met([.atomicity, .exactlyOnce, .dataLoss], by: name))
         : .sufficient(for: met([.atomicity], by: name))
     return PlannedComparison(
-      subject: name, standing: standing, estimatedEvents: events(of: options)
+      subject: name, preference: preference, estimatedEvents: events(of: options)
     ) {
       // Simulate one service instance's share of the load, because a crash interrupts only its
       // requests.
@@ -65,8 +65,9 @@ extension ComparisonPlanner {
           + direct.placementNote,
         heading: "Publishing", columns: columns.map(\.title),
         rows: rows(
-          options, standing, columns, timelines: zip(trials, crashes).map(Self.timeline), faults: []
-        ), conclusion: tradeOff.conclusion(standing), parameters: options.parameters)
+          options, preference, columns, timelines: zip(trials, crashes).map(Self.timeline),
+          faults: []
+        ), conclusion: tradeOff.conclusion(preference), parameters: options.parameters)
     }
   }
 }

@@ -9,7 +9,7 @@ extension ComparisonPlanner {
   /// Compares two commit policies by failing the node, zone or region whose loss they handle
   /// differently.
   func failover(
-    of store: String, _ writer: String, _ options: [ProtocolOption], _ standing: Standing,
+    of store: String, _ writer: String, _ options: [ProtocolOption], _ preference: Preference,
     assuming: String
   ) -> PlannedComparison? {
     guard let region = options.clientRegions.first, let specified = inputs.store(store) else {
@@ -25,7 +25,7 @@ extension ComparisonPlanner {
       inside >= shapes[0].acknowledgments || shapes[0].nodes - inside < shapes[0].acknowledgments
     else { return nil }
     return PlannedComparison(
-      subject: store, standing: standing, estimatedEvents: events(of: options)
+      subject: store, preference: preference, estimatedEvents: events(of: options)
     ) {
       let results = options.map {
         lose(domain, of: $0.built, in: specified, clients: region)
@@ -90,8 +90,9 @@ extension ComparisonPlanner {
           + (depends ? " and an assumed lag of \(BuiltRun.text(lag.milliseconds))" : "")
           + "\(assuming).",
         heading: "Commit waits for", columns: columns.map(\.title),
-        rows: rows(options, standing, columns, timelines: results.map(\.timeline), faults: faults),
-        conclusion: tradeOff.conclusion(standing) + remarks, parameters: options.parameters,
+        rows: rows(
+          options, preference, columns, timelines: results.map(\.timeline), faults: faults),
+        conclusion: tradeOff.conclusion(preference) + remarks, parameters: options.parameters,
         partition: measuresDetails && faults.contains(.partition)
           ? options[1].built.partitionText : "")
     }

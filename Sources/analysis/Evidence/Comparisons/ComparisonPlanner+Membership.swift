@@ -27,9 +27,9 @@ extension ComparisonPlanner {
       all.titled("All-to-all heartbeats"), gossip.titled(gossip.kind == .swim ? "SWIM" : "Gossip"),
     ]
     let simulated = gossip.built.sites.count
-    let standing = Standing.kept(for: nil)
+    let preference = Preference.kept(for: nil)
     return PlannedComparison(
-      subject: name, standing: standing, estimatedEvents: events(of: options)
+      subject: name, preference: preference, estimatedEvents: events(of: options)
     ) {
       var options = options
       let messages = steady([.messages], of: options)[0]
@@ -75,8 +75,8 @@ extension ComparisonPlanner {
           "Simulated with \(simulated) members, a period of \(BuiltRun.text(detector.interval.milliseconds)) and about equal detection times. Gossip takes longer in a larger group. "
           + Self.congestion(delay: delay),
         heading: "Detector", columns: columns.map(\.title),
-        rows: rows(options, standing, columns, faults: [.leaderPause, .leaderCrash]),
-        conclusion: tradeOff.conclusion(standing), parameters: options.parameters)
+        rows: rows(options, preference, columns, faults: [.leaderPause, .leaderCrash]),
+        conclusion: tradeOff.conclusion(preference), parameters: options.parameters)
     }
   }
 }

@@ -52,13 +52,13 @@ extension ComparisonPlanner {
   }
 
   /// Compares a merge with last-writer-wins, while the replicas are connected and after a partition.
-  private func merges(of item: DataInputs, _ merge: MergeKind, _ standing: Standing)
+  private func merges(of item: DataInputs, _ merge: MergeKind, _ preference: Preference)
     -> PlannedComparison?
   {
     guard let store = mergingStore(of: item.name), let node = graph.item(item.name),
       let first = store.nodes.first
     else { return nil }
-    return PlannedComparison(subject: item.name, standing: standing) {
+    return PlannedComparison(subject: item.name, preference: preference) {
       let trial = MergeTrial(replicas: min(item.writingReplicas, 30))
       let delay =
         store.lag.milliseconds
@@ -80,7 +80,7 @@ extension ComparisonPlanner {
           id: "harm:lost-updates", value: Double(result.lost), unit: "count",
           amount: "\(result.lost) of \(trial.updates)")
         return Comparison.Row(
-          title: kind.title, algorithm: kind.rawValue, isChosen: index == standing.chosen,
+          title: kind.title, algorithm: kind.rawValue, isChosen: index == preference.chosen,
           isInUse: kind == Self.mergeKind(of: item) && !recommendations.isProposal,
           figures: [connected, apart, .init(metadataBytes: result.metadataBytes)],
           work: .init(
@@ -114,7 +114,7 @@ extension ComparisonPlanner {
           "Simulated at \(rate) and an assumed delay of \(MetricValue.time(delay)).",
         heading: "Conflict resolution",
         columns: ["Updates lost", "Lost in a partition", "Metadata"], rows: rows,
-        conclusion: tradeOff.conclusion(standing))
+        conclusion: tradeOff.conclusion(preference))
     }
   }
 }

@@ -10,20 +10,23 @@ extension ComparisonPlanner {
   /// reject requests during a partition.
   func changedStance(at path: [String], in fixed: RunBuilder) -> PlannedComparison? {
     guard path[0] == "operations" else {
-      return graph.item(path[1])?.writers.lazy.compactMap { stance(of: $0.name, isFix: true) }.first
+      return graph.item(path[1])?.writers.lazy.compactMap {
+        capComparison(of: $0.name, isFix: true)
+      }.first
     }
     let stances = [builder, fixed].map {
       $0.inputs.operation(path[1])?.requirements.onPartition?.value
     }
-    return stances[0] != .refuse && stances[1] == .refuse ? stance(of: path[1], isFix: true) : nil
+    return stances[0] != .refuse && stances[1] == .refuse
+      ? capComparison(of: path[1], isFix: true) : nil
   }
 
   /// Compares accepting writes on both sides of a partition (AP) with accepting them on one side
   /// (CP). Only a store in which several regions can accept writes has this choice.
-  func stance(of name: String, isFix: Bool = false) -> PlannedComparison? {
+  func capComparison(of name: String, isFix: Bool = false) -> PlannedComparison? {
     guard let operation = inputs.operation(name),
       isFix
-        || keeps(.partition, of: name) && !misses([.onPartition, .consistency], name)
+        || keeps(.partition, of: name) && !violates([.onPartition, .consistency], name)
           && operation.written.allSatisfy({ keeps(.conflicts, of: $0) }),
       let store = operation.writtenStores.compactMap(inputs.store).first(where: {
         RunBuilder.protocolKind(of: $0).isLeaderless
@@ -51,7 +54,7 @@ extension ComparisonPlanner {
         ? "AP: any reachable replica" : "AP: the nearest region")
     let cp = (isAvailable ? other : today).titled(
       hasLeaders ? "CP: one home region" : "CP: a majority")
-    let standing: Standing =
+    let preference: Preference =
       isFix
       ? .fix
       : isAvailable
@@ -74,14 +77,14 @@ extension ComparisonPlanner {
       return option
     }
     return PlannedComparison(
-      subject: name, standing: standing, estimatedEvents: events(of: options)
+      subject: name, preference: preference, estimatedEvents: events(of: options)
     ) {
-      partition(of: name, options, standing, TradeOff(option: isFix ? "CP" : "AP"))
+      partition(of: name, options, preference, TradeOff(option: isFix ? "CP" : "AP"))
     }
   }
 
   private func partition(
-    of name: String, _ options: [ProtocolOption], _ standing: Standing, _ tradeOff: TradeOff
+    of name: String, _ options: [ProtocolOption], _ preference: Preference, _ tradeOff: TradeOff
   ) -> Comparison {
     let (built, minute) = (options[0].built, nanoseconds(60_000))
     let results = options.map { faultTrial($0.built).partition(built.sides, lasting: minute) }
@@ -107,8 +110,8 @@ extension ComparisonPlanner {
       setup:
         "The simulation runs \(marked(name)) at \(options[0].rate(of: "writes")), split evenly among the regions. Stale reads are not counted.",
       heading: "A write needs", columns: columns.map(\.title),
-      rows: rows(options, standing, columns, timelines: results.map(\.timeline), faults: []),
-      conclusion: tradeOff.conclusion(standing) + (isRange ? remark : ""),
+      rows: rows(options, preference, columns, timelines: results.map(\.timeline), faults: []),
+      conclusion: tradeOff.conclusion(preference) + (isRange ? remark : ""),
       parameters: options.parameters, partition: "\(built.partitionSidesText) for 60 s")
   }
 }

@@ -25,10 +25,11 @@ extension ComparisonPlanner {
     let options = [
       plain.titled("Without fencing"), fenced.titled("The resource rejects a stale holder"),
     ]
-    let standing: Standing = isFix ? .fix : lock.isFenced ? .kept(for: nil) : .sufficient(for: nil)
+    let preference: Preference =
+      isFix ? .fix : lock.isFenced ? .kept(for: nil) : .sufficient(for: nil)
     let renewals = Int(min(1e9, lock.term.milliseconds / max(0.5, lock.renewal.milliseconds)))
     return PlannedComparison(
-      subject: name, standing: standing, estimatedEvents: 40_000 + 500 * renewals
+      subject: name, preference: preference, estimatedEvents: 40_000 + 500 * renewals
     ) {
       let results = options.map { PauseTrial(seeded($0.built)).lease() }
       let columns = [
@@ -59,8 +60,8 @@ extension ComparisonPlanner {
         setup:
           "Simulated with a lease of \(BuiltRun.text(lock.term.milliseconds)), renewed every \(MetricValue.time(lock.renewal.milliseconds))\(lock.renewal.assumption == nil ? "" : " (assumed)").",
         heading: "Lease", columns: columns.map(\.title),
-        rows: rows(options, standing, columns, faults: []),
-        conclusion: tradeOff.conclusion(standing) + statedPause, parameters: options.parameters,
+        rows: rows(options, preference, columns, faults: []),
+        conclusion: tradeOff.conclusion(preference) + statedPause, parameters: options.parameters,
         replay: (CounterexampleID(scenario: "lease-pause", subject: name, seed: seed), longer))
     }
   }
@@ -95,7 +96,7 @@ extension ComparisonPlanner {
       "Every \(BuiltRun.text(detector.interval.milliseconds)), \(limit)")
   }
 
-  private func detectors(_ name: String, _ given: [ProtocolOption], _ standing: Standing)
+  private func detectors(_ name: String, _ given: [ProtocolOption], _ preference: Preference)
     -> PlannedComparison?
   {
     // Offer φ accrual only as an alternative to heartbeats, and not for a store, whose failover
@@ -105,13 +106,14 @@ extension ComparisonPlanner {
       && inputs.detection(name)?.method == .heartbeat
     guard hasChoice || given.count > 1 else { return nil }
     let intervals = given.map { min($0.built.run.settings.missed, 1_000_000) + 15 }.reduce(0, +)
-    return PlannedComparison(subject: name, standing: standing, estimatedEvents: 2_000 * intervals)
-    {
+    return PlannedComparison(
+      subject: name, preference: preference, estimatedEvents: 2_000 * intervals
+    ) {
       let delay = given[0].built.run.settings.interval / 2
       let trial = SuspicionTrial(delay: delay, seed: seed)
       var options = given
       if hasChoice {
-        var phi = given[standing.chosen].titled("φ accrual, tuned equally")
+        var phi = given[preference.chosen].titled("φ accrual, tuned equally")
         (phi.isSpecified, phi.built.run.kind) = (false, .phiAccrual)
         phi.built.run.settings = trial.accrual(equalTo: phi.built.run.settings)
         options.append(phi)
@@ -137,16 +139,16 @@ extension ComparisonPlanner {
       // Add no results under faults for the tuned φ detector, because no command can reproduce
       // them.
       let all =
-        rows(given, standing, columns, faults: [.leaderPause, .leaderCrash])
-        + rows(options, standing, columns, faults: []).dropFirst(given.count)
+        rows(given, preference, columns, faults: [.leaderPause, .leaderCrash])
+        + rows(options, preference, columns, faults: []).dropFirst(given.count)
       return Comparison(
         topic: .detection, subject: name,
         title: "A node that \(marked(name)) watches pauses or crashes",
         setup:
           Self.congestion(delay: delay),
         heading: "Heartbeats", columns: columns.map(\.title), rows: all,
-        conclusion: tradeOff.conclusion(standing) + statedPause,
-        parameters: options[standing.chosen].built.parameters)
+        conclusion: tradeOff.conclusion(preference) + statedPause,
+        parameters: options[preference.chosen].built.parameters)
     }
   }
 

@@ -47,20 +47,22 @@ extension ComparisonPlanner {
   /// which the two wait for different replicas.
   private func commits(
     of store: String, assuming: String = "",
-    alternative: (ProtocolOption, OperationInputs) -> (option: ProtocolOption?, standing: Standing)?
+    alternative: (ProtocolOption, OperationInputs) -> (
+      option: ProtocolOption?, preference: Preference
+    )?
   ) -> PlannedComparison? {
     for writer in writers(of: store) {
       guard let today = option(builder, store, writer.name, isSpecified: true),
-        case (let other?, let standing)? = alternative(today, writer)
+        case (let other?, let preference)? = alternative(today, writer)
       else { continue }
-      let options = if case .kept = standing { [other, today] } else { [today, other] }
+      let options = if case .kept = preference { [other, today] } else { [today, other] }
       let (before, after) = (CommitShape(options[0].built), CommitShape(options[1].built))
       let titles = [before.title(beside: after), after.title(beside: before)]
       guard titles[0] != titles[1], max(before.acknowledgments, after.acknowledgments) > 1 else {
         continue
       }
       return failover(
-        of: store, writer.name, zip(options, titles).map { $0.titled($1) }, standing,
+        of: store, writer.name, zip(options, titles).map { $0.titled($1) }, preference,
         assuming: assuming)
     }
     return nil
@@ -153,7 +155,7 @@ extension ComparisonPlanner {
       let loss = met([.dataLoss], by: writer.name)
       guard !shape.kind.isByzantine, shape.kind != .multiLeader else { return nil }
       if shape.acknowledgments == 1 {
-        guard shape.nodes > 1, isConfigurable, !node.isService, !misses([.dataLoss], writer.name)
+        guard shape.nodes > 1, isConfigurable, !node.isService, !violates([.dataLoss], writer.name)
         else { return nil }
         let safer =
           shape.hasPrimary

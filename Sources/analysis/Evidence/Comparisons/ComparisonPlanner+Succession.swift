@@ -62,19 +62,19 @@ extension ComparisonPlanner {
   }
 
   private func crashes(
-    of store: String, _ writer: String, _ options: [ProtocolOption], _ standing: Standing,
+    of store: String, _ writer: String, _ options: [ProtocolOption], _ preference: Preference,
     _ tradeOff: TradeOff, topic: ComparisonTopic
   ) -> PlannedComparison? {
     guard let region = options.clientRegions.first else { return nil }
     return PlannedComparison(
-      subject: store, standing: standing, estimatedEvents: events(of: options)
+      subject: store, preference: preference, estimatedEvents: events(of: options)
     ) {
       var tradeOff = tradeOff
       let crashes = options.map { faultTrial($0.built).failovers(recovery: $0.built.recovery) }
       var columns = [
         Column("Writes resume after", crashes.map { .init(id: "failover", milliseconds: $0.gap) })
       ]
-      var remark = standing.chosen == 0 ? " However, more databases support standbys." : ""
+      var remark = preference.chosen == 0 ? " However, more databases support standbys." : ""
       if topic == .detection {
         let pauses = options.map {
           Comparison.MeasuredValue(
@@ -89,7 +89,7 @@ extension ComparisonPlanner {
       columns.append(latency(of: options, from: region, writer, unit: "write", &tradeOff))
       let faults = Self.faults(on: options.map(\.built))
       var rows = rows(
-        options, standing, columns, timelines: crashes.map(\.timeline), faults: faults)
+        options, preference, columns, timelines: crashes.map(\.timeline), faults: faults)
       for index in rows.indices where measuresDetails && topic == .detection {
         rows[index].details.append(outageInPause(options[index]))
       }
@@ -102,7 +102,7 @@ extension ComparisonPlanner {
         heading: "Failover",
         columns: columns.map(\.title),
         rows: rows,
-        conclusion: tradeOff.conclusion(standing) + remark,
+        conclusion: tradeOff.conclusion(preference) + remark,
         parameters: options.parameters,
         partition: measuresDetails && faults.contains(.partition)
           ? options[1].built.partitionText : "")

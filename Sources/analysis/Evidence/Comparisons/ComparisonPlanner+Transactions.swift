@@ -38,7 +38,7 @@ extension ComparisonPlanner {
   static let downtime = nanoseconds(5_000)
 
   private func coordination(
-    of name: String, _ first: ProtocolOption?, _ second: ProtocolOption?, _ standing: Standing
+    of name: String, _ first: ProtocolOption?, _ second: ProtocolOption?, _ preference: Preference
   ) -> PlannedComparison? {
     guard let first, let second, first.title != second.title,
       let operation = inputs.operation(name),
@@ -49,7 +49,7 @@ extension ComparisonPlanner {
       first.isSpecified && first.kind == .twoPhaseCommit && second.kind == .twoPhaseCommit
     let options = [first, second, isLogAdded ? steps(builder, name, .saga) : nil].compactMap(\.self)
     return PlannedComparison(
-      subject: name, standing: standing, estimatedEvents: events(of: options)
+      subject: name, preference: preference, estimatedEvents: events(of: options)
     ) {
       let trials = options.map { option in
         // Include the latency of external services here, because a crash can also occur during
@@ -117,9 +117,9 @@ extension ComparisonPlanner {
           + first.placementNote,
         heading: "Coordination", columns: columns.map(\.title),
         rows: rows(
-          options, standing, columns, timelines: zip(trials, works).map(Self.timeline),
+          options, preference, columns, timelines: zip(trials, works).map(Self.timeline),
           faults: [.outageAndRestart]),
-        conclusion: tradeOff.conclusion(standing) + remark, parameters: options.parameters)
+        conclusion: tradeOff.conclusion(preference) + remark, parameters: options.parameters)
     }
   }
 
@@ -139,7 +139,7 @@ extension ComparisonPlanner {
   /// with and without a coordinator log.
   func pattern(_ option: String, of operation: OperationInputs) -> PlannedComparison? {
     let name = operation.name
-    let standing = Standing.kept(for: met([.atomicity], by: name))
+    let preference = Preference.kept(for: met([.atomicity], by: name))
     let isOutlined = recommendations.outlined.contains(name)
     guard option == "two-phase-commit" else {
       guard isOutlined else { return keptTransaction(operation) }
@@ -150,7 +150,7 @@ extension ComparisonPlanner {
       let options = kinds.enumerated().map { index, kind in
         steps(builder, name, kind).map { $0.titled(titles?[index] ?? $0.title) }
       }
-      return coordination(of: name, options[0], options[1], standing)
+      return coordination(of: name, options[0], options[1], preference)
     }
     guard isOutlined || keeps(.transaction, of: name),
       let durable = steps(builder, name, .twoPhaseCommit, isSpecified: !isOutlined),
@@ -159,7 +159,7 @@ extension ComparisonPlanner {
     var forgetful = durable.builder
     forgetful.forgetsDecisions = true
     return coordination(
-      of: name, steps(forgetful, name, .twoPhaseCommit), durable, standing)
+      of: name, steps(forgetful, name, .twoPhaseCommit), durable, preference)
   }
 
   /// Compares the protocol that gives an operation its required atomicity with the next best one.

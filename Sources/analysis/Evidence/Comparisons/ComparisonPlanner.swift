@@ -58,7 +58,7 @@ package struct Recommendations: Sendable {
 /// A comparison that has not run yet.
 struct PlannedComparison {
   var subject: String
-  var standing: Standing
+  var preference: Preference
   var estimatedEvents = 0
   var run: () -> Comparison
 }
@@ -110,7 +110,8 @@ package struct ComparisonPlanner: Sendable {
       guard !settled.contains([topic.decisions[0]]), let planned = plan(),
         settled.insert(
           runsAll
-            ? [topic.rawValue, planned.subject, "\(planned.standing.chosen)"] : [topic.decisions[0]]
+            ? [topic.rawValue, planned.subject, "\(planned.preference.chosen)"]
+            : [topic.decisions[0]]
         ).inserted
       else { continue }
       if planned.estimatedEvents > min(left, ceiling) {
@@ -188,7 +189,7 @@ package struct ComparisonPlanner: Sendable {
       // if a stated requirement depends on it.
       let isLeading = recommendations.steps.isEmpty && (index == 0 || decision.isAboutMerging)
       for (topic, plan) in comparisons(of: decision) {
-        all.append((topic, { plan().flatMap { isLeading || $0.standing.decides ? $0 : nil } }))
+        all.append((topic, { plan().flatMap { isLeading || $0.preference.decides ? $0 : nil } }))
       }
     }
     guard runsAll else { return all }
@@ -196,7 +197,7 @@ package struct ComparisonPlanner: Sendable {
     let stores = builder.storesByImportance.filter(\.isMain)
     add(.consensus, stores) { consensus(in: $0.name) }
     add(.replication, stores, keptReplication)
-    add(.partition, operations.filter(\.writes)) { stance(of: $0.name) }
+    add(.partition, operations.filter(\.writes)) { capComparison(of: $0.name) }
     add(.transaction, operations.filter { $0.participants.count > 1 }, keptTransaction)
     add(.conflicts, inputs.data.filter { $0.conflict != nil || $0.isEscrowed }, keptMerge)
     add(.publication, operations.filter { $0.publication != nil }) { publication(of: $0.name) }
@@ -219,7 +220,7 @@ package struct ComparisonPlanner: Sendable {
         [(.consensus, { consensus(in: name) })]
       case .replication:
         (graph.store(name)?.writers ?? []).prefix(Self.subjectLimit).map { writer in
-          (.partition, { stance(of: writer.name) })
+          (.partition, { capComparison(of: writer.name) })
         } + [(.replication, { inputs.store(name).flatMap(keptScheme) })]
       case .transaction:
         [(.transaction, { inputs.operation(name).flatMap { pattern(decision.option, of: $0) } })]
@@ -306,7 +307,7 @@ package struct ComparisonPlanner: Sendable {
     results(kinds, of: operation).first(where: \.conclusion.holds)
   }
 
-  func misses(_ kinds: [RequirementKind], _ operation: String) -> Bool {
+  func violates(_ kinds: [RequirementKind], _ operation: String) -> Bool {
     !results(kinds, of: operation).allSatisfy(\.isUnchallenged)
   }
 

@@ -4,7 +4,7 @@ import TextFormatting
 
 /// Which of a comparison's first two options the analysis recommends, and why. Measurements never
 /// change the recommendation.
-enum Standing {
+enum Preference {
   /// The second option is recommended because it fixes a finding.
   case fix
   /// The spec already uses the second option. The value is the requirement that justifies it, if
@@ -75,8 +75,8 @@ struct TradeOff {
     if rises == moreIsBetter { benefits.append(phrase) } else { costs.append(phrase) }
   }
 
-  func conclusion(_ standing: Standing) -> String {
-    if case .sufficient(let result) = standing {
+  func conclusion(_ preference: Preference) -> String {
+    if case .sufficient(let result) = preference {
       // Convert the backticks around names in the reason to `ValueText.nameMarks`.
       let parts = (result?.conclusion.reason ?? "").split(
         separator: "`", omittingEmptySubsequences: false)
@@ -98,7 +98,7 @@ struct TradeOff {
       return
         "\(option.prefix(1).uppercased() + option.dropFirst()) \(Self.present(benefits)).\(price)"
     }
-    let caveat = if case .fix = standing { ", which does not refute the finding" } else { "" }
+    let caveat = if case .fix = preference { ", which does not refute the finding" } else { "" }
     return "These runs show no benefit of \(option)\(caveat).\(price)"
   }
 

@@ -9,20 +9,20 @@ extension Assessment {
     if witness.isStated { return !isTolerated(impact) }
     let isLikely = faults <= 1 || witness.kind == .dualWrite && impact.matters
     guard isWorthAsking(impact), isLikely else { return false }
-    return (!namesProtection || impact.stake == .money) && !isTrueOfAnySystem
+    return (!namesProtection || impact.classAtRisk == .money) && !isTrueOfAnySystem
   }
 
   /// Whether the violation loses an unimportant message whose consumer accepts at-most-once delivery.
   private func isTolerated(_ impact: Impact) -> Bool {
     let losesMessage = [.acknowledgedEarly, .swallowedError, .lostInMemory].contains(witness.kind)
-    let isUnimportant = impact.isNegligible || impact.stake == nil && !impact.matters
+    let isUnimportant = impact.isNegligible || impact.classAtRisk == nil && !impact.matters
     return losesMessage && isUnimportant
       && actors[0].consumes.contains { $0.delivery == .atMostOnce }
   }
 
   private func isWorthAsking(_ impact: Impact) -> Bool {
     if impact.matters { return true }
-    let countsTwice = impact.stake == .counter && property == .atMostOnce
+    let countsTwice = impact.classAtRisk == .counter && property == .atMostOnce
     return (isSpecific || isConspicuous) && (!impact.isNegligible || countsTwice)
   }
 
@@ -58,7 +58,7 @@ extension Assessment {
         actors[0].trigger != .request || actors[0].retries || actors[0].hasCallers
         || actors[0].isRepeatedByUsers == true
       return isRepeated
-        && (stake == nil || stake == .counter
+        && (classAtRisk == nil || classAtRisk == .counter
           || trace.decisive.map { callsOut($0) || $0.kind == .published } == true)
     case .atomicity where witness.isDualWrite:
       return actors[0].publishes.contains { publication in
@@ -70,7 +70,7 @@ extension Assessment {
       }
     case .atomicity, .noLostMessage: return true
     case .noLostUpdate:
-      return stake == nil
+      return classAtRisk == nil
         || actors[0].steps.contains {
           $0.details(of: witness.group.cells[0]).guardKind == .unguarded
         }

@@ -10,7 +10,7 @@ struct Assessment {
   /// The rule that reports each kind of violation.
   let labels: [ViolationKind: FindingRule]
   /// A stale write to report as the root cause, instead of the operation that the trace blames.
-  var blamed: Witness.StaleWrite?
+  var rootCauseWrite: Witness.StaleWrite?
 
   /// The `stake` weight in `weights.yaml` of money, orders and other business records.
   private static let businessStake = 6
@@ -26,7 +26,7 @@ struct Assessment {
 
   var trace: Counterexample { witness.counterexample }
   var property: Property { check.id.property }
-  private var kind: ViolationKind { blamed == nil ? witness.kind : .outdatedStateCheck }
+  private var kind: ViolationKind { rootCauseWrite == nil ? witness.kind : .outdatedStateCheck }
   private var rule: FindingRule? { labels[kind] }
 
   /// The operation to blame, followed by the others in the trace.
@@ -38,7 +38,8 @@ struct Assessment {
   private var subject: String {
     let name: String? =
       switch rule?.subject {
-      case .operation?: (blamed?.operation ?? witness.culprit).map { design.operations[$0].name }
+      case .operation?:
+        (rootCauseWrite?.operation ?? witness.culprit).map { design.operations[$0].name }
       case .coordination?: witness.expiredLock.map { design.locks[$0].name }
       default: nil
       }
@@ -50,7 +51,7 @@ struct Assessment {
   var violations: [PropertyViolation] {
     guard let start = witness.raceStart else { return [violation(causedBy: nil)] }
     var root = self
-    root.blamed = start
+    root.rootCauseWrite = start
     let cause = root.violation(causedBy: nil)
     return [cause, violation(causedBy: cause.key)]
   }
@@ -61,35 +62,37 @@ struct Assessment {
     let faults = countedFaults(impact)
     let isQuestion = witness.undeclaredTransition(in: design) != nil
     let isReported = !isQuestion && passesThreshold(impact, faults: faults)
-    let isEveryday = (witness.isStated || isSpecific) && trace.cost == 0 && !isCoincidence
-    let rating = isReported ? severity(impact, faults: faults, isEveryday: isEveryday) : .low
+    let occursWithoutFault = (witness.isStated || isSpecific) && trace.cost == 0 && !isCoincidence
+    let rating =
+      isReported ? severity(impact, faults: faults, occursWithoutFault: occursWithoutFault) : .low
     // Cap the severity at medium if another finding reports the root cause, so that one race yields
     // only one serious finding.
     let severity = cause == nil ? rating : min(rating, .medium)
     let discount = discount(faults: faults)
 
     var weight = (weights.harm[category] ?? 0) + (weights.severity[severity.rawValue] ?? 0)
-    weight += impact.weight + (isEveryday ? weights.pressing : 0) - trace.cost - discount
+    weight += impact.weight + (occursWithoutFault ? weights.pressing : 0) - trace.cost - discount
     if !witness.isStated { weight -= weights.less["often_missing"] ?? 0 }
     return PropertyViolation(
       check: check.id, key: FindingKey(rule: rule?.id ?? kind.rawValue, subject: subject),
       basis: witness.isStated ? .stated : .presumed, faults: trace.faultCount, kind: kind,
       title: rule.map { String($0.title.prefix { $0 != ":" }) } ?? kind.rawValue,
       category: category, severity: severity, isReported: isReported, isQuestion: isQuestion,
-      isEveryday: isEveryday, weight: weight, discount: discount,
+      occursWithoutFault: occursWithoutFault, weight: weight, discount: discount,
       operations: witness.participants.map { design.operations[$0].name }, cause: cause,
       matters: impact.matters && !impact.isNegligible && !isQuestion, isRequired: isRequired,
       component: component, item: harmed.map { design.item(of: $0).name },
-      blamed: blamed, hasSafeguard: blamed == nil && hasAdvisedSafeguard, witness: witness)
+      rootCauseWrite: rootCauseWrite, hasSafeguard: rootCauseWrite == nil && hasAdvisedSafeguard,
+      witness: witness)
   }
 
   /// The impact sets the base severity. The severity rises one level if the violation occurs in
   /// normal operation, and falls one level if the violation is rare.
-  private func severity(_ impact: Impact, faults: Int, isEveryday: Bool) -> Severity {
+  private func severity(_ impact: Impact, faults: Int, occursWithoutFault: Bool) -> Severity {
     let levels: [Severity] = [.low, .medium, .high, .critical]
     let isCoincidence = isCoincidence
     var level = impact.isNegligible ? 0 : impact.isSerious ? 2 : 1
-    if isEveryday { level += 1 }
+    if occursWithoutFault { level += 1 }
     if faults > 1 || isCoincidence || needsRareFault || needsSecondRequest { level -= 1 }
     // Keep a violation that needs no fault at medium or above, however narrow its race window is.
     let floor = isCoincidence && !impact.isNegligible && faults == 0 ? 1 : 0
@@ -145,9 +148,9 @@ struct Assessment {
   /// milliseconds. That is unlikely if one starts at an unrelated time, or if both are infrequent
   /// and the only harm is a wrong status. A double submit or a redelivery does not count.
   private var isCoincidence: Bool {
-    if let blamed {
-      return blamed.isNarrow
-        && (trace.faultCount > 0 || startsAtRandom(design.operations[blamed.operation]))
+    if let rootCauseWrite {
+      return rootCauseWrite.isNarrow
+        && (trace.faultCount > 0 || startsAtRandom(design.operations[rootCauseWrite.operation]))
     }
     guard [.legalTransition, .noResurrection, .oncePerEntity].contains(property),
       let culprit = witness.culprit, case let rivals = witness.rivalsInNarrowWindow,
@@ -174,7 +177,7 @@ struct Assessment {
   /// How much harm the violation does, regardless of its likelihood.
   struct Impact {
     /// The most valuable class of the affected data, and its weight in `weights.yaml`.
-    let stake: DataClass?
+    let classAtRisk: DataClass?
     let weight: Int
     /// Whether the data is valuable, or the spec requires the property.
     let matters: Bool
@@ -183,20 +186,21 @@ struct Assessment {
   }
 
   private var impact: Impact {
-    let stake = stake
+    let classAtRisk = classAtRisk
     let affected = affected
     let isRequired = isRequired
     let isAboutCall = isAboutCall
-    let weight = stake.flatMap { weights.stake[$0.rawValue] } ?? 0
+    let weight = classAtRisk.flatMap { weights.stake[$0.rawValue] } ?? 0
     let affectsOnlyCopies = !affected.isEmpty && !affected.contains(where: design.isOriginal)
-    let canBeRebuilt = affectsOnlyCopies && stake != .money && !isAboutCall
-    let isLowValue = Self.negligibleClasses.contains(stake) || canBeRebuilt
-    let repeatsCountedCall = stake == .counter && property == .atMostOnce && isAboutCall
+    let canBeRebuilt = affectsOnlyCopies && classAtRisk != .money && !isAboutCall
+    let isLowValue = Self.negligibleClasses.contains(classAtRisk) || canBeRebuilt
+    let repeatsCountedCall = classAtRisk == .counter && property == .atMostOnce && isAboutCall
     // A repeated or missing call is serious only for business records, because other data classes
     // say little about what the call does.
     let seriousWeight = isAboutCall ? Self.businessStake : FindingWeights.seriousStake
     return Impact(
-      stake: stake, weight: weight, matters: isRequired || weight >= FindingWeights.seriousStake,
+      classAtRisk: classAtRisk, weight: weight,
+      matters: isRequired || weight >= FindingWeights.seriousStake,
       isSerious: isRequired || weight >= seriousWeight,
       isNegligible: isLowValue && !isRequired && !repeatsCountedCall)
   }
@@ -222,7 +226,7 @@ struct Assessment {
   /// a message or log entry, or a stale cache entry with a TTL. The log stays complete, a second
   /// reversal has no effect, and the cache entry expires.
   private var isNuisance: Bool {
-    let isLog = [.messages, .auditLog].contains(stake)
+    let isLog = [.messages, .auditLog].contains(classAtRisk)
     switch property {
     case .atMostOnce, .oncePerEntity: return isLog || isAboutCall && (isNotification || isReversal)
     case .legalTransition: return isLog
@@ -246,7 +250,7 @@ struct Assessment {
   private var isNotification: Bool {
     guard let service = trace.decisive.flatMap({ witness.action($0).service }) else { return false }
     let callee = design.services[service]
-    return stake != .money && callee.isExternal && callee.offersLookup != true
+    return classAtRisk != .money && callee.isExternal && callee.offersLookup != true
       && actors[0].steps.allSatisfy { $0.writes.isEmpty && $0.undo == nil }
   }
 
@@ -281,7 +285,7 @@ struct Assessment {
   }
 
   /// The most valuable class of the affected data.
-  var stake: DataClass? { harmed.flatMap { design.item(of: $0).dataClass } }
+  var classAtRisk: DataClass? { harmed.flatMap { design.item(of: $0).dataClass } }
 
   private var harmed: Int? {
     func rank(_ cell: Int) -> Int { design.item(of: cell).dataClass.map(weight) ?? .min }
@@ -319,7 +323,7 @@ struct Assessment {
     case .mutualExclusion: isLeaseOutlasted
     case .readYourWrites: actors[0].requiresReadYourWrites && witness.inferences.isEmpty
     case .atomicity: actors[0].atomicity != nil
-    case .invariant: witness.inferences.allSatisfy(\.limitsSafeguard) && stake != .counter
+    case .invariant: witness.inferences.allSatisfy(\.limitsSafeguard) && classAtRisk != .counter
     case .convergence:
       design.isCache(witness.group.cells[1]) && design.staleness(of: witness.group.cells[1]) != nil
         && trace.faultCount == 0

@@ -97,7 +97,7 @@ struct Checker: Sendable {
     var failsSequentially = false
     var queue = check.groups[...]
     while failures < Self.failuresPerCheck, var group = queue.popFirst() {
-      if group.isAlone, !best.isEmpty { continue }
+      if group.isLinkedOnly, !best.isEmpty { continue }
       group.stateLimit = budget.firstLimit
       var search = search(group, assuming: .allAbsent)
       if !search.outcome.isDecided, group.active == nil, var slice = planner.slice(of: group) {
@@ -122,13 +122,13 @@ struct Checker: Sendable {
       }
       let holds = search.outcome.isDecided && search.witnesses.isEmpty
       if group.concurrentRuns == 1, !search.witnesses.isEmpty { failsSequentially = true }
-      if !group.isAlone || !holds {
+      if !group.isLinkedOnly || !holds {
         parts.append(Check.Part(operations: group.operations, holds: holds))
       }
       bound.requests = max(bound.requests, group.concurrentRuns ?? group.roots.count)
       bound.faults = max(bound.faults, group.faultBudget)
       assess(group, search)
-      guard !group.isAlone, !group.allowsSkippedStates else { continue }
+      guard !group.isLinkedOnly, !group.allowsSkippedStates else { continue }
       // The search reports one trace per write. A trace that merely skips a lifecycle state could
       // hide a backward transition or an exit from a final state, so search again with skipping
       // allowed.

@@ -65,7 +65,7 @@ struct Group: Sendable {
   var allowsSkippedStates = false
   /// Whether the workflow has only the operations that the spec links to the checked operation.
   /// Such a group is searched only if the check's other groups have no violation.
-  var isAlone = false
+  var isLinkedOnly = false
 
   /// If only a part of a workflow is searched, the operations that run. Only the first has faults.
   var active: [Int]?

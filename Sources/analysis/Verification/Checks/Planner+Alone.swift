@@ -19,7 +19,7 @@ extension Planner {
     guard !others.isEmpty else { return [] }
     return workflowGroups(whole.property, seeds: [subject], among: linked).map { group in
       var group = group
-      group.isAlone = true
+      group.isLinkedOnly = true
       group.inferences.append(.notRepaired(operation: subject, by: others))
       return group
     }

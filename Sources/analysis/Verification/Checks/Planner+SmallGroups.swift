@@ -10,14 +10,14 @@ extension Planner {
     // Skip liveness properties of data: a row would look stuck merely because the operations that
     // advance it are omitted.
     guard !isAboutData || !property.isEventual else { return [] }
-    let workflows = check.groups.filter { $0.isWorkflow && !$0.isAlone && $0.concern == nil }
+    let workflows = check.groups.filter { $0.isWorkflow && !$0.isLinkedOnly && $0.concern == nil }
     return [1, 2].compactMap { runs in workflows.first { $0.concurrentRuns == runs } }.flatMap {
       whole in
-      let culprits =
+      let subjectsAtFault =
         isAboutData
         ? whole.operations.uniqued().filter { design.operations[$0].writes(whole.cells[0]) }
         : [check.subject]
-      return culprits.compactMap { smallGroup(of: whole, around: $0) }
+      return subjectsAtFault.compactMap { smallGroup(of: whole, around: $0) }
     }
   }
 

@@ -84,7 +84,7 @@ extension ModelBuilder {
         || programs[role].accesses.contains { $0.otherwise == .retry }
     }
     for role in programs.indices where workflow.hasEndlessWork {
-      programs[role].arrival.outwaitsJobs = false
+      programs[role].arrival.pollsAfterJobs = false
     }
     for instruction in programs.flatMap(\.code)
     where instruction.opcode == .read && instruction.mayLag {
@@ -243,7 +243,7 @@ extension ModelBuilder {
       let waits: [Duration?] = group.operations.flatMap {
         [design.operations[$0].duration] + design.operations[$0].publishes.map(\.delay)
       }
-      arrival.outwaitsJobs = waits.compactMap { $0?.inSeconds }.reduce(0, +) < age.inSeconds
+      arrival.pollsAfterJobs = waits.compactMap { $0?.inSeconds }.reduce(0, +) < age.inSeconds
     } else if first.creates, first.change != .upsert, first.test == .any,
       operation.steps.allSatisfy({ step in
         let entity = isRepeatSeparate ? nil : step.oncePer.map { [design.items[$0].cell] }

@@ -60,7 +60,7 @@ extension ModelBuilder {
           }
         }
         if cleansUp(effect, among: effects, role: role) {
-          program.code[position].excuses |= watched.mask {
+          program.code[position].exempts |= watched.mask {
             $0.identity.target == effect.identity.target && $0.direction >= 0
           }
         }
@@ -70,7 +70,7 @@ extension ModelBuilder {
         let undone =
           watched.mask { $0.obliges && $0.opposes(effect) } | watched.entries(reversedBy: siblings)
         if repairs || settles, undone != 0 {
-          program.code[position].excuses |= undone | (repairs ? watched.mask(where: \.isCall) : 0)
+          program.code[position].exempts |= undone | (repairs ? watched.mask(where: \.isCall) : 0)
         }
       }
       let instruction = program.code[position]
@@ -128,7 +128,7 @@ extension ModelBuilder {
     }
     // An error step that sets a state records the failure. Earlier writes to that row stay applied,
     // but no longer require the operation to finish.
-    instruction.excuses |= watched.mask { $0.identity.target == effect.identity.target }
+    instruction.exempts |= watched.mask { $0.identity.target == effect.identity.target }
     instruction.performs |= statuses(replacedBy: effect, among: watched)
   }
 

@@ -155,7 +155,7 @@ extension ModelBuilder {
       access.raises =
         write.acceptedStates == .absent && access.test == .absent && details.otherwise == .stop
         && !operation.handlers(of: action).isEmpty
-      access.heedsTombstone =
+      access.respectsTombstone =
         [.upsert, .insert].contains(access.change)
         && item.tombstones ?? .zero > operation.longestDelay
       access.restores = details.writesAllFields && write.kind == .modify

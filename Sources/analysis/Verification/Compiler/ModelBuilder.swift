@@ -113,7 +113,7 @@ struct ModelBuilder {
   private func isUnobservable(_ instruction: Instruction, in program: Program) -> Bool {
     if instruction.opcode == .finish { return program.delivery.unique != .untilDone }
     let watched =
-      instruction.performs | instruction.begins | instruction.reverts | instruction.excuses
+      instruction.performs | instruction.begins | instruction.reverts | instruction.exempts
     let cells =
       instruction.rows | instruction.appended | instruction.modified | instruction.validated
     let services =

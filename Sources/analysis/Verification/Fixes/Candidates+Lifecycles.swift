@@ -392,7 +392,7 @@ extension Candidates {
 
   /// Fixes that commit the write to a bounded amount, such as stock, before the call that relies on
   /// it.
-  var takingFirst: [Candidate] {
+  var reserveFirstFixes: [Candidate] {
     guard let (index, call) = actions(.called).first, let step = call.step else { return [] }
     let steps = design.operations[index].steps
     guard let write = steps.first(where: { $0.writes.contains(group.cells[0]) }),

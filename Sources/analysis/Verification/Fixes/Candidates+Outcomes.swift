@@ -4,7 +4,7 @@ import TextFormatting
 /// Fixes for the violations that have a single known remedy.
 extension Candidates {
   /// The fixes for a kind of violation that has its own remedy, or `nil` for every other kind.
-  var concernFixes: [Candidate]? {
+  var kindSpecificFixes: [Candidate]? {
     switch witness.kind {
     case .earlyEventDiscarded: retriedEarlyEvent
     case .lockReleasedByFormerHolder: ownerCheck

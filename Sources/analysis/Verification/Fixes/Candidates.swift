@@ -28,7 +28,7 @@ struct Candidates {
 
   var all: [Candidate] {
     if let only = merging ?? sharedStores { return only }
-    if let only = concernFixes { return only }
+    if let only = kindSpecificFixes { return only }
     let candidates: [Candidate] =
       switch group.property {
       case .noOrphan, .reconciliation: []
@@ -36,7 +36,7 @@ struct Candidates {
       case .noStuckState: recovery
       case .oncePerEntity: oncePerEntity + deduplication
       case .invariant where group.isApproval: []
-      case .invariant where witness.kind == .effectBeforeCheck: takingFirst
+      case .invariant where witness.kind == .effectBeforeCheck: reserveFirstFixes
       case .noLostUpdate, .invariant: lockFixes + guards + freshReads
       case .atMostOnce:
         (trace.contains(.acquiredShared) ? lockFixes : []) + oncePerEntity + deduplication

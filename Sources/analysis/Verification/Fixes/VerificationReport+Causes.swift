@@ -51,22 +51,22 @@ extension VerificationReport {
     // Fix illegal transitions first: they cause many other violations, and need only a conditional
     // write.
     let wrong = violations.filter { $0.check.property == .legalTransition && $0.basis == .stated }
-    let victims = Dictionary(grouping: violations, by: \.cause)
+    let symptoms = Dictionary(grouping: violations, by: \.cause)
     let ranked = wrong.filter { $0.faults == 0 } + wrong + violations
-    let order = violations.filter { victims[$0.key] != nil } + ranked
+    let order = violations.filter { symptoms[$0.key] != nil } + ranked
     /// Adds the cause with the consequences that its fix resolves. Without a fix, it gets the
     /// consequences that have no other cause.
     func add(_ cause: Cause) {
       var cause = cause
       let root = cause.violations[0].key
-      for victim in victims[root] ?? [] where cause.canExplain(victim) {
+      for symptom in symptoms[root] ?? [] where cause.canExplain(symptom) {
         let isSaved =
-          cause.fix?.resolves.contains(victim.key)
-          ?? byKey[victim.key, default: []].allSatisfy { $0.cause == root }
-        guard isSaved, victims[victim.key] == nil, explained.insert(victim.key).inserted else {
+          cause.fix?.resolves.contains(symptom.key)
+          ?? byKey[symptom.key, default: []].allSatisfy { $0.cause == root }
+        guard isSaved, symptoms[symptom.key] == nil, explained.insert(symptom.key).inserted else {
           continue
         }
-        cause.violations += byKey[victim.key] ?? []
+        cause.violations += byKey[symptom.key] ?? []
       }
       causes.append(cause)
     }
@@ -95,7 +95,7 @@ extension VerificationReport {
       // A later step of a fix can be the whole fix of another violation, which is then a separate
       // cause.
       if case .consequence? = result,
-        case let index = blamed(for: first, among: related, in: causes),
+        case let index = causeIndex(for: first, among: related, in: causes),
         let root = causes[index].fix, root.parts.count > 1,
         causes[index].violations[0].key.subject != first.key.subject,
         case let later = root.parts.dropFirst().flatMap(\.edits),
@@ -111,7 +111,7 @@ extension VerificationReport {
       states -= spent.states
       switch result {
       case .consequence(let searched)?:
-        let index = blamed(for: first, among: related, in: causes)
+        let index = causeIndex(for: first, among: related, in: causes)
         causes[index].violations += cause.violations
         causes[index].shared[first.key] = (earlier, searched)
         continue
@@ -163,7 +163,9 @@ extension VerificationReport {
 
   /// Picks the cause to attribute the violation to: the last one whose fix edits its subject or,
   /// failing that, an operation in its trace.
-  private func blamed(for violation: PropertyViolation, among related: [Int], in causes: [Cause])
+  private func causeIndex(
+    for violation: PropertyViolation, among related: [Int], in causes: [Cause]
+  )
     -> Int
   {
     func last(changing names: [String]) -> Int? {

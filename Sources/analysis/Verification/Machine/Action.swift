@@ -16,7 +16,7 @@ enum RunEvent: UInt8, Sendable {
   case timeOutAndRetry, timeOutLast, timeOutUnsent
   /// A status lookup reports that a call was never made. This move exists only for calls that the
   /// model does not track.
-  case missLookup
+  case lookupNotFound
   case loseWebhook
 
   /// The cost of the move as a fault, which is higher for rarer faults. The search prefers traces

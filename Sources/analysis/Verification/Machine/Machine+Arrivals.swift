@@ -50,7 +50,7 @@ extension Machine {
       var holders: UInt16 = 0
       var needsBacklog = false
       if let condition = arrival.condition {
-        needsBacklog = arrival.outwaitsJobs && state[timers + condition.cell] != 0
+        needsBacklog = arrival.pollsAfterJobs && state[timers + condition.cell] != 0
         forEachRun(in: state) { other, run in
           if run[RunField.claimed] &>> condition.cell & 1 != 0 {
             claimants |= 1 &<< other.pointee.program

@@ -126,7 +126,7 @@ extension Machine {
     case .refuse:
       guard !context.isAccepted, !context.isRefused else { return false }
       refuseCall(context)
-    case .missLookup: lookUp(context, finds: false)
+    case .lookupNotFound: lookUp(context, finds: false)
     case .loseWebhook: loseWebhook(context)
     case .loseResponse:
       note(.lostResponse, context)

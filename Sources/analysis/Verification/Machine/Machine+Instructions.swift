@@ -289,7 +289,7 @@ extension Machine {
     } else {
       begun.pointee |= instruction.pointee.begins
     }
-    begun.pointee &= ~(instruction.pointee.reverts | instruction.pointee.excuses)
+    begun.pointee &= ~(instruction.pointee.reverts | instruction.pointee.exempts)
     done.pointee = (done.pointee | performs) & ~instruction.pointee.reverts
   }
 

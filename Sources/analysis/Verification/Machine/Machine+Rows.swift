@@ -100,7 +100,7 @@ extension Machine {
       }
       let isOtherRow = run[RunField.otherRows] & bit != 0
       if isOtherRow || access.test.has(old) { context.done.pointee |= access.performs }
-      let isDeleted = access.heedsTombstone && old == 0 && state[Global.deleted] & bit != 0
+      let isDeleted = access.respectsTombstone && old == 0 && state[Global.deleted] & bit != 0
       guard !isOtherRow, !isDeleted, access.test.has(old) else {
         skipped |= bit
         log?.rows.append(

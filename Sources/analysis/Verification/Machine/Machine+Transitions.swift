@@ -89,7 +89,7 @@ extension Machine {
         offer(.lagByOne)
         if !isWorkflow { offer(.lagByTwo) }
       }
-      if instruction.pointee.isLookup, instruction.pointee.asks == 0 { offer(.missLookup) }
+      if instruction.pointee.isLookup, instruction.pointee.asks == 0 { offer(.lookupNotFound) }
     }
     let mayFail = job.pointee.delivery.hasFaults && faultBudget > 0
     let error: Likelihood = instruction.pointee.expectsError && mayFail ? .ordinary : .fault

@@ -235,7 +235,7 @@ struct Instruction: Equatable, Sendable {
   var reverts: UInt64 = 0
   /// The effects that remain applied after this instruction, but no longer require the checked
   /// operation to finish.
-  var excuses: UInt64 = 0
+  var exempts: UInt64 = 0
   /// For an instruction of an error step, the values of `step` whose failures it handles.
   var covers: UInt64 = 0
   /// The programs that the instruction sends a message to. `enables` holds the programs whose

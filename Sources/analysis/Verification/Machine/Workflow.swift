@@ -86,7 +86,7 @@ struct RowAccess: Hashable, Sendable {
   /// Whether a failed test is an error, which the error steps handle.
   var raises = false
   /// Whether the write leaves a deleted row deleted.
-  var heedsTombstone = false
+  var respectsTombstone = false
   /// Whether the write saves the whole row, and so writes back the state that the run read.
   var restores = false
   /// Whether a poll selects the new state once the row is old enough (`older_than`).
@@ -115,7 +115,7 @@ struct Arrival: Hashable, Sendable {
   var mayOvertake: UInt16 = 0
   /// Whether the jobs that a row's change triggers normally finish before the row is old enough for
   /// this poll.
-  var outwaitsJobs = false
+  var pollsAfterJobs = false
   /// The programs that lease the polled row. `outlastLease` holds the programs that run longer than
   /// their lease.
   var leaseholders: UInt16 = 0

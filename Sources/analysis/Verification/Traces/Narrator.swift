@@ -35,12 +35,12 @@ struct Narrator {
 
   static func message(of violation: PropertyViolation, in design: AbstractDesign) -> String {
     let narrator = Narrator(design: design, witness: violation.witness)
-    return violation.blamed.map(narrator.message) ?? narrator.message
+    return violation.rootCauseWrite.map(narrator.message) ?? narrator.message
   }
 
   static func goal(of violation: PropertyViolation, in design: AbstractDesign) -> String {
     let narrator = Narrator(design: design, witness: violation.witness)
-    return violation.blamed.map(narrator.goal) ?? narrator.goal(of: violation.check)
+    return violation.rootCauseWrite.map(narrator.goal) ?? narrator.goal(of: violation.check)
   }
 
   init(design: AbstractDesign, witness: Witness) {

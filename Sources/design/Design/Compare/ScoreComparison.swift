@@ -28,11 +28,11 @@ package struct ScoreComparison: Sendable {
   }
 
   /// The design that the designer would choose, and why the other ranks lower; `nil` for a tie.
-  package var ranking: (preferred: Side, objection: String)? {
+  package var ranking: (preferred: Side, rejectionReason: String)? {
     for (side, winner, loser) in [(Side.new, new, old), (.old, old, new)]
     // Ties go to the earlier score, so list the winner second to test that it is strictly better.
     where Score.ranking([loser.score, winner.score])[0] == 1 {
-      return loser.score.objection(preferring: winner.score).map { (side, $0) }
+      return loser.score.rejectionReason(preferring: winner.score).map { (side, $0) }
     }
     return nil
   }

@@ -64,13 +64,13 @@ enum Assumptions {
       }
     }
     // Assign the remaining bytes to bulky items, or else to items that grow by inserts.
-    let takers = [
+    let itemsToSize = [
       unsized.filter(\.isBulky),
       unsized.filter { workload.load(of: $0).rowsInserted > 0 && !$0.isShortLived },
       unsized.filter { !$0.isShortLived && !$0.isOf(.configuration) }, unsized,
     ].first { !$0.isEmpty }
-    for item in takers ?? [] where rest > 0 && workload.isOpen(item) {
-      sketch.data[item.name]["size"] = .size(rest / Double(takers?.count ?? 1))
+    for item in itemsToSize ?? [] where rest > 0 && workload.isOpen(item) {
+      sketch.data[item.name]["size"] = .size(rest / Double(itemsToSize?.count ?? 1))
     }
     let total = scale?.dataSize.map { Double($0.value.bytes) }
     var guesses: [String] = []

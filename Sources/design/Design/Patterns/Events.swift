@@ -72,7 +72,7 @@ struct Events {
     let isAsked = ["queue", "log"].compactMap(brief.catalog.archetype(_:)).contains {
       $0.products.contains(where: brief.isRequired)
     }
-    var tabled = 0.0
+    var tableQueueRate = 0.0
     for event in open {
       let stated =
         (senders[event] ?? []).flatMap(\.publishes).filter { $0.event == event }.compactMap(\.store)
@@ -85,10 +85,11 @@ struct Events {
         store.isLedger
         || [.device, .engine].contains(sketch.placement(of: store.name)?.archetype.kind)
       if isOwnLog
-        || usingTables && declared == nil && !isAsked && tabled + rate(of: event) <= Self.tableLimit
+        || usingTables && declared == nil && !isAsked
+          && tableQueueRate + rate(of: event) <= Self.tableLimit
       {
         routes[event] = store.name
-        tabled += isOwnLog ? 0 : rate(of: event)
+        tableQueueRate += isOwnLog ? 0 : rate(of: event)
       }
     }
     let inTables = open.filter { routes[$0].flatMap(workload.graph.store)?.isSourceOfTruth == true }

@@ -86,7 +86,7 @@ package struct Outline: Sendable {
         // An outline for a whole operation applies only if the spec does not give its steps.
         let isWhole = option.recipe.covers.contains(Self.wholeHazard)
         guard !isWhole || operation.lacksProtocol else { return nil }
-        let sums = OutlineSums(operation, facts)
+        let sums = OutlineParameters(operation, facts)
         let name = option.recipe.table.map { unusedName("\(subject.name)-\($0)", tables.contains) }
         if let name { tables.insert(name) }
         var choice = TargetDesign.Choice(

@@ -44,7 +44,8 @@ package struct Alternative: Sendable {
         options: difference.choices.map { ($0.topic, $0.id, $0.subject) },
         score: shown,
         reason: (isRepriced
-          ? shown.objection(preferring: checked) : score.objection(preferring: against)) ?? "",
+          ? shown.rejectionReason(preferring: checked) : score.rejectionReason(preferring: against))
+          ?? "",
         analysis: other.analysis)
       // Keep a design that splits off items or breaks a constraint only if it meets a requirement
       // that the winner misses.

@@ -19,7 +19,7 @@ package struct CostEstimate: Sendable {
     /// The kinds of server that the team must know, including routers and coordinators.
     var parts = 1
     /// Whether the product is new to the team, not the default engine, or from a further vendor.
-    var isForeign = false
+    var addsTechnology = false
     var needsOperator = false
     /// Why the product takes more work than the usual choice, as clauses.
     package var burdens: [String] = []
@@ -84,8 +84,8 @@ package struct CostEstimate: Sendable {
   package var parts: Int { lines.reduce(0) { $0 + $1.parts } }
   package var operating: Double { lines.reduce(0) { $0 + $1.operating } }
   /// The design's complexity: its kinds of server, derived items and batched operations, plus one
-  /// for each `isForeign` product.
-  var burden: Int { parts + paths + lines.count(where: \.isForeign) }
+  /// for each `addsTechnology` product.
+  var burden: Int { parts + paths + lines.count(where: \.addsTechnology) }
   var engineers: Int { lines.map(\.engineers).max() ?? 0 }
   /// The total cost of ownership: the bill plus the cost of operating the products.
   var ownership: Double { total + operating }
@@ -119,7 +119,7 @@ package struct CostEstimate: Sendable {
   }
 
   /// Why this estimate ranks below another of an equally sound design.
-  func objection(preferring other: CostEstimate) -> String? {
+  func rejectionReason(preferring other: CostEstimate) -> String? {
     let more = total - other.total
     let work = operating - other.operating
     let known = other.lines.flatMap(\.burdens)

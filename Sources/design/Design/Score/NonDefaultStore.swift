@@ -88,6 +88,6 @@ struct NonDefaultStore: Sendable {
       return "No permitted relational service meets the needs of \(codes(items) ?? "its data")."
     }
     return "A relational database was considered and rejected. "
-      + (rival.1.objection(preferring: design.score) ?? "It is no better.")
+      + (rival.1.rejectionReason(preferring: design.score) ?? "It is no better.")
   }
 }

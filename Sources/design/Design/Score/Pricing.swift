@@ -126,7 +126,7 @@ struct Pricing {
       spec.isNew && spec.team?.value.skills.isEmpty != false
       && profile.archetype?.kind == .sql
       && profile.offering?.skill != profile.archetype?.products[0].skill
-    line.isForeign = isNewToTeam || addsVendor || isOtherEngine
+    line.addsTechnology = isNewToTeam || addsVendor || isOtherEngine
     let name = profile.offering?.title ?? store.product?.name ?? ""
     line.burdens = [
       isUnfamiliar(profile) ? "uses \(name), which is new to your team" : nil,

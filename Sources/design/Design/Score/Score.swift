@@ -28,7 +28,7 @@ package struct Score: Sendable {
   /// The design's outlines. An outlined operation weighs as much as one of the `concerns`.
   package let outlines: [TargetDesign.Choice]
   /// The uses of blueprints whose database does not run PostgreSQL.
-  private let ports: [(use: String, fit: BlueprintDesign.Fit)]
+  private let portedBlueprints: [(use: String, fit: BlueprintDesign.Fit)]
   let nonDefaultStores: [NonDefaultStore]
   let misplacements: [StoreFit.Misplacement]
   /// The operations that are penalized because their steps are only outlined, and so unchecked.
@@ -85,7 +85,7 @@ package struct Score: Sendable {
     self.flaws = flaws
     self.concerns = concerns
     self.outlines = outlines
-    ports = analysis.description.instances.compactMap { instance in
+    portedBlueprints = analysis.description.instances.compactMap { instance in
       BlueprintDesign.database(of: instance, in: analysis).map { (instance.name, $0.fit) }
     }.filter { $0.fit != .tested }
     cost = CostEstimate(analysis.facts, analysis.knowledge, outlines: outlines)
@@ -142,7 +142,7 @@ package struct Score: Sendable {
   }
 
   /// The names of the subjects with a flaw, a missed requirement or a concern.
-  var troubled: Set<String> {
+  var subjectsWithIssues: Set<String> {
     Set(
       flaws.map(\.subject) + shortfalls.filter { $0.size + $0.risk > 0 }.map(\.subject)
         + concerns.map(\.subject.name) + misplacements.map(\.item))
@@ -168,7 +168,7 @@ package struct Score: Sendable {
   var distance: Int {
     let counted = nonDefaultStores.filter { !$0.isCalledFor }
     return min(counted.count, 1) + counted.count { $0.excess == nil }
-      + ports.reduce(0) { $0 + $1.fit.rawValue }
+      + portedBlueprints.reduce(0) { $0 + $1.fit.rawValue }
   }
 
   /// Whether the design has fewer defects or missed requirements than another, whatever they cost.
@@ -199,10 +199,10 @@ package struct Score: Sendable {
   }
 
   /// Why this design ranks below another, in a sentence or two; `nil` if it is no worse.
-  package func objection(preferring other: Score) -> String? {
+  package func rejectionReason(preferring other: Score) -> String? {
     let kinds = FindingCategory.Flaw.allCases
     guard let level = zip(levels, other.levels).enumerated().first(where: { $1.0 != $1.1 })?.offset
-    else { return cost.objection(preferring: other.cost) }
+    else { return cost.rejectionReason(preferring: other.cost) }
     if level < kinds.count {
       let own = flaws.filter { $0.kind == kinds[level] }
       let new = own.first { flaw in
@@ -225,7 +225,7 @@ package struct Score: Sendable {
       let new = nonDefaultStores.first { own in
         !own.isCalledFor && !other.nonDefaultStores.contains { $0.product == own.product }
       }
-      return codes(ports.map(\.use)).map { "The protocol of \($0) is not tested on it." }
+      return codes(portedBlueprints.map(\.use)).map { "The protocol of \($0) is not tested on it." }
         ?? new.map { "No limit or requirement calls for \($0.product)." } ?? ""
     }
     let worse = shortfalls.filter { shortfall in

@@ -55,7 +55,7 @@ package struct GrowthLimit: Sendable {
     }
     var best = first
     if winner.score.isBetter(than: best.score) {
-      reason = best.score.objection(preferring: winner.score)
+      reason = best.score.rejectionReason(preferring: winner.score)
       // Drop the chosen replication schemes, because a higher load may need different ones.
       var larger = larger
       larger.schemes = [:]

@@ -65,9 +65,10 @@ struct Search {
     guard let best, !best.score.isSound,
       case let all = Subsystem.all(in: brief), all.count > 1
     else { return }
-    let stores = best.score.troubled.compactMap(best.analysis.facts.graph.store)
-    let troubled = best.score.troubled.union(stores.flatMap(\.data).map(\.name))
-    let searched = all.filter { !$0.names.isDisjoint(with: troubled) }.prefix(Self.subsystemLimit)
+    let stores = best.score.subjectsWithIssues.compactMap(best.analysis.facts.graph.store)
+    let subjectsWithIssues = best.score.subjectsWithIssues.union(stores.flatMap(\.data).map(\.name))
+    let searched = all.filter { !$0.names.isDisjoint(with: subjectsWithIssues) }.prefix(
+      Self.subsystemLimit)
     func others(than subsystem: Subsystem) -> Set<String> {
       Set(all.flatMap(\.names)).subtracting(subsystem.names)
     }
@@ -111,10 +112,10 @@ struct Search {
   }
 
   /// Tries to repair the candidate closest to the default stores before it is ruled out.
-  mutating func repairPlainest() {
+  mutating func repairSimplest() {
     budget = Self.budget(for: brief, within: Self.combinationLimit)
     var expanded: Set<Int> = []
-    while budget > 0, let index = plainest, expanded.insert(index).inserted {
+    while budget > 0, let index = simplest, expanded.insert(index).inserted {
       let moves = candidates[index].sketch.moves.filter {
         !$0.changes.keys.contains { $0.hasPrefix("store ") }
       }
@@ -123,7 +124,7 @@ struct Search {
   }
 
   /// The best of the candidates that are closest to the default stores; `nil` if that is the winner.
-  var plainest: Int? {
+  var simplest: Int? {
     let ranking = ranking
     let index = ranking.min {
       let (one, other) = (candidates[$0].score, candidates[$1].score)
@@ -151,9 +152,9 @@ struct Search {
 
   /// The untried selections one move from a candidate. Moves that may fix its problems come first.
   private func neighbors(of candidate: Candidate, by moves: [Variation]) -> [Selection] {
-    let troubled = candidate.score.troubled
+    let subjectsWithIssues = candidate.score.subjectsWithIssues
     let ordered =
-      moves.filter { $0.remedies?.contains(where: troubled.contains) == true }
+      moves.filter { $0.remedies?.contains(where: subjectsWithIssues.contains) == true }
       + moves.filter { $0.remedies == nil }
     var seen = tried
     return ordered.map { candidate.sketch.selection.merging($0.changes) { $1 } }

@@ -141,10 +141,10 @@ struct DataGroup {
     let mustWriteLocally = writers.contains { writer in
       let entries = brief.entries(of: writer)
       // Whether the round trip from some client exceeds the latency target, wherever the leader is.
-      let isHurried = brief.regions.allSatisfy { leader in
+      let isLatencyBound = brief.regions.allSatisfy { leader in
         entries.contains { brief.roundTrip($0, leader) > writer.latencyTarget ?? .infinity }
       }
-      return writer.plan.requirements.onPartition?.value == .continue || isHurried
+      return writer.plan.requirements.onPartition?.value == .continue || isLatencyBound
     }
     return brief.catalog.layouts.filter { layout in
       // A managed service can supply the third region of a quorum, as a witness.

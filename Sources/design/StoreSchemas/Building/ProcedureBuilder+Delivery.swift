@@ -46,13 +46,13 @@ extension ProcedureBuilder {
   }
 
   func addConsumption(to procedure: inout Procedure, acknowledgingIn index: Int) {
-    guard let event = tabled.first else { return }
+    guard let event = outboxEvents.first else { return }
     let outbox = model.outbox
     var lease = Lease(
       for: operation,
       stated: event.entry.value.extendsDeadline?.value == true
         ? nil : event.entry.value.visibilityTimeout?.value)
-    let setsAside = tabled.contains { $0.entry.value.deadLetter?.value == true }
+    let setsAside = outboxEvents.contains { $0.entry.value.deadLetter?.value == true }
     if setsAside || procedure.steps.contains(where: { $0.outcomes == [.exhausted] }) {
       lease.limit(by: operation)
       lease.attempts = lease.attempts ?? Outbox.usualAttempts
@@ -154,7 +154,7 @@ extension ProcedureBuilder {
       let step = groups[index].steps.last { !$0.writes.isEmpty } ?? groups[index].steps[0]
       guard let name = step.idempotencyKey.value ?? plan.idempotencyKey.value,
         !["none", "no", "false"].contains(name),
-        tabled.isEmpty || !isLast || Names.identifier(name) != Outbox.eventID,
+        outboxEvents.isEmpty || !isLast || Names.identifier(name) != Outbox.eventID,
         procedure.steps[index].statements.contains(where: {
           $0.kind != .select && ($0.kind != .insertIfAbsent || $0.onNoRow != .continue)
         })

@@ -24,7 +24,7 @@ struct ProcedureBuilder {
     operation.polledItem.flatMap { $0.home === store ? accesses(to: $0) : nil }
   }
   /// The events that the operation takes from this store's outbox.
-  var tabled: [OperationPlan.Consumption] { plan.consumes.filter { $0.store === store } }
+  var outboxEvents: [OperationPlan.Consumption] { plan.consumes.filter { $0.store === store } }
 
   func accesses(to item: DataNode) -> Accesses? {
     model.items[item.name].map { Accesses(rows: $0, operation: operation) }
@@ -94,7 +94,7 @@ struct ProcedureBuilder {
   // MARK: The operation as a whole
 
   var trigger: Procedure.Trigger {
-    if polled != nil || !tabled.isEmpty { return .poll }
+    if polled != nil || !outboxEvents.isEmpty { return .poll }
     return operation.isRequest ? .request : plan.consumes.isEmpty ? .schedule : .message
   }
 
@@ -259,7 +259,7 @@ struct ProcedureBuilder {
       result.subject = [Names.identifier(key.name.value)]
     } else if let row {
       result.subject = row.table.key.map(row.parameter(for:))
-    } else if !tabled.isEmpty {
+    } else if !outboxEvents.isEmpty {
       result.subject = [Outbox.eventID]
     }
     return result

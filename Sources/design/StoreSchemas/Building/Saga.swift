@@ -188,17 +188,17 @@ struct Saga {
       procedure.steps[index].isAtomic = false
     }
     func handle(
-      _ outcome: Procedure.Outcome, by name: String, at target: String?, goesOn: Bool = true
+      _ outcome: Procedure.Outcome, by name: String, at target: String?, continues: Bool = true
     ) {
       guard isDurable || target != nil else { return }
       procedure.steps.append(
         Step(
           name: procedure.unusedName("\(name)-\(step.name)"),
           actions: isDurable ? [.run(advance(from: current, to: target))] : [], outcomes: [outcome],
-          handled: unique([step.name, current]), next: goesOn ? target : nil))
+          handled: unique([step.name, current]), next: continues ? target : nil))
     }
     if listed.contains(where: { $0.retriable?.value == true }) {
-      if isUnsafe { handle(.rejected, by: "repeat", at: step.name, goesOn: false) }
+      if isUnsafe { handle(.rejected, by: "repeat", at: step.name, continues: false) }
     } else if !calls.isEmpty || step.statements.contains(where: { $0.onNoRow == .reject }) {
       handle(.rejected, by: "abort", at: undoing.first { $0.index < index }?.name)
     }

@@ -4,7 +4,7 @@
 /// is safe to repeat.
 struct RepeatFlow {
   /// For each operation that is unsafe to retry, the non-idempotent operation that it reaches.
-  private var victims: [ObjectIdentifier: OperationNode] = [:]
+  private var nonIdempotentTargets: [ObjectIdentifier: OperationNode] = [:]
 
   static func resolve(_ graph: Graph) {
     let unsafe = graph.operations.filter { $0.plan.isSafeToRepeat == false }
@@ -28,14 +28,14 @@ struct RepeatFlow {
         publishers[publication.event, default: []].append(operation)
       }
     }
-    for operation in unsafe { victims[ObjectIdentifier(operation)] = operation }
+    for operation in unsafe { nonIdempotentTargets[ObjectIdentifier(operation)] = operation }
     var queue = unsafe[...]
     while let operation = queue.popFirst() {
       let id = ObjectIdentifier(operation)
       let senders = operation.consumes.flatMap { publishers.removeValue(forKey: $0.event) ?? [] }
       for upstream in callers[id, default: []] + senders
-      where victims[ObjectIdentifier(upstream)] == nil {
-        victims[ObjectIdentifier(upstream)] = victims[id]
+      where nonIdempotentTargets[ObjectIdentifier(upstream)] == nil {
+        nonIdempotentTargets[ObjectIdentifier(upstream)] = nonIdempotentTargets[id]
         queue.append(upstream)
       }
     }
@@ -43,14 +43,16 @@ struct RepeatFlow {
 
   private func marked(_ call: OperationPlan.Call) -> OperationPlan.Call {
     guard call.passesRepeats,
-      let victim = call.handlers.possible.lazy.compactMap({ victims[ObjectIdentifier($0)] }).first
+      let nonIdempotent = call.handlers.possible.lazy.compactMap({
+        nonIdempotentTargets[ObjectIdentifier($0)]
+      }).first
     else { return call }
     var call = call
     let unsafe = call.handlers.possible.filter { $0.plan.isSafeToRepeat == false }
     guard let handler = unsafe.first,
       !call.handlers.isAmbiguous || unsafe.count == call.handlers.possible.count
     else {
-      call.nonIdempotentOperation = .assumed(victim)
+      call.nonIdempotentOperation = .assumed(nonIdempotent)
       return call
     }
     let span = handler.value.idempotent?.span ?? handler.span

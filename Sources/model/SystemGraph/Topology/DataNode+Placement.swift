@@ -67,7 +67,7 @@ extension DataNode {
 
   /// The stores whose replicas or backups take the item, a derived copy or an event about it out of
   /// the regions that write it. If rows have home regions, each must stay in its home region.
-  package func storesAbroad(in graph: Graph) -> [StoreNode] {
+  package func storesOutsideRegion(in graph: Graph) -> [StoreNode] {
     let homes = homeRegions
     guard !homes.isEmpty else { return [] }
     let brokers = writers.flatMap(\.publishes).compactMap(\.store)

@@ -131,10 +131,10 @@ struct FlowFigure {
       "path",
       ["class": edge.isDashed ? "flow message" : "flow", "d": path + "V\(number(last.bottom))"], "")
     var tips = ""
-    if edge.isTwoWay || edge.from > edge.to {
+    if edge.isBidirectional || edge.from > edge.to {
       tips += "M\(number(first.x)) \(number(first.top))l-4 7h8z"
     }
-    if edge.isTwoWay || edge.from < edge.to {
+    if edge.isBidirectional || edge.from < edge.to {
       tips += "M\(number(last.x)) \(number(last.bottom))l-4 -7h8z"
     }
     markup.element("path", ["class": "flow-tip", "d": tips], "")

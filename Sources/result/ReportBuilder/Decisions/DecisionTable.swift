@@ -36,7 +36,7 @@ package struct DecisionTable {
       finding.rule.severity >= .medium
         && (analysis.direction(of: finding)?.topic == decision.aspect
           || finding.broken.map(decision.aspect.kinds.contains) == true
-          || finding.culprits.contains(where: decision.subjects.contains)
+          || finding.subjectsAtFault.contains(where: decision.subjects.contains)
             && (finding.choice != nil || finding.subject.kind != .operation))
     }
   }
@@ -47,7 +47,7 @@ package struct DecisionTable {
 
   private var changes: [Change] {
     steps.indices.flatMap { index in
-      let all: [Change] = (steps[index].blamed + sharingFix(steps[index])).filter {
+      let all: [Change] = (steps[index].rootCauses + sharingFix(steps[index])).filter {
         $0 === steps[index].first
           || $0.rule.severity >= .medium && (!$0.isPresumed || steps[index].isPresumed)
       }.prefix(ReportResult.rowLimit).compactMap { finding in
@@ -74,7 +74,7 @@ package struct DecisionTable {
   /// Builds one row from changes that recommend the same decision.
   private func row(_ changes: [Change]) -> ReportedRecommendation.Change {
     let (topic, findings) = (changes[0].direction.topic, changes.map(\.finding))
-    let subjects = unique(findings.filter { $0.subject.kind != .system }.flatMap(\.culprits))
+    let subjects = unique(findings.filter { $0.subject.kind != .system }.flatMap(\.subjectsAtFault))
     let condition = findings.allSatisfy(\.isPresumed) ? ", to verify" : ""
     let steps = Phrasing.steps(unique(changes.map(\.step)))
     return .init(
@@ -95,7 +95,7 @@ package struct DecisionTable {
     // for an operation, because no other subject has one.
     guard topic != .transactions, topic != .consistency || findings[0].subject.kind == .operation
     else { return nil }
-    let subjects = Set(findings.flatMap { $0.culprits + [$0.subject.name] })
+    let subjects = Set(findings.flatMap { $0.subjectsAtFault + [$0.subject.name] })
     let related = subjects.union(
       findings.flatMap { finding in
         ["stores", "writes", "writers"].flatMap(finding.subject.names(of:))
@@ -104,7 +104,8 @@ package struct DecisionTable {
     // For a finding about a component, ignore related subjects, because another store may be
     // replicated differently.
     let isAboutComponent =
-      findings[0].subject.kind == .store || findings[0].culprits != [findings[0].subject.name]
+      findings[0].subject.kind == .store
+      || findings[0].subjectsAtFault != [findings[0].subject.name]
     let uses = (isAboutComponent ? [subjects] : [subjects, related]).lazy.map {
       names in
       decisions.filter { names.contains($0.subject.name) }.prefix(ReportResult.rowLimit)
@@ -181,7 +182,7 @@ extension Analysis {
 
 extension Finding {
   /// The components that the finding's remedies change, or else its subject.
-  var culprits: [String] {
+  var subjectsAtFault: [String] {
     let isAboutFailure = choice == nil && rule.category == "spof"
     let components = isAboutFailure ? advice.compactMap(\.component) : []
     return components.isEmpty ? [subject.name] : components

@@ -216,7 +216,7 @@ private struct DataFlowBuilder {
     // Label the edge as a cache miss only if it carries no ordinary read or write.
     let isDirect = links.contains { [.write, .read].contains($0.kind) }
     let main = links.filter { $0.kind != .miss || !isDirect }.min { $0.kind < $1.kind }!
-    let isTwoWay = links.contains { $0.from != main.from }
+    let isBidirectional = links.contains { $0.from != main.from }
     let isAccess = [.write, .read].contains(main.kind)
     let subjects = unique(
       links.filter { $0.kind == main.kind || isAccess && [.read, .miss].contains($0.kind) }.map(
@@ -232,8 +232,9 @@ private struct DataFlowBuilder {
       default: main.kind.text(names)
       }
     return FlowDiagram.Edge(
-      from: isTwoWay ? min(main.from, main.to) : main.from,
-      to: isTwoWay ? max(main.from, main.to) : main.to, label: label, isTwoWay: isTwoWay,
+      from: isBidirectional ? min(main.from, main.to) : main.from,
+      to: isBidirectional ? max(main.from, main.to) : main.to, label: label,
+      isBidirectional: isBidirectional,
       isDashed: links.allSatisfy { $0.kind.isAsynchronous || !$0.kind.carriesData })
   }
 }

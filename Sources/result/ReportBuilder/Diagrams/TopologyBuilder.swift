@@ -133,7 +133,7 @@ struct TopologyBuilder {
   private var stepsByComponent: [Component: [(number: Int, severity: Severity)]] {
     var marks: [Component: [(number: Int, severity: Severity)]] = [:]
     for (number, step) in zip(1...ReportResult.rowLimit, steps) {
-      for component in unique(step.blamed.compactMap { component(of: $0.subject) }) {
+      for component in unique(step.rootCauses.compactMap { component(of: $0.subject) }) {
         marks[component, default: []].append((number, step.severity))
       }
     }

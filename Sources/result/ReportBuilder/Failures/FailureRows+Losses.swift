@@ -84,13 +84,13 @@ extension FailureRows {
     if key.separates(store.allRegions), harms.contains(.twoLeaders) {
       return "the writes to % on one side of a split brain"
     }
-    return harms.contains(.lostWrites) && takesNode(of: store, key)
+    return harms.contains(.lostWrites) && failsWritableNode(of: store, key)
       ? "possibly the latest writes to %" : nil
   }
 
   /// Whether the failure takes down a node that accepts the store's writes. A zone or region outage
   /// that does so loses at least as much data as the failure of that node.
-  private func takesNode(of store: StoreNode, _ key: FailureColumn.Key) -> Bool {
+  private func failsWritableNode(of store: StoreNode, _ key: FailureColumn.Key) -> Bool {
     let leader = store.scheme.hasLeader ? store.nodes.leader : nil
     let places = leader.map { [$0] } ?? store.nodes.nodes.filter(\.holdsData).map(\.place)
     return switch key.kind {

@@ -75,7 +75,8 @@ package final class FindingPresenter: Sendable {
     let subject = step.first.subject
     let isStore = subject.kind == .store
     let stores =
-      isStore ? step.culprits : step.snippets.isEmpty ? [] : subject.names(of: "written_stores")
+      isStore
+      ? step.subjectsAtFault : step.snippets.isEmpty ? [] : subject.names(of: "written_stores")
     guard let store = stores.first(where: { replacements[$0] != nil }),
       let index = replacements[store], index + 1 != step.number
     else { return nil }
@@ -153,8 +154,8 @@ package final class FindingPresenter: Sendable {
   ) -> PresentedFinding {
     let first = groups[0].findings[0]
     let folded = Set(consequences.map(ObjectIdentifier.init))
-    let blamed = groups.flatMap(\.findings).filter { !folded.contains(ObjectIdentifier($0)) }
-    let places = blamed.uniqued(on: \.subject.path).map {
+    let rootCauses = groups.flatMap(\.findings).filter { !folded.contains(ObjectIdentifier($0)) }
+    let places = rootCauses.uniqued(on: \.subject.path).map {
       ReportedStep.Place(subject: $0.subject.name, location: report.location(of: $0))
     }
     let fixes = parts.flatMap(\.fixes)
@@ -206,7 +207,7 @@ package final class FindingPresenter: Sendable {
     step.checkNote = notes.isEmpty ? nil : notes.joined(separator: " ")
     let advice = parts.filter(\.fixes.isEmpty).flatMap(\.findings).flatMap(\.advice)
     step.questions = unique(advice.compactMap { $0.question.map(prose.full) })
-    return PresentedFinding(groups: groups, changes: changes, blamed: blamed, step: step)
+    return PresentedFinding(groups: groups, changes: changes, rootCauses: rootCauses, step: step)
   }
 
   private func consequences(_ findings: [Finding], of root: Finding) -> ReportedStep.Consequences? {

@@ -27,9 +27,9 @@ package struct FindingSummary: Sendable {
     }
 
     /// The findings that this step must fix directly. Their consequences disappear with them.
-    var blamed: [Finding] { group.findings + FindingGroup.groups(related).flatMap(\.findings) }
+    var rootCauses: [Finding] { group.findings + FindingGroup.groups(related).flatMap(\.findings) }
 
-    var step: RepairPlan.Step { RepairPlan.Step(blamed, consequences: consequences) }
+    var step: RepairPlan.Step { RepairPlan.Step(rootCauses, consequences: consequences) }
 
     /// The entry's position by importance, before the plan moves requirement conflicts forward.
     fileprivate(set) var importance = 0
@@ -142,7 +142,7 @@ package struct FindingSummary: Sendable {
     let problems = problems
     let sentences =
       (problems.isEmpty ? [broken] : problems) + gaps + verdict.reasons + report.blueprintShortfalls
-      + limits + [setAside]
+      + limits + [excludedFindingsNote]
     return Headline(
       system: name, conclusion: verdict.headline, reasons: sentences.compactMap(\.self))
   }
@@ -190,7 +190,7 @@ package struct FindingSummary: Sendable {
   }
 
   /// A sentence that counts the minor, accepted and suppressed findings, which the verdict ignores.
-  private var setAside: String? {
+  private var excludedFindingsNote: String? {
     let parts = [
       (entries.isEmpty ? minor.count : 0, "minor finding"),
       (report.counts.accepted, "accepted risk"), (report.counts.suppressed, "suppressed finding"),

@@ -31,7 +31,7 @@ package struct PresentedFinding: Sendable {
   /// The changes that fix the finding, all of which are required. The array is never empty.
   package let changes: [Change]
   /// The findings that must be fixed directly, excluding those that another fix removes.
-  let blamed: [Finding]
+  let rootCauses: [Finding]
   package var step: ReportedStep
 
   package subscript<Value>(dynamicMember path: KeyPath<ReportedStep, Value>) -> Value {
@@ -43,7 +43,9 @@ package struct PresentedFinding: Sendable {
   /// The spec edits in the step's patch.
   var edits: [SpecEdit] { changes.flatMap(\.fixes).flatMap(\.fix.edits) }
   /// The subjects at fault.
-  var culprits: [String] { unique(groups[0].findings.prefix(200).flatMap(\.culprits)) }
+  var subjectsAtFault: [String] {
+    unique(groups[0].findings.prefix(200).flatMap(\.subjectsAtFault))
+  }
 }
 
 extension ReportedStep {

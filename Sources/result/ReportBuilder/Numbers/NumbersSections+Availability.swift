@@ -9,7 +9,7 @@ extension NumbersSections {
     return analysis.operations.enumerated().compactMap { index, analysed -> String? in
       guard numbers.operations.indices.contains(index),
         let target = analysed.availabilityTarget,
-        let estimate = numbers.operations[index].availability, analysed.misses(.availability)
+        let estimate = numbers.operations[index].availability, analysed.violates(.availability)
       else { return nil }
       let factors = numbers.operations[index].factors.filter { $0.minutesPerMonth >= 0.05 }
       guard let worst = factors.first else { return nil }

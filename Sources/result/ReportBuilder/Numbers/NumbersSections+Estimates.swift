@@ -63,7 +63,7 @@ extension NumbersSections {
     if let budget = analysis.operations[index].budget {
       let milliseconds = budget / .milliseconds(1)
       let share = operation.latency?.share(withinMilliseconds: milliseconds)
-      let isMissed = analysis.operations[index].misses(.latency) && share ?? 1 < 0.99
+      let isMissed = analysis.operations[index].violates(.latency) && share ?? 1 < 0.99
       let text = "p99 \(ValueText.time(budget))"
       let most = operation.isLatencyBound && share ?? 0 > 0 ? "at most " : ""
       let origin = operation.latencies.count > 1 ? " from \(row["from"] ?? "")" : ""
@@ -85,7 +85,7 @@ extension NumbersSections {
           ? "over \(NumberText.percent(most))"
           : "\(share), \(Self.minutes(availability.minutesPerMonth)) down per month"
       }
-      if let target, analysis.operations[index].misses(.availability) {
+      if let target, analysis.operations[index].violates(.availability) {
         row["target"] = "**\(NumberText.percent(target))**"
       }
     }

@@ -19,7 +19,8 @@ extension NumbersSections {
       let passing = found.margins.isEmpty ? "–" : "ok"
       return [
         code(found.name), time(timer.window), time(timer.interval), pause,
-        timer.misses.map { $0 < 0 ? "expires without a loss" : "\($0)" } ?? "–", time(timer.outage),
+        timer.toleratedLosses.map { $0 < 0 ? "expires without a loss" : "\($0)" } ?? "–",
+        time(timer.outage),
         found.dependsOnSkew ? pause : "–",
         failing.isEmpty ? passing : "too small: " + failing.joined(separator: ", "),
       ]

@@ -40,7 +40,7 @@ package struct PlanText {
       && step.changes[0].action.precondition == nil
       && !step.changes[0].fixes[0].fix.text.mentionedNames.isEmpty && instruction.count < 160
     let direction = report.analysis.direction(of: step.first, patch: step.edits)
-    let subject = Phrasing.subjects(step.culprits, limit: 3, style: MarkdownText.code)
+    let subject = Phrasing.subjects(step.subjectsAtFault, limit: 3, style: MarkdownText.code)
     let action =
       step.first.choice.map { Prose(report.analysis).full($0.recommendedOption.summary) }
       ?? (isConcrete ? nil : direction).map {

@@ -253,7 +253,7 @@ package struct BuildSteps {
     }.first
     return Step(
       "Write the \(known.count == graph.operations.count ? "" : "other ")transactions",
-      operations.filter(isUnsaid).map {
+      operations.filter(needsDescription).map {
         ProtocolText(operation: $0, blueprints: target.blueprints).markdown
       }, lifecycle: diagram?.withoutUnusedTransitions,
       tests: ["a crash within a transaction leaves none of its writes"])
@@ -261,7 +261,7 @@ package struct BuildSteps {
 
   /// Whether the operation needs a description, because neither the spec nor another step gives
   /// one.
-  private func isUnsaid(_ operation: OperationNode) -> Bool {
+  private func needsDescription(_ operation: OperationNode) -> Bool {
     operation.value.steps.isEmpty && !operation.writesLedger
       && !choices.contains {
         $0.operations.contains(operation.name)

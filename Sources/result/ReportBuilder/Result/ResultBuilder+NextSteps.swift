@@ -61,7 +61,9 @@ extension ResultBuilder {
     let covered = Set(
       steps.flatMap { step in
         let topic = analysis.direction(of: step.first)?.topic
-        return (step.culprits + step.places.map(\.subject)).map { [$0, topic?.rawValue ?? ""] }
+        return (step.subjectsAtFault + step.places.map(\.subject)).map {
+          [$0, topic?.rawValue ?? ""]
+        }
       })
     // Whether a step already addresses the question's subject and topic.
     func isCovered(_ question: Question) -> Bool {
@@ -139,7 +141,7 @@ extension ResultBuilder {
     let subject = step.first.subject
     let detector =
       subject.kind == .failureDetection ? analysis.description.failureDetection[subject.name] : nil
-    let name = detector?.value.watches?.value.text ?? step.culprits[0]
+    let name = detector?.value.watches?.value.text ?? step.subjectsAtFault[0]
     return (form.replacing("%", with: MarkdownText.code(name)), form)
   }
 

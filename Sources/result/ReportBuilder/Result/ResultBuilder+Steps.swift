@@ -47,7 +47,7 @@ extension ResultBuilder {
     -> ReportedStep
   {
     var step = found.step
-    step.subjects = found.first.subject.kind == .system ? [] : found.culprits
+    step.subjects = found.first.subject.kind == .system ? [] : found.subjectsAtFault
     step.grounds = step.evidence == nil ? found.first.grounds : .trace
     step.broken = unique(found.findings.compactMap(\.broken?.rawValue))
     step.requirements = unique(step.findings.flatMap { broken[$0.fingerprint] ?? [] })
@@ -70,7 +70,7 @@ extension ResultBuilder {
     let keys = edits.map(\.keys).filter { $0.count == 3 }
     // Choose the rollback from what the patch changes, which can differ from the rule's usual fix.
     let directions =
-      step.blamed.prefix(ReportResult.rowLimit).compactMap {
+      step.rootCauses.prefix(ReportResult.rowLimit).compactMap {
         analysis.direction(of: $0, patch: edits)
       }
       .filter { $0.isTaken(by: edits) != false }

@@ -26,9 +26,13 @@ extension ScoreComparison {
   }
 
   private var verdict: String {
-    guard let (side, objection) = ranking else { return "**The score prefers neither design.**" }
+    guard let (side, rejectionReason) = ranking else {
+      return "**The score prefers neither design.**"
+    }
     let (better, worse) = side == .old ? (titles.old, titles.new) : (titles.new, titles.old)
-    let reason = objection.isEmpty ? "" : " \(English.capitalized(worse)) ranks lower. \(objection)"
+    let reason =
+      rejectionReason.isEmpty
+      ? "" : " \(English.capitalized(worse)) ranks lower. \(rejectionReason)"
     return "**The score prefers \(better).**" + reason
   }
 }

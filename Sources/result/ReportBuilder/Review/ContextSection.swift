@@ -42,7 +42,7 @@ struct ContextSection {
       guard let target = operation.availabilityTarget, let estimate = numbers.availability else {
         return false
       }
-      return estimate.availability < target && !operation.misses(.availability)
+      return estimate.availability < target && !operation.violates(.availability)
     }.map(\.0.subject.name)
     guard !names.isEmpty else { return nil }
     return

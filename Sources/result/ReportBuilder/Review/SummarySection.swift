@@ -9,7 +9,7 @@ import Verification
 struct SummarySection {
   let builder: ReviewBuilder
 
-  private static let missLimit = 3
+  private static let unmetLimit = 3
 
   private var analysis: Analysis { builder.analysis }
 
@@ -105,10 +105,10 @@ struct SummarySection {
       $0.isStated && $0.checked.status == .notMet && [.latency, .availability].contains($0.kind)
     }
     let groups = results.groups(by: \.checked.reason)
-    let texts = groups.prefix(Self.missLimit).map {
+    let texts = groups.prefix(Self.unmetLimit).map {
       "For the \($0[0].kind.rawValue) of \(builder.names($0.map(\.subject.name), limit: 3)), \($0[0].checked.reason)."
     }
-    let more = groups.dropFirst(Self.missLimit).joined().map(\.subject.name).uniqued(on: \.self)
+    let more = groups.dropFirst(Self.unmetLimit).joined().map(\.subject.name).uniqued(on: \.self)
     let rest = "The estimates also show missed SLOs for \(builder.names(more, limit: 3))."
     return groups.isEmpty ? nil : (texts + (more.isEmpty ? [] : [rest])).joined(separator: " ")
   }

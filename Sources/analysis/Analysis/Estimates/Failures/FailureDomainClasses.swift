@@ -103,7 +103,7 @@ struct FailureDomainClasses {
   /// Returns whether a caller has no store nodes in its own region and therefore uses the nearest
   /// node.
   private static func dependsOnDistances(_ model: SurvivalModel) -> Bool {
-    let asking = model.route.clients + (model.entrances?.map(\.region) ?? [])
+    let asking = model.route.clients + (model.entryRegions?.map(\.region) ?? [])
     return model.stores.contains { store in
       guard let store, store.shape.per != nil || store.shape.isHomed else { return false }
       return !Set(store.shape.holders.map(\.place.region)).isSuperset(of: asking)

@@ -104,7 +104,7 @@ final class SurvivalModel {
   private let clients: [String?]
   /// The regions in which the operation's service runs, or `nil` if there is no service or the
   /// service has no location.
-  let entrances: [ServiceRegion]?
+  let entryRegions: [ServiceRegion]?
 
   /// A region in which the service runs, with the service's instances in that region. For an
   /// external service, `members` is empty.
@@ -115,14 +115,14 @@ final class SurvivalModel {
     /// Groups a service's instances by region. `start` is the index of its first instance in
     /// `SurvivalModel.members`.
     static func all(of shape: ServiceShape, from start: Int) -> [ServiceRegion] {
-      var entrances: [ServiceRegion] = []
+      var entryRegions: [ServiceRegion] = []
       for (index, place) in shape.instances.enumerated() {
-        let known = entrances.firstIndex { $0.region == place.region }
-        if known == nil { entrances.append(ServiceRegion(region: place.region)) }
+        let known = entryRegions.firstIndex { $0.region == place.region }
+        if known == nil { entryRegions.append(ServiceRegion(region: place.region)) }
         guard !shape.isExternal else { continue }
-        entrances[known ?? entrances.count - 1].members.append(start + index)
+        entryRegions[known ?? entryRegions.count - 1].members.append(start + index)
       }
-      return entrances
+      return entryRegions
     }
   }
 
@@ -213,7 +213,7 @@ final class SurvivalModel {
     }
     uses = ComponentUsage(route, shapes)
     clients = route.clients.isEmpty ? [nil] : route.clients.map(\.self)
-    entrances = route.service.flatMap { service in
+    entryRegions = route.service.flatMap { service in
       guard case .service(let shape) = shapes[route.components[service]], !shape.places.isEmpty
       else { return nil }
       return ServiceRegion.all(of: shape, from: starts[service])
@@ -233,7 +233,7 @@ final class SurvivalModel {
 
   /// Whether failures in different components can combine to cause an outage by disabling the
   /// service in different regions.
-  var isRegional: Bool { uses.isRegional && entrances?.count ?? 0 > 1 }
+  var isRegional: Bool { uses.isRegional && entryRegions?.count ?? 0 > 1 }
 
   /// Returns the number of nodes in a component.
   func size(of component: Int) -> Int {
@@ -423,37 +423,37 @@ final class SurvivalModel {
   private func outcome(
     from client: String?, _ world: FailureState, _ known: inout [FailureOutcome?]
   ) -> FailureOutcome {
-    guard let entrances else {
+    guard let entryRegions else {
       // Without a service, stores are accessed from the client's region, unless that region is
       // down.
       let isLost = client.map { world.lostDomains.contains(Place(region: $0)) } == true
       return dependencyOutcome(isLost ? nil : client, client, world)
     }
     // Clear the cache if items have home regions, because outcomes then differ by client region.
-    if known.isEmpty || uses.isHomed { known = Array(repeating: nil, count: entrances.count) }
+    if known.isEmpty || uses.isHomed { known = Array(repeating: nil, count: entryRegions.count) }
     var best: FailureOutcome?
-    let own = entrances.firstIndex { $0.region == client }
-    for index in (own.map { [$0] } ?? []) + entrances.indices.filter({ $0 != own }) {
-      let entrance = entrances[index]
-      if let client, !world.reaches(client, entrance.region) { continue }
-      let isUp = entrance.members.isEmpty || entrance.members.contains { !world.down[$0] }
-      guard isUp || takeover != nil && hasSurvivingNode(entrance.region, world) else { continue }
-      var found = known[index] ?? dependencyOutcome(entrance.region, client, world)
+    let own = entryRegions.firstIndex { $0.region == client }
+    for index in (own.map { [$0] } ?? []) + entryRegions.indices.filter({ $0 != own }) {
+      let entryRegion = entryRegions[index]
+      if let client, !world.reaches(client, entryRegion.region) { continue }
+      let isUp = entryRegion.members.isEmpty || entryRegion.members.contains { !world.down[$0] }
+      guard isUp || takeover != nil && hasSurvivingNode(entryRegion.region, world) else { continue }
+      var found = known[index] ?? dependencyOutcome(entryRegion.region, client, world)
       if let seconds = [takeover, route.leaseSeconds].compactMap(\.self).max(),
-        entrance.members.contains(where: { world.down[$0] })
+        entryRegion.members.contains(where: { world.down[$0] })
       {
         found.worsen(by: FailureOutcome(state: .pauses, pauseSeconds: seconds))
       }
       known[index] = found
       // Clients wait out a failover in their own region instead of being routed to another one.
-      if entrance.region == client, found.state == .pauses { return found }
+      if entryRegion.region == client, found.state == .pauses { return found }
       if best.map({ found.state < $0.state }) ?? true { best = found }
       if found.state == .goesOn { break }
     }
     // The clients of a lost region wait until they are routed to another one.
     if let seconds = serviceShape?.reroutingSeconds,
       world.island == nil,
-      (own.map { [entrances[$0]] } ?? entrances).contains(where: {
+      (own.map { [entryRegions[$0]] } ?? entryRegions).contains(where: {
         !$0.members.isEmpty && $0.members.allSatisfy { world.down[$0] }
       })
     {
@@ -549,7 +549,7 @@ final class SurvivalModel {
   ) -> FailureOutcome {
     var whole = FailureOutcome.unaffected
     for probe in route.probes where probe.component == index {
-      var found = query(probe.isDelegated || entrances == nil ? nil : region)
+      var found = query(probe.isDelegated || entryRegions == nil ? nil : region)
       // The instances stay in rotation if the failover completes before the check fails.
       if found.state == .pauses, !probe.failsOverTooSlowly { continue }
       found.isCausedByHealthCheck = found.state == .pauses || found.state == .refuses
@@ -596,7 +596,7 @@ final class SurvivalModel {
     of components: [Int], _ world: FailureState, by kind: FailureCase.Kind,
     to outcome: inout FailureOutcome
   ) {
-    let regions = entrances?.map(\.region) ?? route.clients
+    let regions = entryRegions?.map(\.region) ?? route.clients
     let regional = kind == .region ? route.regionalStores : []
     let kept = (components + regional).filter { uses.kept[$0] != nil }.sorted {
       uses.kept[$0] ?? 0 < uses.kept[$1] ?? 0

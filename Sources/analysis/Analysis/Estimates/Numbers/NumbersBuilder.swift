@@ -46,12 +46,12 @@ struct NumbersBuilder {
       operation.floor = least[entry.route]
     }
     let builder = self
-    let wayOfOperation = operations.map(\.route)
+    let routeIndices = operations.map(\.route)
     let distinct = routes.map(\.route)
     return SystemNumbers(
       operations: all, distances: distances, clockMilliseconds: clockMilliseconds,
       isClockStated: graph.description.topology?.clocks?.maxOffset != nil, assumed: assumed
-    ) { builder.details(distinct, wayOfOperation, all, latency) }
+    ) { builder.details(distinct, routeIndices, all, latency) }
   }
 
   private func details(

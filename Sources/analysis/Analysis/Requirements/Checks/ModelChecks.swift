@@ -16,7 +16,7 @@ struct ModelChecks: Sendable {
 
   /// The result of checking a property; `nil` if there is no such check, or if it passes vacuously.
   func conclusion(_ property: Property, of node: Node) -> Conclusion? {
-    if let objection = objection(to: property, of: node) { return objection }
+    if let negative = negativeConclusion(for: property, of: node) { return negative }
     guard let check = byID[Check.ID(property: property, subject: node.name)],
       report?.operations(passing: check).isEmpty == false
     else { return nil }
@@ -25,7 +25,7 @@ struct ModelChecks: Sendable {
   }
 
   /// A negative conclusion if the check has a counterexample or is incomplete, and otherwise `nil`.
-  func objection(to property: Property, of node: Node) -> Conclusion? {
+  func negativeConclusion(for property: Property, of node: Node) -> Conclusion? {
     guard let report, let check = byID[Check.ID(property: property, subject: node.name)] else {
       return nil
     }

@@ -117,7 +117,7 @@ extension RequirementCheck {
   private func residency(of item: DataNode) -> Conclusion? {
     let homes = item.homeRegions
     guard !homes.isEmpty else { return .omitted("written_in", of: item) }
-    if case let abroad = item.storesAbroad(in: graph), !abroad.isEmpty {
+    if case let abroad = item.storesOutsideRegion(in: graph), !abroad.isEmpty {
       return .notMet(
         "\(abroad.labels) takes it to another region", at: item,
         fix: "Keep \(abroad.labels) in the regions of \(item.label).")

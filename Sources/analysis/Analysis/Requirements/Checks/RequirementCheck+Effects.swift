@@ -62,7 +62,8 @@ extension RequirementCheck {
           "Keep the data in one store. If that is impossible, resume or compensate the steps, and require `atomicity: eventual`."
       )
     }
-    return resting(worst([conclusion], unprepared), on: histories(of: items, acceptsLoss: false))
+    return conditioning(
+      worst([conclusion], unprepared), on: histories(of: items, acceptsLoss: false))
   }
 
   private func single(_ commits: Commits, of node: OperationNode) -> Conclusion? {
@@ -91,13 +92,13 @@ extension RequirementCheck {
       node.plan.writes.contains(where: { [.increment, .decrement].contains($0.update.value) })
     {
       return worst([
-        checks.objection(to: .atomicity, of: node),
+        checks.negativeConclusion(for: .atomicity, of: node),
         .notShown(
           "nothing says that the next run of \(node.label) finishes a crashed one; set `progress: durable`",
           at: node),
       ])
     }
-    let callees = node.awaitedOperations.map { checks.objection(to: .atomicity, of: $0) }
+    let callees = node.awaitedOperations.map { checks.negativeConclusion(for: .atomicity, of: $0) }
     if let checked = checks.conclusion(.atomicity, of: node) { return worst([checked], callees) }
     guard commits.parts.count > 1 else { return single(commits, of: node) }
     if node.isResumed || practices["finishing"] == true {
@@ -145,11 +146,13 @@ extension RequirementCheck {
       actors.map(deduplication), actors.map(unknownOutcome), actors.map(secondWriter),
       actors.map(keyLifetime), edges.map(loss),
       (actors + before.operations).map(\.abandonment),
-      actors.map { checks.objection(to: .noLostMessage, of: $0) },
+      actors.map { checks.negativeConclusion(for: .noLostMessage, of: $0) },
       // An effect that is permanently lost in a crash also violates exactly-once.
-      actors.map { checks.objection(to: .atomicity, of: $0) }.filter { $0?.status == .notMet },
+      actors.map { checks.negativeConclusion(for: .atomicity, of: $0) }.filter {
+        $0?.status == .notMet
+      },
       [before.truncation, after?.truncation])
-    return resting(checked, on: histories(of: actors.flatMap(\.writes)))
+    return conditioning(checked, on: histories(of: actors.flatMap(\.writes)))
   }
 
   /// Checks that a call or message cannot be lost on this edge, including inside its broker.
@@ -225,10 +228,10 @@ extension RequirementCheck {
   }
 
   private func deduplication(by node: OperationNode) -> Conclusion? {
-    if let objection = worst(
-      [Property.atMostOnce, .oncePerEntity].map { checks.objection(to: $0, of: node) })
+    if let negative = worst(
+      [Property.atMostOnce, .oncePerEntity].map { checks.negativeConclusion(for: $0, of: node) })
     {
-      return objection
+      return negative
     }
     let steps = node.plan.steps.filter { step in
       !step.tolerates.contains(.duplicate)

@@ -54,7 +54,7 @@ extension RequirementCheck {
   }
 
   /// Downgrades or qualifies `conclusion` if a failover can break any of `histories`.
-  func resting(_ conclusion: Conclusion?, on histories: [History]) -> Conclusion? {
+  func conditioning(_ conclusion: Conclusion?, on histories: [History]) -> Conclusion? {
     guard var conclusion, conclusion.status != .notMet else { return conclusion }
     var lossy: [StoreNode] = []
     for history in histories {

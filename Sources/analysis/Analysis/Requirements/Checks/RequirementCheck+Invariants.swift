@@ -18,11 +18,11 @@ extension RequirementCheck {
         "\(rivals.labels) changes a copy that is also overwritten from its source", at: item,
         fix: "Give each row one owner, or exchange deltas.")
     }
-    if let objection = worst(
+    if let negative = worst(
       [expiry(of: item, breaking: invariant)],
       writers.map { crash(of: $0, breaking: invariant, of: item) })
     {
-      return objection
+      return negative
     }
     let writes = writers.flatMap { writer in
       (writer.plan.writes + writer.plan.errorSteps.flatMap(\.writes)).filter {
@@ -38,7 +38,8 @@ extension RequirementCheck {
     let isEnforced = !isSum && writes.allSatisfy { invariant.isEnforcedByStore(in: $0.write) }
     let races =
       isEnforced
-      ? [] : [Property.invariant, .noLostUpdate].map { checks.objection(to: $0, of: item) }
+      ? []
+      : [Property.invariant, .noLostUpdate].map { checks.negativeConclusion(for: $0, of: item) }
     let histories = writes.map { writer, write -> Conclusion? in
       let merges =
         item.value.escrow?.value == true && invariant.isBound
@@ -57,7 +58,7 @@ extension RequirementCheck {
     let locks = writes.filter { [nil, .unguarded].contains($0.write.effectiveGuard.value) }.map {
       history(ofLockOf: $0.writer)
     }
-    return resting(checked, on: locks + self.histories(of: [item])) ?? checked
+    return conditioning(checked, on: locks + self.histories(of: [item])) ?? checked
   }
 
   private func expiry(of item: DataNode, breaking invariant: Invariant) -> Conclusion? {

@@ -19,7 +19,7 @@ extension RequirementCheck {
     guard model.implies(.sequential) else { return provided }
     let mayLie = graph.description.topology?.value.faultModel?.value == .byzantine
     let forgery = mayLie && provided != nil ? byzantineTolerance(of: node) : nil
-    return resting(
+    return conditioning(
       worst([provided, forgery?.status == .notMet ? forgery : nil]),
       on: histories(of: path(of: node).flatMap { $0.reads + $0.writes }))
   }
@@ -71,7 +71,7 @@ extension RequirementCheck {
     if model == .readYourWrites, path(of: node).contains(where: \.plan.overlaysOwnWrites) {
       return provided
     }
-    return resting(
+    return conditioning(
       provided,
       on: histories(of: users.flatMap(\.reads).filter { $0.home?.scheme.hasLeader == true }))
   }

@@ -12,13 +12,14 @@ struct FeasibilityStage {
 
   /// Returns the operations' requirement conflicts. `decisions` resolves those about availability
   /// during a network partition.
-  func clashes(_ operations: [OperationAnalysis], _ decisions: [Decision]) -> [FeasibilityConflict]
+  func feasibilityConflicts(_ operations: [OperationAnalysis], _ decisions: [Decision])
+    -> [FeasibilityConflict]
   {
     let stances = Dictionary(
       decisions.filter { $0.stance != nil }.map { ($0.subject.name, $0) },
       uniquingKeysWith: { first, _ in first })
 
-    return clashes(operations).map { clash in
+    return feasibilityConflicts(operations).map { clash in
       // If the spec requires the operation to reject requests during a partition, no decision
       // resolves the conflict. Relaxing that requirement would mean staying available, which no
       // decision calls for.
@@ -41,7 +42,7 @@ struct FeasibilityStage {
       settledBy: decision.topic.id, isDecided: true)
   }
 
-  private func clashes(_ operations: [OperationAnalysis]) -> [FeasibilityConflict] {
+  private func feasibilityConflicts(_ operations: [OperationAnalysis]) -> [FeasibilityConflict] {
     let entries = graph.description.topology?.regions.entries ?? []
     guard !entries.isEmpty else { return [] }
     var floors: [String: Double] = [:]

@@ -106,16 +106,16 @@ extension MarginModel {
   private func addHeartbeats(
     of timer: RenewalTimer, _ name: String, _ noun: String, to found: inout Collector
   ) {
-    guard let misses = timer.misses, let interval = timer.interval else { return }
+    guard let toleratedLosses = timer.toleratedLosses, let interval = timer.interval else { return }
     let result =
-      switch misses {
+      switch toleratedLosses {
       case ..<0: "it can expire even if no \(noun) is lost"
       case 0: "it can expire after a single lost \(noun)"
-      default: "it tolerates \(misses) lost \(noun)\(misses == 1 ? "" : "s")"
+      default: "it tolerates \(toleratedLosses) lost \(noun)\(toleratedLosses == 1 ? "" : "s")"
       }
     found.margins.append(
       Margin(
-        .heartbeats, holds: misses >= 1,
+        .heartbeats, holds: toleratedLosses >= 1,
         "\(name) allows \(time(timer.window)) for a \(noun) that is sent every \(time(interval)), "
           + "so \(result)."))
   }

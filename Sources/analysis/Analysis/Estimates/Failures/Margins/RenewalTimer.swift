@@ -28,7 +28,7 @@ package struct RenewalTimer: Sendable, Equatable {
 
   /// The number of consecutive renewals that can be lost. It is -1 if the timer expires even when
   /// none is lost.
-  package var misses: Int? {
+  package var toleratedLosses: Int? {
     interval.map { interval in
       let intervals = min(1e9, (window / interval - 1e-9).rounded(.up))
       return max(-1, Int(intervals) - (countsProbes ? 1 : 2))
@@ -36,7 +36,7 @@ package struct RenewalTimer: Sendable, Equatable {
   }
 
   /// The longest network or lock store outage that the timer survives, whenever the outage starts.
-  package var outage: Duration? { interval.map { $0 * max(0, misses ?? 0) } }
+  package var outage: Duration? { interval.map { $0 * max(0, toleratedLosses ?? 0) } }
 }
 
 extension RenewalTimer {
@@ -88,7 +88,7 @@ extension RenewalTimer {
   ].map { Duration.exactly($0) }
 
   func satisfies(_ demands: Demands) -> Bool {
-    (misses ?? 0) >= 1 && pause >= demands.pause && (outage ?? .zero) >= demands.outage
+    (toleratedLosses ?? 0) >= 1 && pause >= demands.pause && (outage ?? .zero) >= demands.outage
       && limit <= demands.longestLimit ?? limit
   }
 

@@ -9,7 +9,7 @@ extension OperationNode {
   /// heartbeats monitor every service that it calls.
   var callTimeout: Duration? {
     let stated = value.callTimeout?.value.duration
-    guard stated == .endless, isStanding, !calls.isEmpty else { return stated }
+    guard stated == .endless, isLongRunning, !calls.isEmpty else { return stated }
     return calls.map { service in
       service.watchedBy.map(\.value).filter {
         $0.method?.value == .heartbeat
@@ -19,7 +19,7 @@ extension OperationNode {
   }
 
   /// Whether the operation starts with its process and has no schedule, as a subscription does.
-  var isStanding: Bool {
+  var isLongRunning: Bool {
     if case .schedule = plan.trigger { value.every == nil } else { false }
   }
 

@@ -4,7 +4,7 @@ import SystemModel
 import TextFormatting
 
 /// Computes the timers of an operation's outline, and the values for its text placeholders.
-struct OutlineSums {
+struct OutlineParameters {
   private let operation: OperationNode
   private let facts: FactBase
   private let callees: [ServiceNode]
