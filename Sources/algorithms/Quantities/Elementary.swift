@@ -16,8 +16,6 @@ package enum Elementary {
   static func cos(_ x: Double) -> Double { _cos(x) }
   static func asin(_ x: Double) -> Double { _asin(x) }
   static func erfc(_ x: Double) -> Double { _erfc(x) }
-  /// `log(1 + x)`, accurate for small `x`.
-  static func log1p(_ x: Double) -> Double { _log1p(x) }
   /// `exp(x) - 1`, accurate for small `x`.
   static func expm1(_ x: Double) -> Double { _expm1(x) }
 }
@@ -30,5 +28,4 @@ private func _sin(_ x: Double) -> Double { sin(x) }
 private func _cos(_ x: Double) -> Double { cos(x) }
 private func _asin(_ x: Double) -> Double { asin(x) }
 private func _erfc(_ x: Double) -> Double { erfc(x) }
-private func _log1p(_ x: Double) -> Double { log1p(x) }
 private func _expm1(_ x: Double) -> Double { expm1(x) }

@@ -17,8 +17,6 @@ package struct GivenAnswer: Hashable, Sendable {
   package var basis: AnswerBasis?
 
   package init() {}
-
-  var isEmpty: Bool { self == GivenAnswer() }
 }
 
 /// A snapshot of the facts that an answer is based on.

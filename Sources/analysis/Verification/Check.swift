@@ -31,30 +31,6 @@ package enum Property: String, CaseIterable, Sendable {
     }
   }
 
-  /// A description of the guarantee that holds if the check passes.
-  package var meaning: String {
-    switch self {
-    case .noLostUpdate: "Every acknowledged change is reflected in the final value."
-    case .invariant:
-      "If two operations check the invariant without seeing each other's write, at most one commits."
-    case .atMostOnce: "Each write and call takes effect at most once per request or message."
-    case .atomicity: "An operation eventually has all of its effects or none."
-    case .noLostMessage: "Every message or row is eventually processed."
-    case .readYourWrites: "A read sees the write that preceded or triggered it."
-    case .convergence: "A cache, index or other copy eventually equals its source."
-    case .mutualExclusion:
-      "Once a new lock holder has acted, no action by a former holder takes effect."
-    case .noDeadlock: "Transactions never wait for each other's exclusive row locks."
-    case .legalTransition: "Every committed change of the status is declared."
-    case .noStuckState: "A row eventually leaves its transient states."
-    case .noResurrection: "Only a request that began after a delete creates the row again."
-    case .oncePerEntity: "Each call, insert and increment takes effect at most once per entity."
-    case .noOrphan:
-      "An item eventually exists if, and only if, the row that it belongs to needs it."
-    case .reconciliation: "A row leaves its transient states even if a webhook is lost."
-    }
-  }
-
   /// Returns a clause for reports that asserts this property of the named subjects.
   package func claim(about subjects: String) -> String {
     switch self {

@@ -74,9 +74,6 @@ package struct DraftVocabulary: Sendable {
     return meaning(named: term.name, in: scope).map { ($0, term) }
   }
 
-  /// The unit that a path of keys ends in, such as `ms` in `latency_ms`.
-  func unit(of keys: [String]) -> String? { term(of: keys.flatMap(Self.words)).unit }
-
   private func meaning(named name: String, in scope: Scope) -> Meaning? {
     root["keys"]?.items.first {
       $0["in"]?.text?.hasWord(scope.rawValue) == true && $0["from"]?.text?.hasWord(name) == true

@@ -190,9 +190,4 @@ package struct OperationRows {
     return provided.map { recency[$0] ?? Self.words(forModel: $0) }.joined(separator: ", ")
       + (limits.isEmpty ? "" : " (\(limits.joined(separator: "; ")))")
   }
-
-  /// The stores that the operation publishes to.
-  package static func brokers(_ operation: OperationAnalysis) -> [Expressions.Record] {
-    operation.subject.record.records("publishes").compactMap { $0.record("to") }
-  }
 }

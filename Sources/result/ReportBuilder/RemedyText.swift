@@ -31,27 +31,12 @@ package enum RemedyText {
       + products.joined(separator: " · ") + "."
   }
 
-  /// Returns notes that supplement a finding's fix: other settings or products that would also fix
-  /// the finding, and the findings that would remain.
-  static func notes(_ finding: Finding) -> String? {
-    guard finding.subject.kind != .coordination, let remedy = finding.remedy else { return nil }
-    guard !remedy.changes.isEmpty else { return text(remedy) }
-    let others = remedy.alternatives.map { changes($0) }.joined(separator: ", or ")
-    let notes = (others.isEmpty ? "" : " Alternatively, \(others).") + remainingFindings(remedy)
-    return notes.isEmpty ? nil : String(notes.dropFirst())
-  }
-
   private static func remainingFindings(_ remedy: Remedy) -> String {
     guard !remedy.uncovers.isEmpty else { return "" }
     let rules = remedy.uncovers.map {
       "*\(English.lowercasingFirst(MarkdownText.fragment($0.title)))* (`\($0.id)`, \($0.severity.rawValue))"
     }
     return " This change alone still leaves these less severe findings: \(Phrasing.joined(rules))."
-  }
-
-  /// A step's setting changes as a sentence.
-  package static func sentence(_ step: PlannedStep) -> String {
-    "\(Phrasing.capitalized(changes(step.changes)))."
   }
 
   /// Returns the changes as a clause, such as ``set `a` to `b` on `db` (currently `c`) and …``,

@@ -313,9 +313,6 @@ package struct FindingGroup: Sendable {
   /// The findings in the group, one for each subject. The array is never empty.
   package let findings: [Finding]
 
-  /// The trace of the first finding that has one.
-  package var violation: ModelViolation? { findings.lazy.compactMap(\.violation).first }
-
   /// The subjects as code spans, truncated if there are many.
   package var subjectNames: String {
     Phrasing.subjects(findings.map(\.subject.name), limit: 4, style: MarkdownText.code)

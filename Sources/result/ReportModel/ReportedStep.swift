@@ -45,8 +45,6 @@ package struct ReportedStep: Sendable {
   package var restatesConflict = false
   /// A sentence for each other serious finding that the step closes.
   package var furtherProblems: [String] = []
-  /// The topic of the decision that the step changes.
-  package var topic: DesignTopic?
 
   // MARK: The fix
 

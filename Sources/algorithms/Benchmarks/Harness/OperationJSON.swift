@@ -132,11 +132,6 @@ extension OperationJSON {
       emptyLoop: json["empty_loop_ns"]?.number, results: results, repeatability: nil)
   }
 
-  /// Decodes the operation benchmarks in a file that `bench --save` wrote.
-  package static func report(saved file: SourceFile) -> OperationReport? {
-    JSONReader.read(file).0?["operations"].flatMap(report)
-  }
-
   private static func algorithm(_ json: JSONValue) -> AlgorithmResult? {
     guard let id = json["algorithm"]?.text, let parameter = json["parameter"]?.text,
       let sizes = json["sizes"]?.items

@@ -34,22 +34,6 @@ package enum ListAppendAnomaly: String, Sendable, Hashable, CaseIterable {
   /// A cycle with several rw edges, no two of them adjacent.
   case gNonadjacent = "G-nonadjacent"
   case g2Item = "G2-item"
-
-  /// The corresponding anomaly in the `Consistency` module.
-  package var anomaly: Anomaly? {
-    switch self {
-    case .g1a: .abortedRead
-    case .g1b: .intermediateRead
-    case .lostUpdate: .lostUpdate
-    case .g0: .dirtyWrite
-    case .g1c: .circularInformationFlow
-    case .fracturedRead: .fracturedRead
-    case .causalReadSkew, .missedConflict, .gSingle: .readSkew
-    case .gNonadjacent: .longFork
-    case .g2Item: .writeSkew
-    default: nil
-    }
-  }
 }
 
 /// The orderings between transactions that count as edges, in addition to data dependencies.

@@ -5,11 +5,6 @@ package enum Downtime {
   /// The number of minutes in a twelfth of a year.
   package static let minutesPerMonth = minutesPerYear / 12
 
-  /// The yearly downtime that an availability allows.
-  package static func minutesPerYear(availability: Double) -> Double {
-    (1 - availability) * minutesPerYear
-  }
-
   /// The monthly downtime that an availability allows.
   package static func minutesPerMonth(availability: Double) -> Double {
     (1 - availability) * minutesPerMonth

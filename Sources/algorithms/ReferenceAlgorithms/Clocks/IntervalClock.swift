@@ -11,12 +11,6 @@ package struct ClockInterval: Hashable, Sendable {
   /// Whether `moment` has certainly passed.
   package func isAfter(_ moment: Nanoseconds) -> Bool { earliest > moment }
 
-  /// Orders two clock readings. They are concurrent if their intervals overlap.
-  package func order(to other: ClockInterval) -> CausalOrder {
-    if latest < other.earliest { return .before }
-    return other.latest < earliest ? .after : .concurrent
-  }
-
   package static let metadataBytes = 16
 }
 

@@ -24,10 +24,6 @@ package struct NodeGroup: Sendable, Hashable, ExpressibleByArrayLiteral, CustomS
     if (0..<64).contains(node) { bits |= 1 << UInt64(node) }
   }
 
-  @inlinable package mutating func remove(_ node: NodeID) {
-    if (0..<64).contains(node) { bits &= ~(1 << UInt64(node)) }
-  }
-
   @inlinable package func union(_ other: NodeGroup) -> NodeGroup {
     NodeGroup(bits: bits | other.bits)
   }

@@ -32,8 +32,6 @@ package struct EventQueue: Sendable {
 
   package init() {}
 
-  package var count: Int { isRootVacant ? heap.count - 1 : heap.count }
-
   /// The time of the earliest event; `nil` if the queue is empty.
   @inlinable package var earliest: VirtualTime? {
     mutating get {

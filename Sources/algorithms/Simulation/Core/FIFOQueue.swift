@@ -3,7 +3,6 @@ struct FIFOQueue<Element: Sendable>: Sendable {
   private var head = 0
 
   var isEmpty: Bool { head == elements.count }
-  var count: Int { elements.count - head }
   var first: Element? { isEmpty ? nil : elements[head] }
 
   mutating func append(_ element: consuming Element) { elements.append(element) }

@@ -87,9 +87,6 @@ package struct Simulator<P: Process>: Sendable {
     return (try? disk.sync.validate()).map { DelaySampler(disk.sync) }
   }
 
-  /// The number of pending events.
-  package var pending: Int { queue.count }
-
   /// Whether `node` is neither crashed nor paused.
   package func isUp(_ node: NodeID) -> Bool { nodes[node].downs == 0 && nodes[node].pauses == 0 }
 

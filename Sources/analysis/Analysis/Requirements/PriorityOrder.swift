@@ -19,8 +19,6 @@ package struct PriorityOrder: Sendable {
     self.goals = goals
   }
 
-  package func rank(of goal: Priority) -> Int { goals.firstIndex(of: goal) ?? goals.count }
-
   /// Chooses among the options that resolve a conflict.
   ///
   /// - Parameter kept: For each option, the conflicting goals that it preserves.

@@ -15,11 +15,6 @@ package struct EvidenceReport: Sendable {
 
   package init() {}
 
-  /// The comparison that is evidence for a decision.
-  package func comparison(topic: String, subject: String) -> Comparison? {
-    comparisons.first { $0.topic.decisions.contains(topic) && $0.subject == subject }
-  }
-
   package func counterexample(rule: String, subject: String) -> Counterexample? {
     counterexamples.first { $0.rules.contains(.init(rule: rule, subject: subject)) }
   }

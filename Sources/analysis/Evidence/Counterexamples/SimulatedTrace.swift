@@ -39,9 +39,6 @@ package struct SimulatedTrace: Sendable, Hashable {
   /// The lanes to show first, regardless of when their events occur.
   var firstLanes: [String] = []
 
-  /// The column heading for `marks`.
-  package var scale: String { isTimed ? "time" : "step" }
-
   /// The label of each event, which is its time or, in an untimed trace, its step number.
   package var marks: [String] {
     events.enumerated().map { place, event in

@@ -184,7 +184,6 @@ extension AbstractDesign {
     var continuesInPartition = false
     var clientRegions: [String] = []
     var requiresReadYourWrites = false
-    var requiresAvailability = false
     var atomicity: Atomicity?
     var staleness: Duration?
 

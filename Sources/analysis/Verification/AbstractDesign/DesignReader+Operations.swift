@@ -131,7 +131,6 @@ extension DesignReader {
     operation.mayLoseNothing = required.dataLoss?.value.duration == .zero
     operation.continuesInPartition = required.onPartition?.value == .continue
     operation.atomicity = required.atomicity?.value
-    operation.requiresAvailability = required.onPartition?.value == .continue
     operation.staleness = required.staleness?.value.duration
     operation.requiresReadYourWrites =
       required.session.values.contains(.readYourWrites)

@@ -279,7 +279,7 @@ extension Candidates {
   var merging: [Candidate]? {
     guard [.noLostUpdate, .invariant].contains(group.property),
       let item = group.cells.first.map(design.item), item.hasConcurrentWriters,
-      group.operations.contains(where: { design.operations[$0].requiresAvailability })
+      group.operations.contains(where: { design.operations[$0].continuesInPartition })
         || item.isWrittenInSeveralRegions && !item.isSplit
           && group.operations.allSatisfy(needsOnlyMerging)
     else { return nil }

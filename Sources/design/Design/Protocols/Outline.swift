@@ -45,7 +45,6 @@ package struct Outline: Sendable {
   /// The requirements of its operation that hold once it is implemented.
   let provides: [RequirementKind]
   package var table: Table?
-  package var recovery: Recovery?
   /// Whether the outline describes all steps of its operation, rather than only their recovery.
   package var isWhole = false
   /// The paths of the other subjects that the outline covers: a lock, or the rows of a job.
@@ -99,7 +98,6 @@ package struct Outline: Sendable {
         choice.outline?.parts =
           jobs + [operation.plan.lock.stated?.value.record.path].compactMap(\.self)
 
-        choice.outline?.recovery = sums.recovery
         if let name, let store = sums.store {
           let waits = ["send-after-commit": 0, "tracked-object": sums.uploadAge]
           choice.outline?.table = Table(

@@ -65,11 +65,6 @@ struct Placement: Sendable {
     return term("failover_seconds").flatMap { Double($0) } ?? layout.failoverSeconds
   }
 
-  /// How far a remote replica is usually behind.
-  var lag: String {
-    term("lag") ?? (archetype.role == "blob" ? "minutes to hours" : "usually seconds")
-  }
-
   /// Whether transactions lock rows, and can skip those that are locked.
   var hasRowLocks: Bool { archetype.isSQL && term("locks") != "none" }
 

@@ -245,7 +245,6 @@ package struct StoreShape: Hashable, Sendable {
   }
 
   package var holders: [Node] { nodes.filter(\.holdsData) }
-  package var voters: [Node] { nodes.filter(\.votes) }
   package var leader: Node? { nodes.first(where: \.leads) }
   package var hasOneLeader: Bool { !nodes.contains { $0.leadsShard && !$0.leads } }
   package var replication: String? { scheme.replication }

@@ -101,12 +101,6 @@ package struct SpecTree: Hashable, Sendable {
     return (SpecEditor(new: SourceFile(name: spec.files[0].name, text: lines.joined())), false)
   }
 
-  /// The edits that turn an earlier tree into this one.
-  package func edits(since old: SpecTree) -> [SpecEdit] {
-    let new = SpecTree(file(named: "")) ?? self
-    return Self.edits(from: .map(old.entries), to: .map(new.entries), at: [])
-  }
-
   /// The edits that turn `old` into `new`. Values below `SECTION.ENTRY.KEY` are replaced as a
   /// whole.
   private static func edits(from old: YAMLValue, to new: YAMLValue, at path: [String]) -> [SpecEdit]

@@ -42,22 +42,6 @@ extension NumbersSections {
       return policy == "last-writer-wins" && !(isConditional && agrees)
     }
   }
-
-  /// Returns the names of the data items that can lose conflicting writes in a failure. The failure
-  /// must separate regions that write the item, and a writer must stay available on both sides.
-  func conflicts(
-    among data: [ContendedData], in failure: FailureColumn.Key,
-    rows: [(names: [String], cells: [FailureColumn.Key: FailureOutcome])]
-  ) -> [String] {
-    data.filter { item in
-      failure.separates(item.regions)
-        && rows.contains { row in
-          guard let outcome = row.cells[failure], outcome.state != .refuses else { return false }
-          return row.names.contains { item.writers.contains($0) }
-        }
-    }.map(\.name)
-  }
-
 }
 
 extension FailureColumn.Key {

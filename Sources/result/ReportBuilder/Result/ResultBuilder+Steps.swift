@@ -53,7 +53,6 @@ extension ResultBuilder {
     step.requirements = unique(step.findings.flatMap { broken[$0.fingerprint] ?? [] })
     step.restatesConflict =
       step.choice != nil && analysis.knowledge.category(of: found.first.rule)?.harm == .noFailure
-    step.topic = analysis.direction(of: found.first, patch: found.edits)?.topic
     step.test = drill(for: found)?.text
     step.rollback = detail == .data ? nil : rollback(found)
     guard isFull || detail == .folded else { return step }

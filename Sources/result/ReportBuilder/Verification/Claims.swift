@@ -20,8 +20,6 @@ package struct Claims {
     }
   }
 
-  var subjects: [String] { unique(operations) }
-
   /// A sentence for each search bound (concurrent runs and faults), with the properties that hold.
   var sentences: [String] {
     passed.groups { $0.bound.text }.map { checks in

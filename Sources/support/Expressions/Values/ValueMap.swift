@@ -64,8 +64,6 @@ public struct ValueMap: Sendable {
   public subscript(key: String) -> Value? {
     keyIndex[.string(ScalarString(key))].map { entries[$0].value }
   }
-
-  subscript(prepared key: MapKey) -> Value? { keyIndex[key].map { entries[$0].value } }
 }
 
 extension ValueMap: Equatable {

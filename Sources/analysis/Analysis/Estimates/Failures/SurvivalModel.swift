@@ -11,7 +11,6 @@ final class SurvivalModel {
   let names: [String]
   let sharedFate: [(of: String, places: [Place])]
   let assumed: AssumedValues
-  let distances: Distances
   /// The links for which the spec declares outages or partial failures.
   let faulty: [(Place, Place)]
   /// The regions that represent end-user devices. Losing a device does not count as an outage,
@@ -183,7 +182,6 @@ final class SurvivalModel {
     self.names = names
     self.sharedFate = sharedFate
     self.assumed = assumed
-    self.distances = distances
     self.faulty = faulty
     var members: [Member] = []
     var starts: [Int] = []

@@ -12,8 +12,6 @@ struct Route: Hashable, Sendable {
     var calls: [Int] = []
     var writes: [Int] = []
     var milliseconds: Double?
-    /// Whether the spec lists this step explicitly.
-    var isListed = false
     /// The number of parallel requests to each component that gets more than one.
     var fanOut: [Int: Int] = [:]
     /// The number of requests in sequence to each service that gets more than one.

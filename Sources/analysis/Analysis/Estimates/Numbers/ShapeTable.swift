@@ -275,7 +275,7 @@ extension Route.Stage {
     self.init(
       reads: unique(step.reads.flatMap(\.stores)).map(index),
       calls: step.calls.map { index($0.service) }, writes: step.writtenStores.map(index),
-      milliseconds: step.listed?.duration?.value.inMilliseconds, isListed: step.position != nil)
+      milliseconds: step.listed?.duration?.value.inMilliseconds)
     func missRatio(_ cache: StoreNode?) -> Double { 1 - (cache.map(defaults.hitRatio(of:)) ?? 0) }
     for read in step.reads {
       for store in read.stores {

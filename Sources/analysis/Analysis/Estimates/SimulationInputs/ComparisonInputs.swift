@@ -23,9 +23,6 @@ extension StoreInputs {
     return isHidden && (nodes.count == 1 || writeQuorum == 1 && replication == "sync")
   }
 
-  /// Whether the store's first listed replica is a managed deployment that spans several zones.
-  package var spansZones: Bool { nodes.first.map(node.spans) ?? false }
-
   /// Whether a primary with one standby can resume writes after either node is lost.
   package var replacesStandby: Bool {
     node.time(.standbyWait).map { $0 < .seconds(3600) } ?? (node.product?.managed == .only)
@@ -112,9 +109,6 @@ package struct DataInputs: Sendable {
   package var timestamps: TimestampSource? { node.value.timestamps?.value }
   /// Whether the item uses escrow: a quantity is split so that each replica spends only its share.
   package var isEscrowed: Bool { node.value.escrow?.value == true }
-  package var isBounded: Bool {
-    node.value.invariants.values.contains { $0 == .nonNegative || $0 == .upperBound }
-  }
   package var onlyGrows: Bool { node.onlyGrows }
 
   /// How concurrent writes are resolved, or `nil` if the spec does not say and its stores have one
