@@ -13,7 +13,7 @@ import Design
 ///
 /// A session is immutable. It can be shared between threads and used for any number of analyses.
 public struct Session: Sendable {
-  public static let version = "0.1.0"
+  public static let version = "0.2.0"
 
   let additions: [KnowledgeSource]
   package let blueprints: BlueprintCatalog
