@@ -1,6 +1,7 @@
 import Analysis
 import Diagnostics
 import Knowledge
+import Parallel
 import SystemModel
 
 /// The steps that repair a spec, their patches, and the analysis of the spec with exactly those patches.
@@ -40,6 +41,15 @@ package struct RepairPlan: Sendable {
   /// The open findings of `result`, by fingerprint.
   private var remaining: [String: Finding]
   private let scopes: FixScopes?
+  /// The spec after each sequence of steps. Every edit parses the whole spec again, so the rounds
+  /// of a search and the report share these results.
+  private let editedSpecs = Memo<[StepEdits], SpecEditor?>()
+
+  private struct StepEdits: Hashable {
+    let edits: [SpecEdit]
+    /// Whether the step applies a pattern, after which long lines are wrapped.
+    let hasPattern: Bool
+  }
 
   init(_ steps: [Step], checker: FixChecker) {
     self.steps = steps
@@ -130,10 +140,14 @@ package struct RepairPlan: Sendable {
   package func editors(withChoices: Bool = true) -> [SpecEditor]? {
     var editors = [SpecEditor(source.facts.file)]
     var made: Set<SpecEdit> = []
+    var applied: [StepEdits] = []
     for step in steps {
       let fixes = step.patches.filter { withChoices || !$0.isChoice }.map(\.fix)
       let edits = fixes.flatMap(\.edits).filter { made.insert($0).inserted }
-      guard let next = editors[editors.count - 1].applying(edits, of: fixes) else { return nil }
+      applied.append(StepEdits(edits: edits, hasPattern: fixes.contains(where: \.isPattern)))
+      let previous = editors[editors.count - 1]
+      guard let next = editedSpecs.value(for: applied, { previous.applying(edits, of: fixes) })
+      else { return nil }
       editors.append(next)
     }
     return editors
