@@ -17,14 +17,15 @@ enum StoreSizing {
       return nil
     }
     let offering = placement.offering
-    let profile = StoreProfile(
-      store, in: workload.facts, knowledge: workload.brief.knowledge, outlines: workload.outlines)
     let isElastic = offering.has(.serverless) && offering.shard.isEmpty && !placement.isSharded
     // Never shard a state machine engine, because its commands would lose their total order.
     guard !isElastic, !offering.isVendorFree,
       ![.engine, .device].contains(placement.archetype.kind),
       placement.isSharded || !placement.hasSinglePrimary
     else { return nil }
+    let profile = StoreProfile(
+      store, in: workload.facts, knowledge: workload.brief.knowledge,
+      outlines: workload.outlines.value)
     let count = min(
       max(whole(profile.demand), offering.leastShards, placement.isSharded ? 2 : 1), mostShards)
     guard count > 1 else { return nil }

@@ -2,6 +2,7 @@ import Analysis
 import Budgets
 import Consistency
 import Knowledge
+import Parallel
 import SystemGraph
 import SystemModel
 import TextFormatting
@@ -12,6 +13,7 @@ import YAMLDocument
 final class Workload: Sendable {
   let brief: Brief
   let facts: FactBase
+  let outlines: Once<[TargetDesign.Choice]>
   private let allNeeds: [Needs]
 
   /// The name of a dummy store for unplaced items, since some needs are inferred only for stored
@@ -19,7 +21,6 @@ final class Workload: Sendable {
   static let placeholder = "_"
 
   var graph: Graph { facts.graph }
-  var outlines: [TargetDesign.Choice] { Outline.all(in: facts, knowledge: brief.knowledge) }
   var growth: Double { brief.spec.growth }
 
   /// Returns `nil` if the tree is not a valid spec.
@@ -36,6 +37,7 @@ final class Workload: Sendable {
     let hasOwnTopics = brief.knowledge.topics.contains { $0.isCustom && $0.use != nil }
     (facts, allNeeds) = brief.analysis.evaluatingFacts(
       of: spec, in: file, withEstimates: hasOwnTopics)
+    outlines = Once { [facts] in Outline.all(in: facts, knowledge: brief.knowledge) }
   }
 
   func needs(of operation: OperationNode) -> Needs {
