@@ -21,7 +21,7 @@ API_CHECKS := api-a42f787c api-4963f449 api-ee7e495f api-4594b5ab api-8207c9f4 a
   api-9c934eae
 SWIFT_FILES := Sources Tests Plugins $(wildcard Examples/*/Sources Examples/*/Package.swift) Package.swift
 
-export SWIFT DEBUG_FLAGS
+export SWIFT DEBUG_FLAGS LEAN_FLAGS
 # Package.swift lists the modules that this optimizes in a debug build.
 debug test test-integration golden: export DSDESIGN_OPTIMIZE_HOT_MODULES = $(if $(DEBUG_FLAGS),1)
 

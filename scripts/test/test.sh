@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds dsdesign and runs its tests and checks. The Makefile sets SWIFT and DEBUG_FLAGS.
+# Builds dsdesign and runs its tests and checks. The Makefile sets SWIFT, DEBUG_FLAGS and LEAN_FLAGS.
 #   scripts/test/test.sh unit          the linters and the Swift tests, on the debug build (make test)
 #   scripts/test/test.sh integration   the browser, the databases, the seeds and the fuzzer (make test-integration)
 #   scripts/test/test.sh full          an optimized build, with all seeds and specs (make test-optimized)
@@ -19,7 +19,8 @@ unit | integration)
   ;;
 full | designer)
   export FULL_TESTS=1
-  flags=(-c release --scratch-path .build/full -Xswiftc -gnone -Xswiftc -enable-testing)
+  read -ra lean_flags <<<"${LEAN_FLAGS:--Xswiftc -gnone}"
+  flags=(-c release --scratch-path .build/full "${lean_flags[@]}" -Xswiftc -enable-testing)
   bin=.build/full/release
   specs=(templates/systems/*.yaml)
   ;;
