@@ -181,7 +181,8 @@ struct AbstractDesign: Sendable {
     var states: [String] = []
     var successors: [StateSet] = []
     var transient: StateSet = []
-    /// Whether the state or the existence of the item's row decides what operations do.
+    /// Whether the model tracks a row's lifecycle: whether the row exists, and its status, such as
+    /// `pending` or `paid`.
     var isEntity = false
     /// Whether some write is declared as an insert, which suggests that the other writes are
     /// updates.

@@ -19,7 +19,8 @@ struct Group: Sendable {
   var property: Property
   /// The participants in the search. Outside a workflow, a role can trigger only later roles.
   var roles: [Role]
-  /// For each intent (a request, message or scheduled run), the index of the role that it starts.
+  /// For each intent (a request, message or scheduled run), the operation that handles it first,
+  /// as an index into `roles`.
   var roots = [0]
   /// The index of the role that the property applies to.
   var subject = 0

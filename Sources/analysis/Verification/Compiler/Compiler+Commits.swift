@@ -41,8 +41,8 @@ extension Compiler {
     if let lock = plan.lock, design.locks[lock].scope == .transaction {
       action.instruction.releasesLock = design.locks[lock].store.map { $0 == store } ?? true
     }
-    // Only the first write to a bounded item can fail the check of its bound. If an earlier step
-    // wrote the item, the check has already passed.
+    // A write can be rejected for crossing a bound, such as stock falling below zero. The model
+    // assumes that an operation checks each bound once, at its first write to the item.
     let isChecked = unit.writes.contains {
       design.item(of: $0.cell).isBounded && !$0.isReserved && plan.write(of: $0.cell) == nil
     }

@@ -244,8 +244,8 @@ struct FixSearch {
           guarantees.graph(of: description), facts: guarantees, knowledge: knowledge)),
       cache: original.cache, budget: original.budget, weights: original.weights,
       labels: original.labels)
-    // If the edit changes the state test from which `once_per` was inferred, declare `once_per` so
-    // that it is still checked.
+    // A condition such as "only if the order is pending" implies that the operation must act once
+    // per order. If the edit changes that condition, declare `once_per` to keep checking this.
     let declarations = checker.design.lostEntities(of: original.design).map { index, item in
       checker.design.edit(operation: index, "once_per", to: item)
     }

@@ -20,7 +20,7 @@ enum SingleWriter {
     }
     let rate = writers.reduce(0) { $0 + workload.rate(of: $1) }
     let bytes = store.data.filter { !$0.isLog }.reduce(0) { $0 + workload.load(of: $1).bytes }
-    // Take snapshots often enough that a restart replays the log for at most a minute.
+    // Aim for a minute of log replay on a restart, with snapshots a minute to an hour apart.
     let interval = max(60, min(3600, (recovery.commands / max(rate, 1)).rounded(.down) * 60))
     return [
       "writers": codes(writers.map(\.name)), "rate": rateText(rate),

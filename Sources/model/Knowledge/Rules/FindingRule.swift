@@ -91,7 +91,7 @@ public final class FindingRule: KnowledgeEntry {
   public var message: TextTemplate { texts.value.message }
   /// The explanation shown to the user.
   public var why: TextTemplate { kind?.why ?? texts.value.why }
-  /// The fix.
+  /// The advice on what to do instead, in prose.
   public var instead: TextTemplate { kind?.instead ?? texts.value.instead }
   /// A caveat to show with the fix, even if concrete settings replace the text of the fix. The
   /// caveat can be empty.

@@ -283,10 +283,9 @@ package enum PathGuarantee {
     return both.allSatisfy { reader.regions(serving: $0) == writer.regions(serving: $0) }
   }
 
-  /// Returns whether the store holds a derived copy of an item that the operation reads. This is
-  /// the case if the item is also in a source of truth or is only copied from one. A cache, index
-  /// or other derived store is only as fresh as its input, regardless of how it orders its own
-  /// writes. A cache is current only if every write invalidates all of its copies after the commit.
+  /// Returns whether the store is a cache or projection whose copy of an item that the operation
+  /// reads can lag behind its source. A cache does not count if every write invalidates it before
+  /// the write is acknowledged.
   package static func isDerivedCopy(_ store: StoreNode, _ operation: OperationNode) -> Bool {
     guard store.isCache || store.isProjection else { return false }
     let isInvalidated = store.value.cache?.value.invalidation?.value == .beforeAck
