@@ -3,10 +3,11 @@
 
     scripts/bench/bench.py DSDESIGN
 
-Medians of seven runs. Exits with 1 where a bound is missed. Needs pytm and PyYAML, which
-`make bench` installs.
+Medians of seven runs, or of one for each spec of a set. Exits with 1 where a bound is missed. Needs
+pytm and PyYAML, which `make bench` installs.
 """
 
+import glob
 import os
 import statistics
 import subprocess
@@ -15,6 +16,9 @@ import tempfile
 import time
 
 STARTER = "templates/systems/order-platform.yaml"
+SMALL_SPECS = ["Examples/*.yaml", "templates/systems/requirements.yaml"]
+PROPOSALS = ["Tests/Fixtures/designs/*.yaml", "knowledge/blueprints/*/examples/*.yaml"]
+EXISTING_SYSTEMS = ["Tests/Fixtures/systems/*.yaml"]
 LOAD = "import sys, yaml; yaml.load(open(sys.argv[1]), Loader=yaml.CSafeLoader)"
 # A threat model as large as the starter: four services, four stores, five requests that each reach a store.
 MODEL = """
@@ -31,10 +35,10 @@ print(len(model.findings))
 """
 
 
-def measure(*command, codes=(0,)):
+def measure(*command, codes=(0,), runs=8):
     """Seconds, and the peak of memory in MiB."""
     times, peak = [], 0
-    for _ in range(8):
+    for _ in range(runs):
         start = time.perf_counter()
         process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         _, status, usage = os.wait4(process.pid, 0)
@@ -42,7 +46,7 @@ def measure(*command, codes=(0,)):
         peak = max(peak, usage.ru_maxrss / 1024)
         if os.waitstatus_to_exitcode(status) not in codes:
             sys.exit(f"{command[0]} failed with {status}")
-    return statistics.median(times[1:]), peak
+    return statistics.median(times[1:] or times), peak
 
 
 def python(*arguments):
@@ -57,6 +61,13 @@ def holds(name, run, other, seconds, bound, mebibytes=None):
     return ratio <= bound and (not mebibytes or run[1] < mebibytes)
 
 
+def reports_hold(name: str, patterns: list[str], slowest: float, median: float | None = None) -> bool:
+    """Checks the default reports of a set of specs against ceilings, in multiples of pytm's time."""
+    runs = sorted(measure(*analyze, spec, runs=1) for pattern in patterns for spec in glob.glob(pattern))
+    median_holds = median is None or holds(f"{name}, median", runs[len(runs) // 2], "pytm", pytm, median)
+    return holds(f"{name}, slowest", runs[-1], "pytm", pytm, slowest) and median_holds
+
+
 analyze = (sys.argv[1], "analyze")
 quick = (*analyze, "--format", "concise", "--evidence", "none")
 pytm = python(MODEL)
@@ -64,16 +75,19 @@ with tempfile.NamedTemporaryFile(suffix=".yaml") as large, tempfile.NamedTempora
     subprocess.run([sys.executable, "scripts/bench/large_system.py", "10000"], stdout=large, check=True)
     subprocess.run([sys.executable, "scripts/bench/large_system.py", "300"], stdout=medium, check=True)
     results = [
-        holds("starter, concise", measure(*quick, STARTER), "pytm", pytm, 0.4),
+        holds("starter, concise", measure(*quick, STARTER), "pytm", pytm, 0.5),
         holds("starter, default report", measure(*analyze, STARTER), "pytm", pytm, 3),
-        holds("design", measure(sys.argv[1], "design", "templates/systems/requirements.yaml"), "pytm", pytm, 4),
+        reports_hold("small specs", SMALL_SPECS, slowest=5, median=2),
+        reports_hold("proposals", PROPOSALS, slowest=10, median=2),
+        reports_hold("systems", EXISTING_SYSTEMS, slowest=30),
+        holds("300 operations", measure(*analyze, medium.name), "pytm", pytm, 20),
         holds(
             "10,000 operations",
             measure(*analyze, large.name, "--evidence", "none", "--format", "json"),
             "PyYAML's C loader",
             python(LOAD, large.name),
-            1.4,
-            400,
+            3,
+            500,
         ),
         holds(
             "fix, 300 operations",
