@@ -8,7 +8,7 @@ import SystemModel
 /// The acknowledged writes that a failure loses, apart from those that the spec allows to be lost.
 extension FailureRows {
   /// Returns a phrase for each kind of data loss that the failure causes.
-  func losses(by key: FailureColumn.Key, _ outcomes: Outcomes) -> [String] {
+  func losses(by key: FailureKey, _ outcomes: Outcomes) -> [String] {
     var phrases = lostData(by: key, outcomes).groups(by: \.text).map { alike in
       alike[0].text.replacing(
         "%", with: names(alike.flatMap { Self.keptData(in: $0.store) }), maxReplacements: 1)
@@ -28,7 +28,7 @@ extension FailureRows {
   }
 
   /// The stores that lose writes, and what each loses.
-  func lostData(by key: FailureColumn.Key, _ outcomes: Outcomes) -> [(
+  func lostData(by key: FailureKey, _ outcomes: Outcomes) -> [(
     store: StoreNode, text: String
   )] {
     var worst: [String: FailureOutcome.DataLoss] = [:]
@@ -44,7 +44,7 @@ extension FailureRows {
 
   /// Describes the loss, with `%` as a placeholder for the names of the data items.
   private func text(
-    for loss: FailureOutcome.DataLoss, in store: StoreNode, by key: FailureColumn.Key
+    for loss: FailureOutcome.DataLoss, in store: StoreNode, by key: FailureKey
   ) -> String {
     if key.kind == .region, isSite(key.name) { return "its changes to % that were not yet sent" }
     guard loss == .everyCopy else {
@@ -68,7 +68,7 @@ extension FailureRows {
 
   /// Describes data loss that is possible although the failure's computed outcome shows none, for
   /// example because a finding reports split brain.
-  private func risk(in store: StoreNode, by key: FailureColumn.Key) -> String? {
+  private func risk(in store: StoreNode, by key: FailureKey) -> String? {
     if key.kind == .region, isSite(key.name), store.isInProcess, !store.isCache,
       store.writers.contains(where: {
         $0.service?.places.contains { $0.region == key.name } == true
@@ -90,7 +90,7 @@ extension FailureRows {
 
   /// Whether the failure takes down a node that accepts the store's writes. A zone or region outage
   /// that does so loses at least as much data as the failure of that node.
-  private func failsWritableNode(of store: StoreNode, _ key: FailureColumn.Key) -> Bool {
+  private func failsWritableNode(of store: StoreNode, _ key: FailureKey) -> Bool {
     let leader = store.scheme.hasLeader ? store.nodes.leader : nil
     let places = leader.map { [$0] } ?? store.nodes.nodes.filter(\.holdsData).map(\.place)
     return switch key.kind {

@@ -9,13 +9,13 @@ import TextFormatting
 package struct FailureRows {
   typealias Outcomes = [(operation: OperationNode, outcome: FailureOutcome)]
   private typealias Located = (
-    key: FailureColumn.Key, effects: [String], losses: [String], outcomes: Outcomes
+    key: FailureKey, effects: [String], losses: [String], outcomes: Outcomes
   )
 
   package static let unaffected = "available"
 
   /// The key of a row that merges all zone outages and shows each operation's worst outcome.
-  static let anyZone = FailureColumn.Key(kind: .zone, name: "")
+  static let anyZone = FailureKey(kind: .zone, name: "")
 
   let analysis: Analysis
   /// The design, if the analysis is that of a proposal.
@@ -57,7 +57,7 @@ package struct FailureRows {
 
   /// The rows of the table. Failures with the same consequences share a row.
   package var rows: [ReportedFailure] {
-    func located(_ key: FailureColumn.Key, _ outcomes: Outcomes) -> Located? {
+    func located(_ key: FailureKey, _ outcomes: Outcomes) -> Located? {
       let (effects, losses) = (effects(of: key, outcomes), losses(by: key, outcomes))
       if losses.isEmpty, effects.isEmpty || key.kind == .power { return nil }
       return (key, effects.isEmpty ? ["no outage"] : effects, losses, outcomes)
@@ -79,7 +79,7 @@ package struct FailureRows {
       let titles = alike.map(\.key).groups {
         [$0.kind == .region && isSite($0.name) ? "site" : "\($0.kind)"]
       }.map(title)
-      let scopes: [FailureColumn.Kind: ReportedFailure.Scope] = [
+      let scopes: [FailureKey.Kind: ReportedFailure.Scope] = [
         .node: .node, .zone: .zone, .link: .network, .faultyLink: .network, .cutOff: .network,
       ]
       var row = ReportedFailure(
@@ -128,7 +128,7 @@ package struct FailureRows {
 
   /// Whether the failure would stop any system: a power outage, or the loss of the only region. A
   /// failure that the spec requires the system to survive does not count.
-  private func isTrueOfAnySystem(_ key: FailureColumn.Key) -> Bool {
+  private func isTrueOfAnySystem(_ key: FailureKey) -> Bool {
     let regions = graph.description.topology?.value.regions.entries.count ?? 0
     let levels = operations.map(\.plan.requirements.survive?.value)
     return key.kind == .power && !levels.contains(.powerLoss)
@@ -136,16 +136,16 @@ package struct FailureRows {
   }
 
   /// The outcomes of each failure. The nodes of one component count as one failure.
-  private var outcomes: [(key: FailureColumn.Key, outcomes: Outcomes)] {
+  private var outcomes: [(key: FailureKey, outcomes: Outcomes)] {
     let overloads = NumbersSections(analysis: analysis).overloadingFailures
-    var all: [FailureColumn.Key: Outcomes] = [:]
+    var all: [FailureKey: Outcomes] = [:]
     for (index, operation) in zip(indices, operations) {
       let numbers = analysis.numbers.operations[index]
       // With only two regions, isolating a region is the same failure as losing the link.
       let islands = numbers.cutOff.count > 2 ? numbers.cutOff : []
       let failures =
-        numbers.losses.map { (FailureColumn($0.loss).key, $0.outcome) }
-        + islands.map { (FailureColumn(cutOff: $0.region).key, $0.outcome) }
+        numbers.losses.map { (FailureKey($0.loss), $0.outcome) }
+        + islands.map { (FailureKey(cutOff: $0.region), $0.outcome) }
       for (key, var outcome) in failures {
         if outcome.state != .refuses, overloads[operation.name]?.contains(key) == true {
           outcome.isShort = true
@@ -158,10 +158,10 @@ package struct FailureRows {
     let keys = all.keys.filter { $0.kind != .cutOff || hosts.count > 1 && hosts.contains($0.name) }
     let hasIslands = keys.contains { $0.kind == .cutOff }
     return keys.filter { isFull || $0.kind != .link || !hasIslands }
-      .sorted { ($0.kind, $0.name) < ($1.kind, $1.name) }.map { ($0, all[$0] ?? []) }
+      .sorted().map { ($0, all[$0] ?? []) }
   }
 
-  private func title(_ keys: [FailureColumn.Key]) -> String {
+  private func title(_ keys: [FailureKey]) -> String {
     let codes = keys.map { MarkdownText.code($0.name) }
     let list = English.list(
       codes.count > 6 ? codes.prefix(3) + ["\(codes.count - 3) others"] : codes,
@@ -184,7 +184,7 @@ package struct FailureRows {
   // MARK: Effects
 
   /// Describes a failure's effects, grouping operations that behave alike; empty if all continue.
-  private func effects(of key: FailureColumn.Key, _ outcomes: Outcomes) -> [String] {
+  private func effects(of key: FailureKey, _ outcomes: Outcomes) -> [String] {
     let regions = graph.description.topology?.value.regions.entries.count ?? 0
     if key.kind == .power || key.kind == .region && regions == 1 {
       return ["all operations: down"]
@@ -196,15 +196,14 @@ package struct FailureRows {
     return phrases.groups(by: \.text).map { "\(title(of: $0.map(\.name))): \($0[0].text)" }
   }
 
-  private func worstInterruption(in own: Outcomes, by key: FailureColumn.Key) -> String? {
+  private func worstInterruption(in own: Outcomes, by key: FailureKey) -> String? {
     let worst = own.max {
       ($0.outcome.state, $0.outcome.pauseSeconds) < ($1.outcome.state, $1.outcome.pauseSeconds)
     }
     return worst.flatMap { interruption(of: $0.operation, $0.outcome, by: key) }
   }
 
-  private func requirements(challengedBy key: FailureColumn.Key, _ outcomes: Outcomes) -> [[String]]
-  {
+  private func requirements(challengedBy key: FailureKey, _ outcomes: Outcomes) -> [[String]] {
     let losing = lostData(by: key, outcomes).map(\.store)
     return outcomes.flatMap { operation, outcome -> [[String]] in
       guard isCovered(key, for: operation) else { return [] }
@@ -228,7 +227,7 @@ package struct FailureRows {
 
   /// Whether an operator is assumed to restore the operation after this failure stops it. This is
   /// inferred from the operation meeting an RTO that covers the failure.
-  private func isRecoveredByOperator(_ operation: OperationNode, from key: FailureColumn.Key)
+  private func isRecoveredByOperator(_ operation: OperationNode, from key: FailureKey)
     -> Bool
   {
     isCovered(key, for: operation)
@@ -238,8 +237,8 @@ package struct FailureRows {
   }
 
   /// Whether the operation is required to survive this kind of failure.
-  private func isCovered(_ key: FailureColumn.Key, for operation: OperationNode) -> Bool {
-    let kinds: [FailureColumn.Kind: FailureCase.Kind] = [
+  private func isCovered(_ key: FailureKey, for operation: OperationNode) -> Bool {
+    let kinds: [FailureKey.Kind: FailureCase.Kind] = [
       .node: .node, .zone: .zone, .region: .region, .power: .power,
     ]
     let level = operation.plan.requirements.survive?.value ?? .node
@@ -257,7 +256,7 @@ package struct FailureRows {
 
   /// Describes how a failure disrupts an operation; `nil` if the operation is unaffected.
   private func interruption(
-    of operation: OperationNode, _ outcome: FailureOutcome, by key: FailureColumn.Key
+    of operation: OperationNode, _ outcome: FailureOutcome, by key: FailureKey
   )
     -> String?
   {

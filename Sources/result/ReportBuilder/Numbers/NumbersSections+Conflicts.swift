@@ -44,7 +44,7 @@ extension NumbersSections {
   }
 }
 
-extension FailureColumn.Key {
+extension FailureKey {
   /// Whether this failure is a network partition between at least two of the regions.
   func separates(_ regions: [String]) -> Bool {
     switch kind {
