@@ -55,8 +55,7 @@ package struct MarkdownReport {
     return view
   }
 
-  /// Returns `count`, or the general row limit for a full report.
-  func limit(_ count: Int) -> Int { isFull ? ReportResult.rowLimit : count }
+  func limit(_ count: Int) -> Int { result.detail.limit(count) }
 
   /// A sentence that says where to find the omitted items; `nil` if there are none.
   func omission(_ count: Int, _ noun: String) -> String? {
@@ -66,7 +65,7 @@ package struct MarkdownReport {
   }
 
   func names(_ names: [String], limit count: Int = 3) -> String {
-    Phrasing.subjects(names, limit: isFull ? 4 * count : count, style: MarkdownText.code)
+    result.detail.names(names, limit: count)
   }
 }
 

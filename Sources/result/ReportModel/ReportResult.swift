@@ -1,5 +1,6 @@
 import Diagnostics
 import Knowledge
+import Markup
 import Parallel
 
 /// What dsdesign has concluded about one system, as plain values. A renderer sees nothing else.
@@ -17,6 +18,14 @@ package struct ReportResult: Sendable {
     case full
     /// Output for programs, with no limit on the number of steps and without the text of patches.
     case data
+
+    /// Returns `count`, or the general row limit for a full report.
+    package func limit(_ count: Int) -> Int { self == .full ? rowLimit : count }
+
+    /// Lists up to `count` names, or four times as many in a full report.
+    package func names(_ names: [String], limit count: Int) -> String {
+      Phrasing.subjects(names, limit: self == .full ? 4 * count : count, style: MarkdownText.code)
+    }
   }
 
   /// The maximum number of rows in a table or list. The JSON report has no limit.

@@ -89,11 +89,10 @@ final class ResultBuilder: Sendable {
   /// The texts about a design for a system that has no architecture yet.
   var proposal: TargetSections? { report.isProposal ? sections : nil }
 
-  /// Returns `count`, or the general row limit for a full report.
-  func limit(_ count: Int) -> Int { isFull ? ReportResult.rowLimit : count }
+  func limit(_ count: Int) -> Int { detail.limit(count) }
 
   func names(_ names: [String], limit count: Int = 3) -> String {
-    Phrasing.subjects(names, limit: isFull ? 4 * count : count, style: MarkdownText.code)
+    detail.names(names, limit: count)
   }
 
   var verdict: ReportedVerdict {
