@@ -32,8 +32,7 @@ extension ProtocolBenchmarks {
       .flatMap { $0 }
     // Use enough keys that two clients rarely contend for the same key.
     (run.load.reads, run.load.keys) = (0, 10_000)
-    // Shorten the warm-up, but leave enough time for the first election, which is faster with the
-    // plan's settings.
+    // Shorten the warm-up to save simulation time, but leave three seconds to elect a leader.
     run.load.warmUp = max(3 * Self.second, run.load.warmUp - 2 * Self.second)
     run.load.thinking = 0
     (run.load.duration, run.load.settling) = (Self.second / 2, Self.second)

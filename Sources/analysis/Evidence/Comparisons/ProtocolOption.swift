@@ -15,7 +15,7 @@ struct ProtocolOption {
   /// Builds the option's run. Returns `nil` if the protocol cannot be simulated for this spec.
   init?(_ builder: RunBuilder, _ target: RunTarget, isSpecified: Bool = false) {
     var target = target
-    // Raise the request count for stores and transactions, because a p99 needs about a thousand
+    // Raise the request count for stores and transactions, because a p99 needs several hundred
     // samples.
     if target.subject.fits(.raft) || target.subject.fits(.saga) {
       target.changes.append(ParameterChange(.calls, 750))

@@ -252,8 +252,7 @@ package struct BuiltRun: Sendable {
 
   /// Sets the load and durations for a fault-free run.
   mutating func load() {
-    // Clients send requests during the warm-up, and the first node starts an election without
-    // waiting for a timeout.
+    // Warm up for two election timeouts, so that a leader exists before the measurement starts.
     run.load.warmUp = min(
       max(2_000_000_000, 2 * run.settings.electionTimeout.upperBound), 90_000_000_000)
     if run.kind.family == .replication, run.kind != .raft, run.kind != .multiPaxos,

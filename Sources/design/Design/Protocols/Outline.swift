@@ -85,12 +85,12 @@ package struct Outline: Sendable {
         // An outline for a whole operation applies only if the spec does not give its steps.
         let isWhole = option.recipe.covers.contains(Self.wholeHazard)
         guard !isWhole || operation.lacksProtocol else { return nil }
-        let sums = OutlineParameters(operation, facts)
+        let parameters = OutlineParameters(operation, facts)
         let name = option.recipe.table.map { unusedName("\(subject.name)-\($0)", tables.contains) }
         if let name { tables.insert(name) }
         var choice = TargetDesign.Choice(
           option, of: topic, for: subject, in: facts,
-          figures: sums.figures.merging([
+          figures: parameters.figures.merging([
             "table": name.map(code), isPending ? "pending" : "waits": "",
           ]) { $1 })
         choice.outline?.isWhole = isWhole
@@ -98,12 +98,12 @@ package struct Outline: Sendable {
         choice.outline?.parts =
           jobs + [operation.plan.lock.stated?.value.record.path].compactMap(\.self)
 
-        if let name, let store = sums.store {
-          let waits = ["send-after-commit": 0, "tracked-object": sums.uploadAge]
+        if let name, let store = parameters.store {
+          let waits = ["send-after-commit": 0, "tracked-object": parameters.uploadAge]
           choice.outline?.table = Table(
             name: name, store: store.name, rate: facts.budgets.rate(of: operation),
             averageRate: facts.averageRate(of: operation),
-            wait: waits[option.id] ?? sums.recovery.age, lease: sums.recovery.age)
+            wait: waits[option.id] ?? parameters.recovery.age, lease: parameters.recovery.age)
         }
         return choice
       }
