@@ -245,8 +245,9 @@ extension RequirementCheck {
     -> [Conclusion?]
   {
     guard !caller.calls.isEmpty else { return [] }
+    // `retries` without `attempts` guarantees only one retry.
     let attempts = Double(
-      [caller, node].map { $0.value.retries.map { $0.value.attempts?.value.count ?? 10 } ?? 1 }
+      [caller, node].map { $0.value.retries.map { $0.value.attempts?.value.count ?? 2 } ?? 1 }
         .max() ?? 1)
     let runs =
       flow.edges(outOf: .operation(node)).first { $0.to.operation === caller }?.multiplicity ?? 1
@@ -268,7 +269,7 @@ extension RequirementCheck {
         return .notMet(
           "the \(slow.key) of \(service.label) is above the timeout of \(durationText(timeout.inSeconds))",
           at: caller,
-          fix: "Raise the timeout, or add a retry or a `fallback`.")
+          fix: "Raise the timeout or `retries.attempts`, or add a `fallback`.")
       }
       let count =
         Double(runs)
