@@ -61,7 +61,7 @@ package struct Verifier: Sendable {
     }
     return VerificationReport(
       checks: checks, spec: spec, checker: checker, knowledge: knowledge, facts: facts,
-      failedSearches: earlier?.failedSearches.withLock { $0 } ?? [:])
+      earlier: earlier)
   }
 }
 
@@ -104,13 +104,15 @@ package final class VerificationReport: Sendable {
   package let facts: any SpecFacts
   /// The large searches that found no fix, for this spec or for its version before an edit.
   let failedSearches: Mutex<[FindingKey: SearchCost]>
+  let isOfEditedSpec: Bool
 
   fileprivate init(
     checks: [Check], spec: SystemDescription, checker: Checker, knowledge: KnowledgeBase,
-    facts: any SpecFacts, failedSearches: [FindingKey: SearchCost]
+    facts: any SpecFacts, earlier: VerificationReport?
   ) {
     self.checks = checks
-    self.failedSearches = Mutex(failedSearches)
+    failedSearches = Mutex(earlier?.failedSearches.withLock { $0 } ?? [:])
+    isOfEditedSpec = earlier != nil
     searches = checker.cache.count
     self.spec = spec
     self.checker = checker

@@ -24,9 +24,9 @@ extension VerificationReport {
   /// The limits on the edited specs that are checked, and on the states of their checks. They keep
   /// the search for fixes within a few times the cost of the analysis.
   private static let attemptsPerFix = 24
-  private static let bytesForFixes = 1_000_000
-  private static let statesForFixes = 5_000_000
-  private static let statesPerFix = 800_000
+  private static let bytesForFixes = (original: 1_000_000, edited: 300_000)
+  private static let statesForFixes = 3_000_000
+  private static let statesPerFix = 400_000
   /// A failed fix search of at least this many states is not repeated after the spec is edited.
   /// Smaller searches are repeated, because they may succeed after the edit.
   private static let statesOfLargeSearch = 100_000
@@ -42,7 +42,9 @@ extension VerificationReport {
   ///
   /// The total work is limited, so the later violations of a large spec get no fix.
   package func causes(of violations: [PropertyViolation], searchesFixes: Bool = true) -> [Cause] {
-    var attempts = searchesFixes ? Self.bytesForFixes / max(facts.file.bytes.count, 1) : 0
+    // A report analyzes several edited specs, which have few violations left, so each gets less.
+    let bytes = isOfEditedSpec ? Self.bytesForFixes.edited : Self.bytesForFixes.original
+    var attempts = searchesFixes ? bytes / max(facts.file.bytes.count, 1) : 0
     var states = Self.statesForFixes
     lazy var editor = SpecEditor(facts.file)
     let byKey = Dictionary(grouping: violations, by: \.key)
