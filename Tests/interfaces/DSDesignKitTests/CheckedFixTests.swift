@@ -92,6 +92,7 @@ struct CheckedFixTests {
     let steps = FindingPresenter(Report(result.before.analysis)).all()
     #expect(steps.allSatisfy { $0.patch == nil })
     #expect(steps.contains { $0.step.markdown().contains("dsdesign fix --diff \(Self.rule)") })
+    #expect(try result.before.report().contains("The work limit left some fixes of step"))
   }
 
   @Test(arguments: BuiltIn.starters.map(\.name).filter { runsFullTests || $0 == "social-feed" })

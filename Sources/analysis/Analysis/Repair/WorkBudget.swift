@@ -15,10 +15,12 @@ package struct WorkBudget: Sendable {
 
   /// Creates the budget of a search, with at least `minimum` analyses even for a large spec.
   package init(_ search: Search, of analysis: Analysis, atLeast minimum: Int) {
+    // Each round of a plan checks the fixes of all open findings, which grow with the operations.
+    let rounds = 400 / max(analysis.facts.graph.operations.count, 40)
     let (bytes, most, states) =
       switch search {
       case .fixes: (750_000, Int.max, 2_000_000)
-      case .plan: (120_000, 10, 600_000)
+      case .plan: (120_000, max(minimum, rounds), 600_000)
       case .design(let limit): (300_000, limit, 0)
       }
     analyses = min(most, max(minimum, bytes / max(analysis.facts.file.bytes.count, 1)))

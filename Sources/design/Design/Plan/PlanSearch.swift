@@ -73,8 +73,15 @@ package struct PlanSearch {
   private mutating func addPatches(
     to steps: Range<Int>, _ checker: FixChecker, fixes: [String: CheckedFix]? = nil
   ) -> Bool {
-    guard budget.analyses > 0 else { return false }
     let open = steps.map { plan.open(in: $0).filter { !patched.contains($0.fingerprint) } }
+    guard budget.analyses > 0 else {
+      for finding in open.joined() where plan.rejected[finding.fingerprint] == nil {
+        plan.rejected[finding.fingerprint] = plan.result.proposedFixes(for: finding).first.map {
+          CheckedFix(fix: $0, failure: .notChecked)
+        }
+      }
+      return false
+    }
     let fixes = fixes ?? check(checker, open.flatMap(\.self))
     plan.rejected.merge(fixes.filter { $0.value.failure != nil }) { $1 }
     var selected = zip(steps, open).flatMap { step, findings in

@@ -74,6 +74,11 @@ package struct RepairPlan: Sendable {
       ? open(steps[index].consequences).filter { $0.rule.severity >= .medium } : own
   }
 
+  /// Whether the finding has a fix that the search could not check within its work limit.
+  package func hasUncheckedFix(_ finding: Finding) -> Bool {
+    rejected[finding.fingerprint]?.failure == .notChecked && finding.choice == nil
+  }
+
   /// The index of the step that has each finding of the original or the patched spec, by its fingerprint.
   package func stepIndices() -> [String: Int] {
     Dictionary(

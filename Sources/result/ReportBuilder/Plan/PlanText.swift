@@ -126,21 +126,29 @@ package struct PlanText {
   /// suffice.
   private func need(of index: Int) -> ResolutionKey? {
     if plan.steps[index].patches.contains(where: \.isChoice) { return .decision }
-    return plan.open(in: index).first { $0.rule.severity >= .medium }.map {
-      $0.resolution.edits.isEmpty ? $0.resolution.needs.first?.kind ?? .decision : .decision
-    }
+    return plan.open(in: index).first { $0.rule.severity >= .medium && !plan.hasUncheckedFix($0) }
+      .map {
+        $0.resolution.edits.isEmpty ? $0.resolution.needs.first?.kind ?? .decision : .decision
+      }
   }
 
   /// The closing text, which names the steps that need user input, or else the verdict after all
   /// steps.
   package var ending: String {
     let needs = plan.steps.indices.map(need)
-    let open = ResolutionKey.needs.compactMap { kind -> String? in
+    func names(_ steps: [Int]) -> String {
+      steps.count > 12 ? Phrasing.count(steps.count, "step") : Phrasing.steps(steps)
+    }
+    var open = ResolutionKey.needs.compactMap { kind -> String? in
       let steps = needs.indices.filter { needs[$0] == kind }
-      let names = steps.count > 12 ? Phrasing.count(steps.count, "step") : Phrasing.steps(steps)
       let verb = steps.count == 1 ? "needs" : "need"
-      return steps.isEmpty
-        ? nil : "\(Phrasing.capitalized(names)) \(verb) \(kind.request)."
+      return steps.isEmpty ? nil : "\(Phrasing.capitalized(names(steps))) \(verb) \(kind.request)."
+    }
+    let unchecked = needs.indices.filter { plan.open(in: $0).contains(where: plan.hasUncheckedFix) }
+    if !unchecked.isEmpty {
+      open.append(
+        "The work limit left some fixes of \(names(unchecked)) unchecked, so analyze again after the other changes."
+      )
     }
     guard open.isEmpty else { return open.joined(separator: " ") }
     let verdict = Verdict(plan.result)
