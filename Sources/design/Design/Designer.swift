@@ -54,9 +54,12 @@ package enum Designer {
   {
     guard needsProposal(analysis), let settled = SettledSpec(analysis) else { return nil }
     // Resolve no conflict if a witness region or escrow already meets the stated requirements.
-    if let design = stated.value?.presented, let verdict = design.verdict,
-      verdict.status != .fallsShort,
-      settled.keepsRequirements && !settled.analysis.usesEscrow
+    // That design is costly, so build it only if it can have either.
+    let onlyAddsPlaces = settled.keepsRequirements && !settled.analysis.usesEscrow
+    let mayUseEscrow = analysis.facts.graph.data.contains { $0.isBounded || $0.isEscrowed }
+    if onlyAddsPlaces || mayUseEscrow, let design = stated.value?.presented,
+      let verdict = design.verdict, verdict.status != .fallsShort,
+      onlyAddsPlaces
         || design.analysis.choices.isEmpty
           && design.analysis.usesEscrow
           && design.analysis.requirements.stated.allSatisfy({
