@@ -27,7 +27,7 @@ extension Alternative {
     if let name = reason.firstMatch(of: #/^`([^`]+)` has /#)?.1 {
       let store = full.facts.graph.store(String(name))
       let reads = store.flatMap {
-        StoreProfile($0, in: full.facts, knowledge: full.knowledge, outlines: []).readLoad
+        StoreProfile($0, in: full.facts, knowledge: full.knowledge).readLoad
       }
       let factor = max(store?.loadFactor?.factor ?? 0, reads?.factor ?? 0)
       return factor > 1 ? nil : "\(name) is at \(factor) of its capacity"

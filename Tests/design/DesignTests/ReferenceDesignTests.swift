@@ -117,8 +117,7 @@ struct ReferenceDesignTests {
       """
     let analysis = try analyze(spec(workload, ([Self.bucket], [])))
     let profile = StoreProfile(
-      analysis.facts.graph.stores[0], in: analysis.facts, knowledge: analysis.knowledge,
-      outlines: [])
+      analysis.facts.graph.stores[0], in: analysis.facts, knowledge: analysis.knowledge)
     // The average load is 30% of the peak.
     #expect(abs(profile.traffic.writeUnits - 1500 / Double(isBlob ? 1 : size)) < 1e-6)
     #expect(abs(profile.traffic.writtenBytes - 150_000) < 1e-3)

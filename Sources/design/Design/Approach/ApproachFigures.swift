@@ -97,7 +97,7 @@ struct ApproachFigures {
     guard proposal?.isVendorFree == true,
       let limits = analysis.knowledge.archetypes.archetype(.sql)?.envelope
     else { return nil }
-    let load = StoreProfile(store, in: analysis.facts, knowledge: analysis.knowledge, outlines: [])
+    let load = StoreProfile(store, in: analysis.facts, knowledge: analysis.knowledge)
       .load
     let deployments = store.value.per == nil ? 1 : Double(store.nodes.regions.count)
     return [LoadMeasure.writes, .freshReads, .size].lazy.compactMap { measure in

@@ -36,7 +36,7 @@ package struct SimplerDesign: Sendable {
     guard Designer.hasTarget(analysis), !graph.isUnbuilt,
       graph.stores.allSatisfy({ $0.product != nil && $0.value.legacy?.value != true })
     else { return nil }
-    let cost = CostEstimate(analysis.facts, analysis.knowledge, outlines: [])
+    let cost = CostEstimate(analysis.facts, analysis.knowledge, tables: [])
     guard let reason = Self.mismatch(in: analysis, costing: cost),
       let file = Self.requirements(of: analysis)?.file(named: analysis.facts.file.name),
       let unbuilt = analysis.evaluating(file), let design = Designer.target(of: unbuilt),

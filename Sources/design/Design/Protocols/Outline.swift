@@ -15,9 +15,6 @@ package struct Outline: Sendable {
     /// The rows per second at peak, and on average.
     let rate: Double
     let averageRate: Double
-    /// The delay before the recovery job claims a new row, and the claim's duration, in seconds.
-    package let wait: Double
-    package let lease: Double
 
     /// The time for which a row is kept so that it detects repeats, in seconds.
     package static let retention = 30 * 86400.0
@@ -45,10 +42,28 @@ package struct Outline: Sendable {
   /// The requirements of its operation that hold once it is implemented.
   let provides: [RequirementKind]
   package var table: Table?
+  /// The delay before the recovery job claims a new row of `table`, and the claim's duration, in
+  /// seconds.
+  package var claim = (wait: 0.0, lease: 0.0)
   /// Whether the outline describes all steps of its operation, rather than only their recovery.
   package var isWhole = false
   /// The paths of the other subjects that the outline covers: a lock, or the rows of a job.
   var parts: [String] = []
+
+  /// The option that outlines a subject, before its timers and texts are computed.
+  private struct Match {
+    let topic: DecisionTopic
+    let option: DecisionOption
+    let subject: Subject
+    var operation: OperationNode?
+    var tableName: String?
+    var table: Table?
+  }
+
+  /// The tables of the outlines. Unlike the timers, they need no estimates of failover times.
+  static func tables(in facts: FactBase, knowledge: KnowledgeBase) -> [Table] {
+    matches(in: facts, knowledge: knowledge, pending: []).compactMap(\.table)
+  }
 
   /// The outlines of a system that is still to be built.
   ///
@@ -56,12 +71,42 @@ package struct Outline: Sendable {
   package static func all(in facts: FactBase, knowledge: KnowledgeBase, pending: Set<String> = [])
     -> [TargetDesign.Choice]
   {
+    matches(in: facts, knowledge: knowledge, pending: pending).map { match in
+      let (option, subject) = (match.option, match.subject)
+      guard let operation = match.operation else {
+        let item = subject.kind == .data ? facts.graph.item(subject.name) : nil
+        return .init(
+          option, of: match.topic, for: subject, in: facts,
+          figures: item.map { figures(of: $0, in: facts.graph) } ?? [:])
+      }
+      let parameters = OutlineParameters(operation, facts)
+      var choice = TargetDesign.Choice(
+        option, of: match.topic, for: subject, in: facts,
+        figures: parameters.figures.merging([
+          "table": match.tableName.map(code),
+          pending.contains(subject.name) ? "pending" : "waits": "",
+        ]) { $1 })
+      choice.outline?.isWhole = option.recipe.covers.contains(wholeHazard)
+      let jobs = option.id == "claimed-job" ? operation.writes.map(\.record.path) : []
+      choice.outline?.parts =
+        jobs + [operation.plan.lock.stated?.value.record.path].compactMap(\.self)
+      choice.outline?.table = match.table
+      let waits = ["send-after-commit": 0, "tracked-object": parameters.uploadAge]
+      let age = parameters.recovery.age
+      choice.outline?.claim = (wait: waits[option.id] ?? age, lease: age)
+      return choice
+    }
+  }
+
+  private static func matches(in facts: FactBase, knowledge: KnowledgeBase, pending: Set<String>)
+    -> [Match]
+  {
     let graph = facts.graph
     guard graph.description.isNew else { return [] }
     var tables = Set(graph.data.map(\.name))
     let own = knowledge.topics.filter { $0.isCustom && $0.use != nil }
     return knowledge.topics.filter { $0.use?.stage == .outlines }.flatMap { topic in
-      facts.all(topic.subject).compactMap { subject -> TargetDesign.Choice? in
+      facts.all(topic.subject).compactMap { subject -> Match? in
         let operation = subject.kind == .operation ? graph.operation(subject.name) : nil
         guard operation?.service?.value.legacy?.value != true,
           graph.description.blueprints.owner(ofPath: subject.path) == nil,
@@ -75,37 +120,22 @@ package struct Outline: Sendable {
           options.first { wanted.contains($0.id) } ?? options.first {
             !isPending || $0.recipe.table != nil
           } ?? options[0]
-        guard let operation else {
-          let item = subject.kind == .data ? graph.item(subject.name) : nil
-          return .init(
-            option, of: topic, for: subject, in: facts,
-            figures: item.map { figures(of: $0, in: graph) } ?? [:]
-          )
-        }
+        var match = Match(topic: topic, option: option, subject: subject, operation: operation)
+        guard let operation else { return match }
         // An outline for a whole operation applies only if the spec does not give its steps.
-        let isWhole = option.recipe.covers.contains(Self.wholeHazard)
-        guard !isWhole || operation.lacksProtocol else { return nil }
-        let parameters = OutlineParameters(operation, facts)
-        let name = option.recipe.table.map { unusedName("\(subject.name)-\($0)", tables.contains) }
-        if let name { tables.insert(name) }
-        var choice = TargetDesign.Choice(
-          option, of: topic, for: subject, in: facts,
-          figures: parameters.figures.merging([
-            "table": name.map(code), isPending ? "pending" : "waits": "",
-          ]) { $1 })
-        choice.outline?.isWhole = isWhole
-        let jobs = option.id == "claimed-job" ? operation.writes.map(\.record.path) : []
-        choice.outline?.parts =
-          jobs + [operation.plan.lock.stated?.value.record.path].compactMap(\.self)
-
-        if let name, let store = parameters.store {
-          let waits = ["send-after-commit": 0, "tracked-object": parameters.uploadAge]
-          choice.outline?.table = Table(
-            name: name, store: store.name, rate: facts.budgets.rate(of: operation),
-            averageRate: facts.averageRate(of: operation),
-            wait: waits[option.id] ?? parameters.recovery.age, lease: parameters.recovery.age)
+        guard !option.recipe.covers.contains(wholeHazard) || operation.lacksProtocol else {
+          return nil
         }
-        return choice
+        guard let suffix = option.recipe.table else { return match }
+        let name = unusedName("\(subject.name)-\(suffix)", tables.contains)
+        tables.insert(name)
+        match.tableName = name
+        match.table = OutlineParameters(operation, facts).store.map {
+          Table(
+            name: name, store: $0.name, rate: facts.budgets.rate(of: operation),
+            averageRate: facts.averageRate(of: operation))
+        }
+        return match
       }
     }
   }
@@ -124,6 +154,8 @@ package struct Outline: Sendable {
 }
 
 extension [TargetDesign.Choice] {
+  var tables: [Outline.Table] { compactMap(\.outline?.table) }
+
   /// The operations whose steps are only outlined.
   package var outlinedOperations: [String] {
     unique(filter { $0.outline?.isWhole == true }.map(\.subject))

@@ -71,7 +71,7 @@ package struct Declined: Sendable {
     let facts = design.analysis.facts
     let budget = design.source.description.constraints?.value.budget?.value.dollars ?? .infinity
     let cluster = facts.graph.stores.map {
-      StoreProfile($0, in: facts, knowledge: design.analysis.knowledge, outlines: [])
+      StoreProfile($0, in: facts, knowledge: design.analysis.knowledge)
     }.first {
       $0.store.isSourceOfTruth && $0.nodes >= Self.cluster.nodes && $0.bytes > 0
         && $0.bytes < Self.cluster.bytes && $0.archetype?.kind != .memory && !$0.isOnClients

@@ -57,7 +57,8 @@ extension TargetDesign.NewStore {
   private init(_ store: StoreNode, _ placement: Placement, _ candidate: Candidate, _ brief: Brief) {
     let analysis = candidate.analysis
     let profile = StoreProfile(
-      store, in: analysis.facts, knowledge: brief.knowledge, outlines: candidate.score.outlines)
+      store, in: analysis.facts, knowledge: brief.knowledge, tables: candidate.score.outlines.tables
+    )
     let layout = placement.layout
     let growth = brief.spec.growth
     name = store.name

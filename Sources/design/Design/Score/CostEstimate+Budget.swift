@@ -19,7 +19,7 @@ extension CostEstimate {
 
   package static let budgetCheck: BudgetCheck = { facts, knowledge in
     guard !facts.graph.isUnbuilt else { return .notShown("the spec has no deployment to price") }
-    return CostEstimate(facts, knowledge, outlines: Outline.all(in: facts, knowledge: knowledge))
+    return CostEstimate(facts, knowledge, tables: Outline.tables(in: facts, knowledge: knowledge))
       .conclusion(in: facts)
   }
 

@@ -52,12 +52,12 @@ package struct CostEstimate: Sendable {
   /// The factors between the estimate and the ends of its range.
   private static let spread = (low: 0.75, high: 1.5)
 
-  init(_ facts: FactBase, _ knowledge: KnowledgeBase, outlines: [TargetDesign.Choice]) {
+  init(_ facts: FactBase, _ knowledge: KnowledgeBase, tables: [Outline.Table]) {
     let graph = facts.graph
     paths =
       graph.data.count { !$0.value.derivedFrom.isEmpty }
       + graph.operations.count { $0.value.batch != nil }
-    var pricing = Pricing(facts, knowledge, outlines: outlines)
+    var pricing = Pricing(facts, knowledge, tables: tables)
     var lines = facts.graph.stores.compactMap { pricing.line(for: $0) }
     lines += pricing.serverLine().map { [$0] } ?? []
     self.lines = lines

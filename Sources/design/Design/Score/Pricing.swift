@@ -9,7 +9,7 @@ import TextFormatting
 struct Pricing {
   private let facts: FactBase
   private let knowledge: KnowledgeBase
-  private let outlines: [TargetDesign.Choice]
+  private let tables: [Outline.Table]
   let prices: PriceList
   private var products: Set<String> = []
 
@@ -20,9 +20,9 @@ struct Pricing {
 
   private var spec: SystemDescription { facts.graph.description }
 
-  init(_ facts: FactBase, _ knowledge: KnowledgeBase, outlines: [TargetDesign.Choice]) {
+  init(_ facts: FactBase, _ knowledge: KnowledgeBase, tables: [Outline.Table]) {
     (self.facts, self.knowledge) = (facts, knowledge)
-    self.outlines = outlines
+    self.tables = tables
     prices = PriceList(knowledge)
   }
 
@@ -96,7 +96,7 @@ struct Pricing {
   /// Returns `nil` for a store on devices or at sites, whose hardware is not part of the bill.
   mutating func line(for store: StoreNode) -> CostEstimate.Line? {
     let profile = StoreProfile(
-      store, in: facts, knowledge: knowledge, outlines: outlines)
+      store, in: facts, knowledge: knowledge, tables: tables)
     guard !profile.isOnClients else { return nil }
     var line = CostEstimate.Line(
       name: store.name, product: (store.product?.id ?? "") + (profile.offering?.skill ?? ""),

@@ -45,7 +45,7 @@ package struct Score: Sendable {
     }
     var flaws = broken.map { Flaw(kind: .forbidden, key: $0, subject: "", text: $0) }
     let profiles = analysis.facts.graph.stores.map {
-      StoreProfile($0, in: analysis.facts, knowledge: analysis.knowledge, outlines: outlines)
+      StoreProfile($0, in: analysis.facts, knowledge: analysis.knowledge, tables: outlines.tables)
     }
     if countsCapacity { flaws += profiles.compactMap(Self.overload) }
     let fit = StoreFit(analysis.facts, analysis.knowledge)
@@ -88,7 +88,7 @@ package struct Score: Sendable {
     portedBlueprints = analysis.description.instances.compactMap { instance in
       BlueprintDesign.database(of: instance, in: analysis).map { (instance.name, $0.fit) }
     }.filter { $0.fit != .tested }
-    cost = CostEstimate(analysis.facts, analysis.knowledge, outlines: outlines)
+    cost = CostEstimate(analysis.facts, analysis.knowledge, tables: outlines.tables)
     let results =
       findings.count == analysis.findings.count
       ? analysis.requirements : analysis.requirements.counting(findings)

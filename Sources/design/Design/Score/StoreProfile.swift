@@ -72,7 +72,7 @@ struct StoreProfile {
 
   init(
     _ store: StoreNode, in facts: FactBase, knowledge: KnowledgeBase,
-    outlines: [TargetDesign.Choice]
+    tables: [Outline.Table] = []
   ) {
     let spec = facts.graph.description
     let id = store.product?.id ?? ""
@@ -98,7 +98,7 @@ struct StoreProfile {
     measureWrites(facts)
     measureReads(facts)
     if !store.isCache { addBursts(facts.budgets) }
-    for table in outlines.compactMap(\.outline?.table) where table.store == store.name {
+    for table in tables where table.store == store.name {
       add(table)
     }
     if store.isCache {

@@ -25,7 +25,7 @@ enum StoreSizing {
     else { return nil }
     let profile = StoreProfile(
       store, in: workload.facts, knowledge: workload.brief.knowledge,
-      outlines: workload.outlines.value)
+      tables: workload.outlineTables.value)
     let count = min(
       max(whole(profile.demand), offering.leastShards, placement.isSharded ? 2 : 1), mostShards)
     guard count > 1 else { return nil }

@@ -13,7 +13,7 @@ import YAMLDocument
 final class Workload: Sendable {
   let brief: Brief
   let facts: FactBase
-  let outlines: Once<[TargetDesign.Choice]>
+  let outlineTables: Once<[Outline.Table]>
   private let allNeeds: [Needs]
 
   /// The name of a dummy store for unplaced items, since some needs are inferred only for stored
@@ -37,7 +37,7 @@ final class Workload: Sendable {
     let hasOwnTopics = brief.knowledge.topics.contains { $0.isCustom && $0.use != nil }
     (facts, allNeeds) = brief.analysis.evaluatingFacts(
       of: spec, in: file, withEstimates: hasOwnTopics)
-    outlines = Once { [facts] in Outline.all(in: facts, knowledge: brief.knowledge) }
+    outlineTables = Once { [facts] in Outline.tables(in: facts, knowledge: brief.knowledge) }
   }
 
   func needs(of operation: OperationNode) -> Needs {

@@ -6,6 +6,7 @@ struct Attempts {
   private let operation: String
   private let name: String
   private let outlined: Outline.Table
+  private let claim: (wait: Double, lease: Double)
   private let hasSteps: Bool
 
   private static let open = "open"
@@ -16,9 +17,10 @@ struct Attempts {
 
   /// Returns `nil` if the choice's outline has no table. `name` makes a table name unique.
   init?(_ choice: TargetDesign.Choice, name: (String) -> String) {
-    guard let table = choice.outline?.table else { return nil }
+    guard let outline = choice.outline, let table = outline.table else { return nil }
     operation = choice.subject
     outlined = table
+    claim = outline.claim
     hasSteps = choice.id == "saga"
     self.name = name(Names.identifier(table.name))
   }
@@ -44,11 +46,11 @@ struct Attempts {
       $0.assignments =
         [Binding(.status, .text(Self.open)), Binding(.payload, .computed(Column.payload.name))]
         + step
-        + [Binding(.dueAt, .time(outlined.wait))]
+        + [Binding(.dueAt, .time(claim.wait))]
       $0.note = "The outline says from what to derive the ID, and which key a call gets."
     }
     let advancing = Statement(.update, name, key: key, onNoRow: .end).with {
-      $0.assignments = step + [Binding(.dueAt, .time(outlined.lease))]
+      $0.assignments = step + [Binding(.dueAt, .time(claim.lease))]
       $0.conditions =
         Condition.status([Self.open]) + [Condition(.nextStep, .equal, .computed("finished_step"))]
     }
@@ -78,7 +80,7 @@ struct Attempts {
         steps: [
           .init(
             name: "poll",
-            actions: Lease(for: nil, stated: .seconds(outlined.lease)).claim(due, key: key)),
+            actions: Lease(for: nil, stated: .seconds(claim.lease)).claim(due, key: key)),
           Lease.backOff("back-off", in: name, key: key, states: [Self.open]),
         ]),
       .pruning(
