@@ -118,13 +118,13 @@ struct ModelBuilder {
       instruction.rows | instruction.appended | instruction.modified | instruction.validated
     let services =
       instruction.reaches | instruction.withdraws | instruction.asks | instruction.sharedKey
-    let isFenced = plans.contains { $0.actions.contains { $0.instruction.fencing == .token } }
     return
       (instruction.isEffect && !instruction.isRemembered
       || instruction.opcode == .read && instruction.cell == Instruction.absent
         && instruction.effect == Instruction.absent)
       && watched == 0 && cells | services == 0 && instruction.sends | instruction.enables == 0
-      && instruction.accessCount == 0 && !isFenced
+      && instruction.accessCount == 0
+      && !plans.contains { $0.actions.contains { $0.instruction.fencing == .token } }
   }
 
   private func completesPolledRow(_ role: Int) -> Bool {
