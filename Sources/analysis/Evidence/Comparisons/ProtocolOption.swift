@@ -15,13 +15,14 @@ struct ProtocolOption {
   /// Builds the option's run. Returns `nil` if the protocol cannot be simulated for this spec.
   init?(_ builder: RunBuilder, _ target: RunTarget, isSpecified: Bool = false) {
     var target = target
-    // Raise the request count for stores and transactions, because a p99 needs several hundred
-    // samples.
-    if target.subject.fits(.raft) || target.subject.fits(.saga) {
-      target.changes.append(ParameterChange(.calls, 750))
-    }
     var builder = builder
     builder.allowsTooFewValidators = true
+    // Raise the request count for stores and transactions, because a p99 needs several hundred
+    // samples. The count is per region, so lower it if there are many.
+    if target.subject.fits(.raft) || target.subject.fits(.saga) {
+      let regions = (try? builder.run(target))?.clientRegions.count ?? 1
+      target.changes.append(ParameterChange(.calls, regions > 3 ? 400 : 750))
+    }
     guard let built = try? builder.run(target) else { return nil }
     (self.builder, self.target, self.built) = (builder, target, built)
     self.isSpecified = isSpecified
