@@ -15,8 +15,10 @@ import sys
 import tempfile
 import time
 
+import yaml
+
 STARTER = "templates/systems/order-platform.yaml"
-SMALL_SPECS = ["Examples/*.yaml", "templates/systems/requirements.yaml"]
+APPROACH_CASES = "Tests/Fixtures/design-cases/approach.yaml"
 PROPOSALS = ["Tests/Fixtures/designs/*.yaml", "knowledge/blueprints/*/examples/*.yaml"]
 EXISTING_SYSTEMS = ["Tests/Fixtures/systems/*.yaml"]
 LOAD = "import sys, yaml; yaml.load(open(sys.argv[1]), Loader=yaml.CSafeLoader)"
@@ -68,6 +70,16 @@ def reports_hold(name: str, patterns: list[str], slowest: float, median: float |
     return holds(f"{name}, slowest", runs[-1], "pytm", pytm, slowest) and median_holds
 
 
+def small_specs_hold() -> bool:
+    """Checks the design cases for the approach, which are specs of about ten lines without stores."""
+    defaults = {"dsdesign": 1, "system": {"name": "Small"}, "topology": {"regions": {"eu": {"zones": ["a", "b", "c"]}}}}
+    with open(APPROACH_CASES) as cases, tempfile.TemporaryDirectory() as folder:
+        for index, case in enumerate(yaml.safe_load(cases).values()):
+            with open(f"{folder}/{index}.yaml", "w") as spec:
+                yaml.safe_dump(defaults | case["spec"], spec, sort_keys=False)
+        return reports_hold("small specs", [f"{folder}/*.yaml"], slowest=5, median=2)
+
+
 analyze = (sys.argv[1], "analyze")
 quick = (*analyze, "--format", "concise", "--evidence", "none")
 pytm = python(MODEL)
@@ -77,7 +89,7 @@ with tempfile.NamedTemporaryFile(suffix=".yaml") as large, tempfile.NamedTempora
     results = [
         holds("starter, concise", measure(*quick, STARTER), "pytm", pytm, 0.5),
         holds("starter, default report", measure(*analyze, STARTER), "pytm", pytm, 3),
-        reports_hold("small specs", SMALL_SPECS, slowest=5, median=2),
+        small_specs_hold(),
         reports_hold("proposals", PROPOSALS, slowest=10, median=2),
         reports_hold("systems", EXISTING_SYSTEMS, slowest=30),
         holds("300 operations", measure(*analyze, medium.name), "pytm", pytm, 20),
