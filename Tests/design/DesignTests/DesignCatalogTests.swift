@@ -5,6 +5,7 @@ import SystemModel
 import Foundation
 import TestScale
 import Testing
+import YAMLDocument
 
 @testable import Design
 
@@ -22,6 +23,22 @@ struct DesignCatalogTests {
   @Test func `only topics that the designer decides have edits and rewrites`() throws {
     let unused = try builtIn.get().topics.filter { $0.use == nil }.flatMap(\.options)
     #expect(unused.filter { $0.recipe.rewrite != nil || $0.recipe.edits != nil }.map(\.id) == [])
+  }
+
+  // The designer skips an option that makes the spec invalid, so a typo would go unnoticed.
+  @Test func `the edits of every option are valid spec keys and values`() throws {
+    let sections: [SubjectKind: String] = [
+      .operation: "operations", .data: "data", .store: "stores", .service: "services",
+    ]
+    for topic in try builtIn.get().topics {
+      for option in topic.options {
+        for edit in option.recipe.edits?.entries ?? [] {
+          let value = edit.value["*"].map { YAMLValue.map([.init("any", $0)]) } ?? edit.value
+          let path = [sections[topic.subject] ?? topic.subject.rawValue, "any", edit.key]
+          #expect(SpecFormat.accepts(value, at: path), "\(option.id): \(edit.key)")
+        }
+      }
+    }
   }
 
   @Test func `every pattern has a handbook page with sources`() throws {
