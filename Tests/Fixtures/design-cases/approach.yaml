@@ -6,6 +6,15 @@ a linearizable register in three zones has a synchronous standby:
   approach: [sync-standbys@db, linearizable@load, a primary and 2 standbys in 3 zones]
   stances: {load: CP, save: CP}
 
+many stale reads take no consensus:
+  spec:
+    requirements: {survive: zone, data_loss: none}
+    data: {values: {type: register}}
+    operations:
+      load: {rate: 45k/s, reads: [values], requirements: {staleness: 10s}}
+      save: {rate: 50/s, writes: [values]}
+  approach: [sync-standbys@db]
+
 recovery in seconds takes an election:
   spec:
     requirements: {consistency: linearizable, survive: zone, recovery_time: 20s}

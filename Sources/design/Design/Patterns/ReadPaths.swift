@@ -122,8 +122,13 @@ enum ReadPaths {
       let added = count - (!remote.isEmpty || placement.offering.copies == nil ? 1 : 0)
       let known = workload.graph.store(store)?.value.replicas.values.count ?? 0
       var replicas = sketch.stores[store]["replicas"]?.items ?? []
-      let zones = (remote.isEmpty ? [placement.regions[0]] : placement.regions).flatMap(
+      var zones = (remote.isEmpty ? [placement.regions[0]] : placement.regions).flatMap(
         workload.brief.zones)
+      // Avoid the primary's zone: a replica there could acknowledge a commit, and then be lost with
+      // the primary. The read replicas of a managed service never acknowledge one.
+      if zones.count > 1, placement.offering.isVendorFree || !workload.brief.isRented(placement) {
+        zones.removeFirst()
+      }
       let wanted = min(
         added * (remote.isEmpty ? 1 : placement.regions.count), placement.offering.mostReaders ?? 8)
       while replicas.count < known + wanted {
