@@ -432,7 +432,7 @@ options:
         independent: {}
     parameters:
       - {if: standbys, say: "$subject has a primary and $standbys $spread, and a commit waits for $awaited."}
-      - &trip {if: trip, say: Each write waits $trip for another region.}
+      - &trip {if: trip, say: Each write waits at least $trip for another region.}
       - *promotion
       - *pause
       - *remote
