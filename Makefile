@@ -141,7 +141,8 @@ bench-search: dependencies
 	@$(BUILD_RELEASE) --product search-benchmark >&2
 	@scripts/bench/bench_search.py $(dir $(RELEASE))search-benchmark
 
-# Compares dsdesign's claims with the behavior of real servers (docs/lab.md). Uses Debian's Python libraries.
+# Compares dsdesign's claims with the behavior of real servers (docs/contributing/lab.md).
+# Uses Debian's Python libraries.
 LAB ?= --write
 lab: build
 	@lab/install.sh
@@ -151,7 +152,8 @@ lab: build
 	$(if $(filter-out --write,$(LAB)),,/usr/bin/python3 -m lab.races $(RELEASE) $(LAB))
 	$(if $(filter-out --write,$(LAB)),,@$(MAKE) --no-print-directory lab-sql)
 
-# Runs the output of `design --format sql` on real servers (docs/sql.md). Debian has no MySQL, but conda-forge does.
+# Runs the output of `design --format sql` on real servers (docs/reference/sql.md).
+# Debian has no MySQL, but conda-forge does.
 lab-sql: build
 	@lab/install.sh
 	@[ -x .build/mysql/bin/mysqld ] || ! command -v micromamba >/dev/null || \

@@ -1,4 +1,4 @@
-# Written by `make lab`; see docs/lab.md. In how many tries each outcome was seen, and what the facts
+# Written by `make lab`; see docs/contributing/lab.md. In how many tries each outcome was seen, and what the facts
 # that it tests were said to be.
 - product: postgresql
   version: "15.18"

@@ -10,7 +10,7 @@
 # `cannot_show`: why no such run exists; reports print this with the finding.
 #
 # To add a scenario, copy `of`, `fault` and `harm` from a similar entry. Then add `evidence: ID` to the
-# topic's options, or `counterexample: ID` to the rules. A new model needs code; see ARCHITECTURE.md.
+# topic's options, or `counterexample: ID` to the rules. A new model needs code; see CONTRIBUTING.md.
 
 async-failover:
   shows: How many acknowledged writes a failover loses, and the cost of waiting for replicas.

@@ -1,1 +1,1 @@
-"""Holds what dsdesign says of products against the products themselves; see docs/lab.md."""
+"""Holds what dsdesign says of products against the products themselves; see docs/contributing/lab.md."""

@@ -127,7 +127,7 @@ def arguments():
     parser.add_argument("--short", action="store_true", help="a few trials that no load disturbs")
     parser.add_argument("--recorded", action="store_true", help="compare the recorded outcomes; starts no server")
     parser.add_argument("--times", action="store_true", help="in place of trials, time lag and takeover")
-    parser.add_argument("--write", action="store_true", help="write knowledge/measured.yaml and docs/lab.md")
+    parser.add_argument("--write", action="store_true", help="write knowledge/measured.yaml and the manual's table")
     options = parser.parse_intermixed_args()
     if unknown := [name for name in options.products if name not in NAMES]:
         parser.error(f"there is no product '{unknown[0]}' in the lab")

@@ -1,4 +1,4 @@
-"""The measured outcomes: knowledge/measured.yaml, and the part of docs/lab.md that is made of it."""
+"""The measured outcomes: knowledge/measured.yaml, and the part of docs/contributing/lab.md that is made of it."""
 import itertools
 import json
 import pathlib
@@ -9,9 +9,9 @@ import yaml
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 MEASURED = ROOT / "knowledge/measured.yaml"
-PAGE = ROOT / "docs/lab.md"
+PAGE = ROOT / "docs/contributing/lab.md"
 HEAD = """\
-# Written by `make lab`; see docs/lab.md. In how many tries each outcome was seen, and what the facts
+# Written by `make lab`; see docs/contributing/lab.md. In how many tries each outcome was seen, and what the facts
 # that it tests were said to be.
 """
 

@@ -1,5 +1,5 @@
 # Kubernetes workloads and Compose services: the expressions that the image mappings share, and the mapping for
-# applications. docs/scan.md describes the format and the attributes of a container.
+# applications. docs/reference/scan.md describes the format and the attributes of a container.
 
 shared:
   # A mapping for an image defines `server` (a pattern for its commands) and `data_paths`.

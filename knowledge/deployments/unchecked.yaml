@@ -1,5 +1,5 @@
 # The files and resources that may hold a store but that a scan cannot check. They make the verdict incomplete. The first
-# entry that matches gives the reason. docs/scan.md describes the format.
+# entry that matches gives the reason. docs/reference/scan.md describes the format.
 
 let:
   store_words: >-

@@ -1,4 +1,4 @@
-# Capacity budgets that are exceeded or nearly exceeded. The arithmetic is described in docs/budgets.md.
+# Capacity budgets that are exceeded or nearly exceeded. The arithmetic is described in docs/reference/budgets.md.
 # The rules for a lost zone or region, a store with cold caches, a slow message, a broker's throughput and a broker's
 # deduplication window read the same facts, and are in overload.yaml, timeouts.yaml, brokers.yaml and settings.yaml.
 

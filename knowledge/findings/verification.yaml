@@ -1,4 +1,4 @@
-# The model checker's properties (docs/verification.md). These rules have `search` in place of `when`.
+# The model checker's properties (docs/reference/verification.md). These rules have `search` in place of `when`.
 #
 # `search` lists the kinds of violation that a rule reports. Most races, retries and crashes are reported by more
 # specific rules in other files. If a rule in `described_by` reports the same problem, that finding gets the trace. The

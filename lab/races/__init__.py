@@ -1,1 +1,1 @@
-"""Compares the model checker with real databases on generated specs (docs/lab.md)."""
+"""Compares the model checker with real databases on generated specs (docs/contributing/lab.md)."""

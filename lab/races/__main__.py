@@ -141,7 +141,7 @@ def arguments() -> argparse.Namespace:
     scope = parser.add_mutually_exclusive_group()
     scope.add_argument("--seeds", type=int, nargs="+", default=SEEDS, metavar="N", help=f"default: 0 to {SEEDS[-1]}")
     scope.add_argument("--short", action="store_true", help="run a few specs, and skip missing servers")
-    scope.add_argument("--write", action="store_true", help="update the counts in docs/lab.md")
+    scope.add_argument("--write", action="store_true", help="update the counts in docs/contributing/lab.md")
     parser.add_argument("--cache", type=pathlib.Path, metavar="DIR", help="save and reuse the database outcomes")
     parser.add_argument("--verbose", action="store_true", help="print every comparison")
     options = parser.parse_args()

@@ -1,4 +1,4 @@
-"""Judges the outcome of two runs by the properties in docs/verification.md."""
+"""Judges the outcome of two runs by the properties in docs/reference/verification.md."""
 
 import itertools
 from collections.abc import Iterator

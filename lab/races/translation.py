@@ -1,4 +1,4 @@
-"""Translates a generated operation to SQL, following docs/format.md and docs/verification.md.
+"""Translates a generated operation to SQL, following docs/reference/format.md and docs/reference/verification.md.
 
 This must stay independent of the checker's compiler: change it only to match the documented meaning of a key.
 

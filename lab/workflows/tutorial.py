@@ -10,7 +10,7 @@ import tempfile
 from .. import machine
 from .databases import Database
 
-PAGE = pathlib.Path(__file__).parents[2] / "docs/tutorial.md"
+PAGE = pathlib.Path(__file__).parents[2] / "docs/guide/tutorial.md"
 
 
 def check(database: Database, dsdesign: str) -> list[str]:

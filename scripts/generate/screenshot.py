@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Regenerates docs/report.png, the manual's picture of the HTML report.
+"""Regenerates docs/guide/report.png, the manual's picture of the HTML report.
 
 Usage: scripts/generate/screenshot.py DSDESIGN
 """
@@ -26,7 +26,7 @@ def main() -> None:
         browser = playwright.chromium.launch(executable_path=shutil.which("chromium"))
         page = browser.new_page(viewport={"width": 1100, "height": 720})
         page.goto(report.as_uri())
-        page.screenshot(path=ROOT / "docs" / "report.png")
+        page.screenshot(path=ROOT / "docs" / "guide" / "report.png")
         browser.close()
 
 

@@ -9,7 +9,7 @@ package struct MarkdownReview {
   package init(_ review: Review) { self.review = review }
 
   /// Renders a Mustache template, which can include `partials` by name. The built-in template is
-  /// `templates/report/review.mustache`, and `docs/templates.md` lists the variables.
+  /// `templates/report/review.mustache`, and `docs/reference/templates.md` lists the variables.
   ///
   /// - Throws: The location and cause of a syntax error in the template.
   package func render(template: SourceFile, partials: [String: String]) throws(TemplateProblem)
@@ -45,6 +45,6 @@ package struct TemplateProblem: Error {
     }
     diagnostic = Diagnostic(
       "cannot parse the template: \(words)", at: location, fileName: file.name,
-      help: "see docs/templates.md for the available syntax and variables")
+      help: "see docs/reference/templates.md for the available syntax and variables")
   }
 }

@@ -3,8 +3,8 @@ import ReportModel
 
 /// A design review: an analysis presented as a document for a review meeting.
 ///
-/// Templates read its properties by name (`docs/templates.md`), so renaming or removing one
-/// requires a new `version`. Every string is single-line Markdown, unless its comment says
+/// Templates read its properties by name (`docs/reference/templates.md`), so renaming or removing
+/// one requires a new `version`. Every string is single-line Markdown, unless its comment says
 /// otherwise.
 package struct Review: Sendable {
   package typealias Line = ReviewContent.Line

@@ -39,10 +39,10 @@ import Testing
     }
   }
 
-  /// The cells in each row of the first table in `docs/isolation.md`.
+  /// The cells in each row of the first table in `docs/reference/isolation.md`.
   static let documented: [[String]] = {
     let page = ProjectKnowledge.folder.deletingLastPathComponent().appending(
-      path: "docs/isolation.md")
+      path: "docs/reference/isolation.md")
     let lines = (try? String(contentsOf: page, encoding: .utf8))?.split(separator: "\n") ?? []
     return lines.filter { $0.hasPrefix("| `product:") }.map { line in
       line.split(separator: "|").map { $0.trimmingCharacters(in: [" ", "`"]) }

@@ -43,7 +43,7 @@ import Testing
 
   @Test func `every blueprint has examples, and the manual lists it`() throws {
     let manual = try String(
-      contentsOf: Tool.root.appending(path: "docs/blueprints.md"), encoding: .utf8)
+      contentsOf: Tool.root.appending(path: "docs/reference/blueprints.md"), encoding: .utf8)
     let list = try Tool.run("init").output
     #expect(Self.names.count >= 14)
     for name in Self.names {

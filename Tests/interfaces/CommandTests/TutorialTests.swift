@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Follows `docs/tutorial.md` in an empty folder.
+/// Follows `docs/guide/tutorial.md` in an empty folder.
 ///
 /// A `yaml` block creates the manifest or the spec, a `diff` block edits the spec, and an `sh` block
 /// runs commands. A command must exit with 0 unless its comment says otherwise. List items that
@@ -27,7 +27,7 @@ struct TutorialTests {
 
   private static func blocks(under heading: String) throws -> [Block] {
     let page = try String(
-      contentsOf: Tool.root.appending(path: "docs/tutorial.md"), encoding: .utf8)
+      contentsOf: Tool.root.appending(path: "docs/guide/tutorial.md"), encoding: .utf8)
     let section = page.components(separatedBy: "\n## ").first { $0.hasPrefix(heading) }
     let parts = try #require(section).components(separatedBy: "```")
     return stride(from: 1, to: parts.count - 1, by: 2).map { index in
@@ -41,7 +41,7 @@ struct TutorialTests {
   }
 
   @Test mutating func `the tutorial designs a system and writes its review`() throws {
-    try follow("Design a new system")
+    try follow("Build on a blueprint")
     let review = try String(contentsOf: folder.url.appending(path: "review.html"), encoding: .utf8)
     #expect(review.contains("Ticket shop"))
   }

@@ -4,7 +4,7 @@ import Testing
 
 /// Checks the specs in the guides to the format.
 struct FormatReferenceTests {
-  @Test(arguments: ["format.md", "new-system.md"])
+  @Test(arguments: ["reference/format.md", "guide/new-system.md"])
   func `every whole spec in a guide is valid`(name: String) throws {
     let file = URL(fileURLWithPath: #filePath).appending(path: "../../../../docs/" + name)
     let page = try String(contentsOf: file.standardized, encoding: .utf8)

@@ -25,7 +25,7 @@ struct ReviewCommand: ParsableCommand {
       review first compares them as options, and takes the first as the author's choice. \
       --adr-dir also maintains an architecture decision record (ADR) for that choice, or else \
       for each choice that is hard to reverse. See \
-      docs/templates.md for the variables available to custom templates.
+      docs/reference/templates.md for the variables available to custom templates.
       """)
 
   @Argument(help: "The spec file; '-' reads standard input.", completion: .specs)

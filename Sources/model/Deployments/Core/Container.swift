@@ -1,7 +1,7 @@
 import Diagnostics
 
 /// The attributes that Kubernetes containers and Compose services share, so that each image needs
-/// only one mapping. docs/scan.md lists them.
+/// only one mapping. docs/reference/scan.md lists them.
 enum Container {
   /// - Parameters:
   ///   - command: The entry point and its arguments.

@@ -1,7 +1,7 @@
 import Diagnostics
 
-/// Converts each way of installing a Helm chart to a `chart` resource. docs/scan.md lists its
-/// attributes.
+/// Converts each way of installing a Helm chart to a `chart` resource. docs/reference/scan.md lists
+/// its attributes.
 enum ChartRelease {
   static let kind = "chart"
 

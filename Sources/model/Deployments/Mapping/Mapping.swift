@@ -2,8 +2,8 @@ import Diagnostics
 import Knowledge
 import YAMLDocument
 
-/// A rule that converts resources of certain kinds into spec fragments. See docs/scan.md for the
-/// format.
+/// A rule that converts resources of certain kinds into spec fragments. See docs/reference/scan.md
+/// for the format.
 package struct Mapping: Sendable {
   package let id: String
   package let node: YAMLNode

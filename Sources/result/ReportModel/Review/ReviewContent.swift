@@ -2,7 +2,7 @@ import Markup
 import SystemModel
 
 /// What a review has in addition to the report. Templates read the properties of the nested types by name
-/// (`docs/templates.md`), so none may be renamed or removed.
+/// (`docs/reference/templates.md`), so none may be renamed or removed.
 package struct ReviewContent: Sendable {
   /// The maximum number of decisions of each kind that the summary asks the team to make.
   package static let askLimit = 3

@@ -163,7 +163,7 @@ import Testing
 
   /// Custom templates depend on these properties, so every new property must be documented.
   @Test func `every template variable is documented`() throws {
-    let text = String(decoding: try Sample.file("docs/templates.md").bytes, as: UTF8.self)
+    let text = String(decoding: try Sample.file("docs/reference/templates.md").bytes, as: UTF8.self)
     let report = try Sample.starter("settlement-network")
     let checklist = Review.Checklist(
       state: "", items: [.init(question: "", answer: "", shown: "", owner: "", note: "")])
@@ -174,7 +174,7 @@ import Testing
     #expect(names.count > 80)
     let documented = Set(
       text.matches(of: /`(?:[a-z]+\.)?([a-zA-Z]+)(?:\[\]|\?)?`/).map { String($0.output.1) })
-    #expect(names.subtracting(documented).isEmpty, "docs/templates.md does not name them")
+    #expect(names.subtracting(documented).isEmpty, "docs/reference/templates.md does not name them")
   }
 
   private func collect(_ value: Any, into names: inout Set<String>) {
