@@ -1,4 +1,6 @@
-// Former names of public types, kept for source compatibility.
+import SystemModel
+
+// Former names of public declarations, kept for source compatibility.
 
 @available(*, deprecated, renamed: "FeasibilityConflict")
 public typealias Clash = FeasibilityConflict
@@ -60,6 +62,12 @@ public typealias UnsaidFact = UnspecifiedFact
 extension NumberDetails {
   @available(*, deprecated, renamed: "RouteDetails")
   public typealias Way = RouteDetails
+
+  @available(*, deprecated, renamed: "routes")
+  public var ways: [RouteDetails] { routes }
+
+  @available(*, deprecated, renamed: "routeOfOperation")
+  public var wayOfOperation: [Int] { routeOfOperation }
 }
 
 extension ProductEvaluation {
@@ -70,6 +78,9 @@ extension ProductEvaluation {
 extension TopologyLatencies {
   @available(*, deprecated, renamed: "RoundTripEstimate")
   public typealias Way = RoundTripEstimate
+
+  @available(*, deprecated, renamed: "roundTrip(from:to:)")
+  public func way(_ from: Place, _ to: Place) -> RoundTripEstimate { roundTrip(from: from, to: to) }
 }
 
 extension Analysis {
@@ -85,4 +96,9 @@ extension FailureOutcome {
 extension StoreInputs {
   @available(*, deprecated, renamed: "replicaTimeoutMilliseconds")
   public var patienceMilliseconds: Double? { replicaTimeoutMilliseconds }
+}
+
+extension SimulationInputs {
+  @available(*, deprecated, renamed: "roundTrip(from:to:)")
+  public func way(_ from: Place, _ to: Place) -> LinkLatency { roundTrip(from: from, to: to) }
 }

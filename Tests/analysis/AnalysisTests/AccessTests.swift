@@ -17,7 +17,7 @@ import Testing
       data: {x: {store: db}}
       operations: {get: {reads: [x], from: [r]}}
       """, with: ProjectKnowledge.base)
-    let options = analysis.numbers.details.ways[0].options
+    let options = analysis.numbers.details.routes[0].options
     #expect(options.filter(\.isInUse).map(\.id) == [way])
   }
 
@@ -43,10 +43,10 @@ import Testing
   {
     let liars = try analyze(Self.fourPlaces("bft"), with: minimalKnowledge([:])).numbers
     #expect(liars.operations[0].latency?.floorMilliseconds == 15)
-    #expect(liars.details.ways[0].options.map(\.id) == ["leader-quorum-write"])
+    #expect(liars.details.routes[0].options.map(\.id) == ["leader-quorum-write"])
     let crashing = try analyze(Self.fourPlaces("raft"), with: minimalKnowledge([:])).numbers
     #expect(crashing.operations[0].latency?.floorMilliseconds == 10)
-    #expect(crashing.details.ways[0].options.contains { $0.id == "local-write" })
+    #expect(crashing.details.routes[0].options.contains { $0.id == "local-write" })
   }
 
   private static func call(_ more: String) -> String {

@@ -93,7 +93,7 @@ extension ProjectKnowledge {
     }
     let slowest = worst.milliseconds(atQuantile: 0.99)
     let details = analysis.numbers.details
-    for option in details.ways[details.wayOfOperation[index]].options
+    for option in details.routes[details.routeOfOperation[index]].options
     where option.isInUse
       && (isBelow(option.p99Milliseconds, slowest) || isBelow(slowest, option.p99Milliseconds))
     {

@@ -6,7 +6,7 @@ import Testing
 @Suite struct FailurePairTests {
   private func pairs(_ text: String, project: Bool = false) throws -> [String] {
     try analyze(text, with: project ? ProjectKnowledge.base : minimalKnowledge([:])).numbers.details
-      .ways[0]
+      .routes[0]
       .pairs.map { "\($0.first.name) + \($0.second.name)" }
   }
 

@@ -57,14 +57,14 @@ import Testing
 
   @Test func `alternative protocols are estimated for the same placement`() throws {
     let analysis = try analyze(Self.threeZones, with: minimalKnowledge([:]))
-    let ways = analysis.numbers.details.ways
-    func median(_ way: Int, _ id: String) -> Double? {
-      ways[way].options.first { $0.id == id }?.p50Milliseconds
+    let routes = analysis.numbers.details.routes
+    func median(_ route: Int, _ id: String) -> Double? {
+      routes[route].options.first { $0.id == id }?.p50Milliseconds
     }
     // Only the leader's write and flush count: 10 + 1 + 2.
     #expect(median(0, "leader-write") == 13)
     #expect(median(0, "leader-quorum-write") == 14)
-    #expect(ways[0].options.first { $0.id == "leader-quorum-write" }?.isInUse == true)
+    #expect(routes[0].options.first { $0.id == "leader-quorum-write" }?.isInUse == true)
     #expect(median(0, "commit-wait-write") == nil, "the clock error is unknown")
     #expect(median(1, "lease-read") == 11)
     #expect(median(1, "follower-read") == 11)
@@ -317,7 +317,7 @@ import Testing
     let alike = try #require(put.losses.first { $0.loss.name == "db at r/b" })
     #expect(alike.loss.alike == 1)
     #expect(alike.outcome.state == .goesOn)
-    let pairs = analysis.numbers.details.ways[0].pairs
+    let pairs = analysis.numbers.details.routes[0].pairs
     #expect(pairs.contains { $0.first.name == "db at r/b" && $0.second.name == "db at r/b" })
   }
 
@@ -459,7 +459,7 @@ import Testing
 
   @Test func `operations with the same route are estimated once`() throws {
     let analysis = try ScaleTests.whole.get()
-    #expect(analysis.numbers.details.ways.count < 20)
+    #expect(analysis.numbers.details.routes.count < 20)
     #expect(analysis.numbers.operations.count == ScaleTests.size)
     #expect(
       analysis.numbers.operations[8].singlePoints.map(\.name).contains { $0.contains("s8 at") })

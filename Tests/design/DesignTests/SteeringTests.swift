@@ -47,11 +47,11 @@ struct SteeringTests {
       constraints: {required: [postgresql]}
       requirements: {survive: region, data_loss: none, recovery_time: 1m}
       """
-    let ways = try Proposal(spec(header, data: "orders: {class: booking}")).needs.values
+    let results = try Proposal(spec(header, data: "orders: {class: booking}")).needs.values
       .filter { $0.how.contains("would meet it") }
-    #expect(ways.count == 2)
+    #expect(results.count == 2)
     #expect(
-      ways.allSatisfy { $0.how.hasSuffix("It does not use `postgresql`, which is required.") })
+      results.allSatisfy { $0.how.hasSuffix("It does not use `postgresql`, which is required.") })
   }
 
   @Test func `a budget buys a cheaper design`() throws {

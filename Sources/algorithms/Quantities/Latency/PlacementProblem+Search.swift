@@ -69,11 +69,13 @@ extension PlacementProblem {
   /// starting point would exceed that limit.
   private func starts(among candidates: [Int], count: Int) -> [Int] {
     let steps = candidates.count * count * count * (count + clients.count)
-    let ways = candidates.map { candidate in
+    let latencies = candidates.map { candidate in
       clients.reduce(0) { $0 + $1.weight * (roundTrips.milliseconds($1.place, candidate) ?? 1e15) }
     }
-    return candidates.indices.sorted { ways[$0] < ways[$1] }.prefix(min(24, Self.stepLimit / steps))
-      .sorted().map { candidates[$0] }
+    return candidates.indices.sorted { latencies[$0] < latencies[$1] }.prefix(
+      min(24, Self.stepLimit / steps)
+    )
+    .sorted().map { candidates[$0] }
   }
 
   private func bestExchange(

@@ -56,7 +56,7 @@ extension ComparisonPlanner {
       || writers.contains { !$0.servicePlaces.isEmpty && $0.instances > places.count }
     let pairs = places.flatMap { from in
       places.filter { $0 != from || sharesPlaces }.map {
-        inputs.way(from, $0).medianMilliseconds
+        inputs.roundTrip(from: from, to: $0).medianMilliseconds
       }
     }
     return pairs.min() ?? 1

@@ -62,7 +62,8 @@ extension ComparisonPlanner {
       let trial = MergeTrial(replicas: min(item.writingReplicas, 30))
       let delay =
         store.lag.milliseconds
-        + (store.nodes.map { inputs.way(first, $0).medianMilliseconds }.max() ?? 0) / 2
+        + (store.nodes.map { inputs.roundTrip(from: first, to: $0).medianMilliseconds }.max() ?? 0)
+        / 2
       let total = node.writers.compactMap { $0.value.rate?.value.perSecond }.reduce(0, +)
       let stated = node.hottestShare.flatMap { total > 0 ? total * $0.low : nil }
       let rows = [MergeKind.register, merge].enumerated().map { index, kind in

@@ -82,7 +82,7 @@ extension ComparisonPlanner {
       let nodes = inputs.store(finding.subject.name)?.nodes, let leader = nodes.first,
       let remote = nodes.first(where: { $0.region != leader.region })
     else { return nil }
-    let distance = BuiltRun.text(inputs.way(leader, remote).medianMilliseconds)
+    let distance = BuiltRun.text(inputs.roundTrip(from: leader, to: remote).medianMilliseconds)
     return commits(
       of: finding.subject.name, assuming: ", with the third region assumed to be \(distance) away"
     ) { today, _ in

@@ -61,7 +61,7 @@ struct Cluster<P: ReplicatedStore> {
     let topology = Simulation.Topology(
       places: places.map { .init($0.description) },
       roundTrips: places.map { from in
-        places.map { nanoseconds(inputs.way(from, $0).medianMilliseconds) }
+        places.map { nanoseconds(inputs.roundTrip(from: from, to: $0).medianMilliseconds) }
       }, nodes: Array(places.indices), link: .init(jitter: .exponential(meanMilliseconds: 0.02)))
     let entries = faults.map {
       FaultSchedule.Entry(at: Self.start + $0.at, lasting: $0.lasting, $0.fault)

@@ -23,7 +23,8 @@ extension RunBuilder {
     guard let leader = copies.first, awaited > 0, copies.count > 1 else {
       return DiskModel(sync: store.flush)
     }
-    let paths = copies.dropFirst().map { inputs.way(leader, $0).medianMilliseconds }.sorted()
+    let paths = copies.dropFirst().map { inputs.roundTrip(from: leader, to: $0).medianMilliseconds }
+      .sorted()
     let path = paths[min(awaited, paths.count) - 1] + atCopies
     return DiskModel(sync: .shifted(byMilliseconds: path, store.flush), overlaps: true)
   }

@@ -113,7 +113,8 @@ extension RunBuilder {
 
     // The service's disk stands in for its database, so add the round trip to the database to each
     // flush.
-    let trip = inputs.way(operation.entry(from: home.region) ?? home, home).medianMilliseconds
+    let trip = inputs.roundTrip(from: operation.entry(from: home.region) ?? home, to: home)
+      .medianMilliseconds
     plan.disks[0] = DiskModel(
       sync: .shifted(byMilliseconds: trip, rows.map(commit)?.sync ?? plan.disk.sync), overlaps: true
     )

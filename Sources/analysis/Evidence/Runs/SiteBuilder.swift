@@ -115,15 +115,16 @@ struct SiteBuilder {
       var path = ProtocolDeployment.NetworkPath(roundTrip: 0, jitter: latency)
       path.isOrdered = false
       return path
-    case (.node(let a), .node(let b)): return Self.path([inputs.way(a, b)])
+    case (.node(let a), .node(let b)): return Self.path([inputs.roundTrip(from: a, to: b)])
     case (.clients(let region, let entry), .node(let place)),
       (.node(let place), .clients(let region, let entry)):
       let here = Place(region: region)
       let paths =
-        entry.map { [inputs.way(here, $0), inputs.way($0, place)] } ?? [inputs.way(here, place)]
+        entry.map { [inputs.roundTrip(from: here, to: $0), inputs.roundTrip(from: $0, to: place)] }
+        ?? [inputs.roundTrip(from: here, to: place)]
       return Self.path(paths + (work.map { [$0] } ?? []))
     case (.callers(let here), .node(let place)), (.node(let place), .callers(let here)):
-      return Self.path([inputs.way(here, place)] + (work.map { [$0] } ?? []))
+      return Self.path([inputs.roundTrip(from: here, to: place)] + (work.map { [$0] } ?? []))
     // Clients do not talk to each other.
     default: return .init(roundTrip: 0)
     }

@@ -70,7 +70,7 @@ final class NumbersJSON: Sendable {
       }
       object["staleness"] = .object(view)
     }
-    object["way"] = .int(Int64(numbers.details.wayOfOperation[index]))
+    object["way"] = .int(Int64(numbers.details.routeOfOperation[index]))
   }
 
   // MARK: The system
@@ -100,7 +100,7 @@ final class NumbersJSON: Sendable {
       ("assumptions", JSONSection(numbers.assumedKeys, assumption)),
       ("distances", JSONSection(numbers.distances, distance)),
       ("clock", .value(clock)),
-      ("ways", JSONSection(details.ways, route)),
+      ("ways", JSONSection(details.routes, route)),
       ("leases", JSONSection(details.leases, lease)),
       ("detectors", JSONSection(details.detectors, detector)),
       ("elections", JSONSection(details.elections, election)),

@@ -24,7 +24,7 @@ extension NumbersSections {
       && (numbers.operations[index].latency != nil || numbers.operations[index].availability != nil)
     {
       let key = Key(
-        route: details.wayOfOperation[index],
+        route: details.routeOfOperation[index],
         budget: operation.budget.map { $0 / .milliseconds(1) },
         target: operation.availabilityTarget, bound: operation.stalenessMilliseconds)
       if let place = places[key] {

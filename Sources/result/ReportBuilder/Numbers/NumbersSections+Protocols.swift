@@ -45,7 +45,7 @@ extension NumbersSections {
     } else {
       names = Set(subjects.map(\.name))
     }
-    let route = details.ways.first { route in
+    let route = details.routes.first { route in
       route.operations.contains { names.contains(analysis.operations[$0].subject.name) }
         && route.options.count > 1
     }

@@ -71,7 +71,7 @@ struct NumbersBuilder {
       graph: graph, latency: latency.parts, clockMilliseconds: clockMilliseconds,
       clockKey: clockKey)
     return NumberDetails(
-      ways: details, wayOfOperation: routeIndices, leases: timing.leases(),
+      routes: details, routeOfOperation: routeIndices, leases: timing.leases(),
       detectors: timing.detectors(), elections: timing.elections(),
       droppedWrites: timing.droppedWrites(), retries: timing.retries(),
       timeouts: timing.timeouts(all), placements: PlacementModel(graph: graph).numbers(),

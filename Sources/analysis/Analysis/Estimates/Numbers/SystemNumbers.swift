@@ -267,9 +267,9 @@ public final class SystemNumbers: Sendable {
 /// The estimates that only reports need, computed on first use.
 public struct NumberDetails: Sendable {
   /// The distinct routes and their results.
-  public let ways: [RouteDetails]
-  /// For each operation, an index into `ways`.
-  public let wayOfOperation: [Int]
+  public let routes: [RouteDetails]
+  /// For each operation, an index into `routes`.
+  public let routeOfOperation: [Int]
   /// The locks, leases and elections that specify a lease.
   public let leases: [LeaseNumbers]
   /// The failure detectors that specify their timing.

@@ -9,7 +9,7 @@ public struct SimulationInputs: Sendable {
   let assumed: AssumedValues
 
   /// The round-trip time between nodes in two locations.
-  public func way(_ from: Place, _ to: Place) -> LinkLatency {
+  public func roundTrip(from: Place, to: Place) -> LinkLatency {
     let trip = graph.distances.expected(from, to)
     let isAssumed = trip.origin == .assumed
     switch trip.spread {

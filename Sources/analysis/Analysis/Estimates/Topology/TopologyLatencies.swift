@@ -44,7 +44,7 @@ public struct TopologyLatencies: Sendable {
   }
 
   /// The latency between two locations, which is nonzero even within a zone.
-  public func way(_ from: Place, _ to: Place) -> RoundTripEstimate {
+  public func roundTrip(from: Place, to: Place) -> RoundTripEstimate {
     let trip = distances.expected(from, to)
     return RoundTripEstimate(
       medianMilliseconds: trip.milliseconds,

@@ -70,7 +70,8 @@ struct ConflictScenario: FailureScenario {
         trace.record(lane, "acknowledges write \(write.number)\(unseen)", at: write.asked)
       }
     }
-    let trip = nanoseconds(context.inputs.way(places[0], places[other]).medianMilliseconds)
+    let trip = nanoseconds(
+      context.inputs.roundTrip(from: places[0], to: places[other]).medianMilliseconds)
     let meeting = isPartitioned ? end : trip + 200_000
     if let loser = lost.first {
       let text =

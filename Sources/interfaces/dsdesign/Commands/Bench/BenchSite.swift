@@ -11,7 +11,7 @@ extension ProtocolBenchmarks.Plan {
   init(_ topology: TopologyLatencies, named name: String) {
     let places = topology.places
     let paths = places.map { from in
-      places.map { ProtocolDeployment.NetworkPath(topology.way(from, $0)) }
+      places.map { ProtocolDeployment.NetworkPath(topology.roundTrip(from: from, to: $0)) }
     }
     let clients = topology.clients.compactMap { places.firstIndex(of: $0) }
     let flush = DiskModel(sync: .constant(milliseconds: topology.flushMilliseconds))
@@ -45,7 +45,7 @@ extension ProtocolBenchmarks.Plan {
         let isNear = from.region == to.region
         let ends = isNear ? "zones of \(from.region)" : "\(from.region) to \(to.region)"
         guard seen.insert(ends).inserted else { continue }
-        let path = topology.way(from, to)
+        let path = topology.roundTrip(from: from, to: to)
         texts.append(
           "\(ends) \(FigureText.time(path.medianMilliseconds))"
             + (path.isAssumed ? " (assumed)" : "")
