@@ -30,7 +30,7 @@ package enum Designer {
   /// nothing to choose counts as having one.
   package static func isUnbuilt(_ analysis: Analysis) -> Bool {
     analysis.facts.graph.isUnbuilt
-      && (!analysis.description.declaresProduct || Brief(analysis) != nil)
+      && (!analysis.description.declaresProduct || DesignInput(analysis) != nil)
   }
 
   static func hasTarget(_ analysis: Analysis) -> Bool {
@@ -84,9 +84,9 @@ package enum Designer {
         || analysis.facts.graph.isUnbuilt)
     var design = TargetDesign(analysis: analysis)
     if isBuilt { design.apply(plan?.value ?? design.ownPlan()) }
-    if let brief = Brief(design.analysis) {
+    if let input = DesignInput(design.analysis) {
       let patched = design
-      design = Declined.designing(brief, by: approachFirst)
+      design = Declined.designing(input, by: approachFirst)
       if patched.isChanged {
         (design.source, design.isChanged, design.choices) = (
           analysis, true, patched.choices + design.choices
@@ -148,24 +148,24 @@ package enum Designer {
   }
 
   /// Chooses the approach on vendor-free stores, and then the products that implement it.
-  private static func approachFirst(_ brief: Brief) -> TargetDesign {
-    guard brief.isNew else { return withoutOwnDefects(brief) }
-    var search = Search(brief.vendorFree, limit: approachLimit)
+  private static func approachFirst(_ input: DesignInput) -> TargetDesign {
+    guard input.isNew else { return withoutOwnDefects(input) }
+    var search = Search(input.vendorFree, limit: approachLimit)
     search.searchSubsystems()
-    guard let approach = search.best else { return withoutOwnDefects(brief) }
-    var brief = brief
-    brief.schemes = approach.sketch.schemes.filter { brief.spec.data[$0.key] != nil }
-    var design = withoutOwnDefects(brief)
+    guard let approach = search.best else { return withoutOwnDefects(input) }
+    var input = input
+    input.schemes = approach.sketch.schemes.filter { input.spec.data[$0.key] != nil }
+    var design = withoutOwnDefects(input)
     design.approachScore = approach.score
     // Carry the choices other than stores over to the vendor-free design. Price may have decided
     // them, and the reports with and without products must agree.
     let paths = design.selection.filter { !$0.key.hasPrefix("store ") }
-    design.lazyVendorFree = Once { [brief = brief.vendorFree, products = design.stores] in
+    design.lazyVendorFree = Once { [input = input.vendorFree, products = design.stores] in
       let selection = approach.sketch.selection.merging(paths) { own, _ in own }
-      let aligned = Search(brief, from: selection, limit: 1).best
+      let aligned = Search(input, from: selection, limit: 1).best
       let winner =
         aligned.flatMap { approach.score.isBetter(than: $0.score) ? nil : $0 } ?? approach
-      guard var design = TargetDesign(winner, brief) else { return nil }
+      guard var design = TargetDesign(winner, input) else { return nil }
       design.apply(design.ownPlan())
       for index in design.stores.indices { design.stores[index].prefer(products) }
       return design
@@ -174,20 +174,20 @@ package enum Designer {
   }
 
   /// Completes the design, and retries without any option that adds a defective operation or item.
-  private static func withoutOwnDefects(_ brief: Brief) -> TargetDesign {
-    var brief = brief
-    var design = complete(brief)
-    while let choice = design.defectiveChoice, brief.withheld.count < finalistLimit {
-      brief.withheld.insert([choice.id, choice.subject])
-      let next = complete(brief)
+  private static func withoutOwnDefects(_ input: DesignInput) -> TargetDesign {
+    var input = input
+    var design = complete(input)
+    while let choice = design.defectiveChoice, input.withheld.count < finalistLimit {
+      input.withheld.insert([choice.id, choice.subject])
+      let next = complete(input)
       guard next.obstacles.isEmpty else { break }
       design = next
     }
     return design
   }
 
-  private static func complete(_ brief: Brief) -> TargetDesign {
-    var search = Search(brief)
+  private static func complete(_ input: DesignInput) -> TargetDesign {
+    var search = Search(input)
     search.searchSubsystems()
     search.mergeStores()
     search.repairSimplest()
@@ -201,13 +201,13 @@ package enum Designer {
         index == simplest && !candidate.score.flaws.contains { $0.kind == .overloaded }
       guard
         isRepairable || finalists.allSatisfy({ candidate.score.isBetter(than: $0.design.score) }),
-        var design = TargetDesign(candidate, brief)
+        var design = TargetDesign(candidate, input)
       else { continue }
       design.apply(design.ownPlan())
       finalists.append((design, candidate))
     }
     guard let best = Score.ranking(finalists.map(\.design.score)).first else {
-      var failed = TargetDesign(analysis: brief.analysis)
+      var failed = TargetDesign(analysis: input.analysis)
       failed.obstacles =
         search.obstacles.isEmpty
         ? ["None of its options completes this spec, so declare the stores yourself."]
@@ -219,7 +219,7 @@ package enum Designer {
     let others = search.candidates.filter { $0.sketch.tree != winner.sketch.tree }.map { other in
       (other, checked.first { $0.0 == other.sketch.tree }?.1)
     }
-    design.alternatives = Alternative.all(others, losingTo: winner, checked: design.score, brief)
+    design.alternatives = Alternative.all(others, losingTo: winner, checked: design.score, input)
     let rivals = others.map { ($0, $1 ?? $0.score) }
     let ranked = Score.ranking(rivals.map(\.1)).map { rivals[$0] }
     let fit = Dictionary(
@@ -227,17 +227,17 @@ package enum Designer {
         let isFit = other.score.shortfalls.allSatisfy {
           $0.size == 0 || !winner.score.meets($0.requirement)
         }
-        return other.sketch.placements.map { (brief.title(of: $0.placement), isFit) }
+        return other.sketch.placements.map { (input.title(of: $0.placement), isFit) }
       }
     ) { $0 || $1 }
     for index in design.stores.indices {
       design.stores[index].exclude(fit.filter { !$0.value }.map(\.key))
       let nonDefault = design.score.nonDefaultStores.first { $0.store == design.stores[index].name }
-      design.stores[index].justification = nonDefault?.reason(in: design, ranked, brief)
+      design.stores[index].justification = nonDefault?.reason(in: design, ranked, input)
       if nonDefault?.dependsOnSize == true,
-        brief.tree["stores"][design.stores[index].name]["product"] == nil,
+        input.tree["stores"][design.stores[index].name]["product"] == nil,
         let items = codes(
-          design.stores[index].items.filter { brief.guessesSize(of: $0, in: winner.sketch) })
+          design.stores[index].items.filter { input.guessesSize(of: $0, in: winner.sketch) })
       {
         design.stores[index].notes.append(
           "**This product was chosen for the assumed size of \(items).** State the `size`, because a relational database may be enough."
@@ -245,12 +245,12 @@ package enum Designer {
       }
     }
     // Estimate no growth limit with blueprints, whose own limits the capacity model does not know.
-    if brief.spec.uses.isEmpty {
-      design.lazyGrowth = Once { [winner] in GrowthLimit(of: winner, brief) }
+    if input.spec.uses.isEmpty {
+      design.lazyGrowth = Once { [winner] in GrowthLimit(of: winner, input) }
     }
     design.hasProse =
-      brief.spec.system.value.summary != nil
-      || String(decoding: brief.analysis.facts.file.bytes, as: UTF8.self).contains(
+      input.spec.system.value.summary != nil
+      || String(decoding: input.analysis.facts.file.bytes, as: UTF8.self).contains(
         /\s# (?!yaml-language)/)
     design.searched = (search.candidates.count, search.isExhausted)
     return design
@@ -276,12 +276,12 @@ extension TargetDesign {
   }
 
   /// Writes a candidate into the user's files, and analyzes it in full.
-  fileprivate init?(_ candidate: Candidate, _ brief: Brief) {
-    self.init(analysis: brief.analysis)
+  fileprivate init?(_ candidate: Candidate, _ input: DesignInput) {
+    self.init(analysis: input.analysis)
     let sketch = candidate.sketch
     choices = sketch.choices
-    stores = NewStore.all(of: candidate, brief)
-    (broken, selection, isVendorFree) = (sketch.broken, sketch.selection, brief.isVendorFree)
+    stores = NewStore.all(of: candidate, input)
+    (broken, selection, isVendorFree) = (sketch.broken, sketch.selection, input.isVendorFree)
     for (name, placement) in sketch.placements { schemes[name] = placement.explainedScheme }
     var comments = stores.map {
       (path: ["stores", $0.name], text: "\($0.summary), \($0.purpose).")
@@ -293,9 +293,9 @@ extension TargetDesign {
       (path: $0.path, text: "\($0.title): only outlined in the proposal, and not declared here.")
     }
     var tree = sketch.tree
-    tree.removeEntries(of: brief.spec.blueprints)
+    tree.removeEntries(of: input.spec.blueprints)
     comments.removeAll { !tree[$0.path[0]].contains($0.path[1]) }
-    let (editor, keepsLayout) = tree.text(editing: brief.analysis.facts.file)
+    let (editor, keepsLayout) = tree.text(editing: input.analysis.facts.file)
     guard replaceSpec(editor, comments: comments) else { return nil }
     self.keepsLayout = keepsLayout
     // Several options can make the same edits, so take each choice's option ID from the analysis.
@@ -308,7 +308,7 @@ extension TargetDesign {
     for (index, choice) in choices.enumerated() {
       choices[index].id = options["\(choice.topic) \(choice.subject)"] ?? choice.id
     }
-    skillGaps = SkillGap.all(of: candidate, brief)
+    skillGaps = SkillGap.all(of: candidate, input)
   }
 
   /// Analyzes an edited spec. Returns `false` if it is not valid.

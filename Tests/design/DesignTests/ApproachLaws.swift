@@ -143,9 +143,9 @@ struct ApproachLaws {
 
   @Test func `a guarantee is lost with the mechanism that gives it`() throws {
     func missed(withholding options: [[String]]) throws -> [String] {
-      var brief = try #require(Brief(analyze(Self.chat))).vendorFree
-      brief.withheld = Set(options)
-      let first = try #require(Search(brief, limit: 1).best)
+      var input = try #require(DesignInput(analyze(Self.chat))).vendorFree
+      input.withheld = Set(options)
+      let first = try #require(Search(input, limit: 1).best)
       return first.score.shortfalls.filter { $0.size > 0 }.map(\.requirement)
     }
     #expect(try missed(withholding: []) == [])

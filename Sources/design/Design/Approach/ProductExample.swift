@@ -10,10 +10,10 @@ package struct ProductExample: Sendable, Hashable {
   let archetype: String
 }
 
-extension Brief {
+extension DesignInput {
   /// The permitted products that can implement a placement. Its own product, if any, comes first.
   func examples(of placement: Placement, carrying load: [LoadMeasure: Double]) -> [ProductExample] {
-    let brief = withProducts
+    let input = withProducts
     let (kinds, needs) = placement.demand
     let layouts = ([placement.layout.id] + placement.layout.substitutes).compactMap(catalog.layout)
     let isOrdinary = placement.archetype.replication == nil && !kinds.isEmpty
@@ -21,7 +21,7 @@ extension Brief {
     // Prefer specialized stores to general-purpose stores.
     let suited = large.filter { $0.replication != nil } + large.filter { $0.replication == nil }
     let offered: [Placement] = (isOrdinary ? suited : [placement.archetype]).flatMap { kind in
-      layouts.flatMap { brief.placements(of: kind, in: $0) }
+      layouts.flatMap { input.placements(of: kind, in: $0) }
     }
     let usable = [placement.archetype.id] + (placement.scheme?.option.recipe.implementedBy ?? [])
     let all = offered.filter { other in
@@ -35,12 +35,12 @@ extension Brief {
         let product = knowledge.product(id: other.offering.id)
         let isService = product?.managed == .only || product?.platform != nil
         let mayHost = !other.offering.has(.rented) && constraints.managedOnly?.value != true
-        let (title, kind) = (brief.title(of: other), other.archetype.id)
+        let (title, kind) = (input.title(of: other), other.archetype.id)
         let rented = ProductExample(title: title, isManaged: true, archetype: kind)
         let hosted = ProductExample(
           title: String(title.trimmingPrefix("managed ")), isManaged: false, archetype: kind)
         return isService
-          ? [rented] : brief.isRented(other) ? [rented] + (mayHost ? [hosted] : []) : [hosted]
+          ? [rented] : input.isRented(other) ? [rented] + (mayHost ? [hosted] : []) : [hosted]
       })
   }
 }

@@ -37,7 +37,7 @@ extension DecisionOption {
   package var isMerging: Bool { recipe.reference?.has(.ring) == true }
 }
 
-extension Brief {
+extension DesignInput {
   /// The placement that implements a replication option without a product; `nil` if the option does
   /// not support the layout, or if the spec has too few regions for it.
   func reference(_ archetype: Archetype, _ option: DecisionOption, in layout: StoreLayout)

@@ -25,7 +25,7 @@ struct SchemeChoice {
         tree["data"][item.name]["store"] = .text(Self.storeName(index))
       }
     }
-    neutral = Workload(tree, workload.brief)
+    neutral = Workload(tree, workload.input)
   }
 
   private static func storeName(_ index: Int) -> String { "\(Workload.placeholder)\(index)" }
@@ -36,20 +36,20 @@ struct SchemeChoice {
   /// `kinds` lists the suitable kinds of store, best first. `named` lists the products that the
   /// user asks for. If they implement any of the schemes, only those schemes are returned.
   func placements(for index: Int, kinds: [Archetype], named: [Placement]) -> [Placement] {
-    let (brief, layouts) = (workload.brief, groups[index].layouts(workload))
+    let (input, layouts) = (workload.input, groups[index].layouts(workload))
     let ranked = options(for: index)
     // Use SQL to represent all general-purpose databases, because they would get the same scheme.
-    let general = brief.catalog.archetype(.sql)
+    let general = input.catalog.archetype(.sql)
     let distinct = kinds.map { $0.replication == nil ? general ?? $0 : $0 }.groups(by: \.id)
     let all = distinct.map { $0[0] }.flatMap { kind in
       guard kind.replication != nil else {
         return ranked.flatMap { option in
-          layouts.compactMap { brief.reference(kind, option, in: $0) }
+          layouts.compactMap { input.reference(kind, option, in: $0) }
         }
       }
       return layouts.filter { layout in
         kind.products.contains { $0.layouts[layout.id] != nil } || layout.id == "home-regions"
-      }.flatMap { brief.placements(of: kind, in: $0) }
+      }.flatMap { input.placements(of: kind, in: $0) }
     }
     let implemented = all.filter { placement in
       named.contains { placement.scheme?.isImplemented(by: $0) == true }
@@ -58,7 +58,7 @@ struct SchemeChoice {
   }
 
   private func options(for index: Int) -> [DecisionOption] {
-    guard let topic = workload.brief.knowledge.topics.first(where: { $0.id == Scheme.topic }),
+    guard let topic = workload.input.knowledge.topics.first(where: { $0.id == Scheme.topic }),
       let facts = neutral?.facts,
       let store = facts.all(.store).first(where: { $0.name == Self.storeName(index) })
     else { return [] }

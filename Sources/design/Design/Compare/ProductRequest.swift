@@ -120,20 +120,20 @@ package struct ProductRequest {
       return "The designer has no layout for this product. Declare a store with it, and compare "
         + "the two specs with `dsdesign diff`."
     }
-    guard let brief = Brief(constrained) else {
+    guard let input = DesignInput(constrained) else {
       return "The spec leaves no store to choose. Remove a store from the spec, or change its "
         + "`product` and compare the two specs with `dsdesign diff`."
     }
     func placements(in layouts: [StoreLayout]) -> [Placement] {
-      kinds.flatMap { kind in layouts.flatMap { brief.placements(of: kind, in: $0, named: name) } }
+      kinds.flatMap { kind in layouts.flatMap { input.placements(of: kind, in: $0, named: name) } }
     }
-    let available = placements(in: brief.catalog.layouts)
+    let available = placements(in: input.catalog.layouts)
     guard !available.isEmpty else {
       if let platform = knowledge.product(named: name)?.platform,
-        let region = brief.regions.first(where: {
-          brief.provider(of: $0) ?? brief.cloud != platform
+        let region = input.regions.first(where: {
+          input.provider(of: $0) ?? input.cloud != platform
         }),
-        let cloud = brief.provider(of: region) ?? brief.cloud
+        let cloud = input.provider(of: region) ?? input.cloud
       {
         return "It runs only on \(code(platform)), and \(code(region)) is on \(code(cloud))."
       }
@@ -142,7 +142,7 @@ package struct ProductRequest {
     if let role = kinds[0].role, ["cache", "broker"].contains(role) {
       return "It serves as a \(role), and the best design has no use for it."
     }
-    guard let workload = Workload(brief.tree, brief) else { return "" }
+    guard let workload = Workload(input.tree, input) else { return "" }
     // Keep the workload alive, because it owns the graph nodes that the groups refer to.
     defer { withExtendedLifetime(workload) {} }
     let groups = DataGroup.all(in: workload)
@@ -158,7 +158,7 @@ package struct ProductRequest {
     guard kinds.contains(where: \.isGeneral) else {
       return "It is a specialized store, and the designer has no use for it with \(items)."
     }
-    let rivals = brief.constraints.required.values.filter { !design.stores(using: $0).isEmpty }
+    let rivals = input.constraints.required.values.filter { !design.stores(using: $0).isEmpty }
     if let names = codes(rivals) {
       return "The design also has to use \(names), and has no data left for another store."
     }

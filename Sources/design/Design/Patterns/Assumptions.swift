@@ -15,21 +15,21 @@ enum Assumptions {
   private static let guessError = 4.0
 
   static let topology: Rewrite = { _, sketch, workload in
-    guard workload.brief.topology.regions.isEmpty else { return nil }
-    sketch.tree.rest["topology", "regions", Brief.defaultRegion] = ["zones": ["a", "b", "c"]]
+    guard workload.input.topology.regions.isEmpty else { return nil }
+    sketch.tree.rest["topology", "regions", DesignInput.defaultRegion] = ["zones": ["a", "b", "c"]]
     return [:]
   }
 
   /// Spreads the system's totals over the requests and items that have no figure of their own.
   static let load: Rewrite = { _, sketch, workload in
     let graph = workload.graph
-    let scale = workload.brief.spec.system.value.scale?.value
+    let scale = workload.input.spec.system.value.scale?.value
     let requests = graph.operations.filter(\.isRequest)
     let daily = requests.filter { $0.value.rate == nil && $0.value.perDay != nil }
     for operation in daily {
       let average = Double(operation.value.perDay?.value ?? 0) / 86400
       sketch.operations[operation.name].fill([
-        "rate": .rate(average / workload.brief.spec.averageShare)
+        "rate": .rate(average / workload.input.spec.averageShare)
       ])
     }
     let unrated = requests.filter {
@@ -39,7 +39,7 @@ enum Assumptions {
     }
     let rate =
       (scale?.peakRate?.value.perSecond ?? 0) - requests.reduce(0) { $0 + workload.rate(of: $1) }
-    for operation in unrated where !workload.brief.builtOperations.contains(operation.name) {
+    for operation in unrated where !workload.input.builtOperations.contains(operation.name) {
       sketch.operations[operation.name].fill(["rate": .rate(rate / Double(unrated.count))])
     }
     // The part of the system's total data size that no item accounts for yet.
@@ -74,7 +74,7 @@ enum Assumptions {
     }
     let total = scale?.dataSize.map { Double($0.value.bytes) }
     var guesses: [String] = []
-    let primary = workload.brief.catalog.archetype(.sql)?.envelope[.size] ?? .infinity
+    let primary = workload.input.catalog.archetype(.sql)?.envelope[.size] ?? .infinity
     var room = 0.8 * primary / workload.growth + min(rest + bulk, 0)
     for item in unsized where total == nil && workload.isOpen(item) {
       let each = item.value.itemSize.map { Double($0.value.bytes) } ?? usual.itemSize

@@ -7,7 +7,7 @@ import SystemModel
 enum BlueprintUsers {
   static let rewrite: Rewrite = { name, _, workload in
     guard let operation = workload.graph.operation(name) else { return nil }
-    let spec = workload.brief.spec
+    let spec = workload.input.spec
     let read = unique(operation.reads.compactMap { $0.tableOwner(in: spec) })
     return read.isEmpty ? nil : ["read": codes(read)]
   }

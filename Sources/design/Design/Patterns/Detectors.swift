@@ -19,12 +19,12 @@ enum Detectors {
 
   private static func declaring(_ keys: YAMLValue) -> Rewrite {
     { name, sketch, workload in
-      guard workload.brief.isNew,
+      guard workload.input.isNew,
         let detector = workload.graph.detections.first(where: { $0.name == name })?.value,
         detector.method == nil
       else { return nil }
       let period = detector.interval?.value.inSeconds ?? interval
-      let pause = workload.brief.topology.pauses?.value.max?.value.inSeconds ?? 0
+      let pause = workload.input.topology.pauses?.value.max?.value.inSeconds ?? 0
       // SWIM's timeout grows with log n, the number of gossip periods that a suspicion takes to
       // reach the suspect and that the refutation takes to return.
       let members =

@@ -64,13 +64,13 @@ struct Events {
   }
 
   private func route(usingTables: Bool, kinds: [String], _ sketch: inout Sketch) -> Figures? {
-    let brief = workload.brief
+    let input = workload.input
     var routes: [String: String] = [:]
     let declared = workload.graph.stores.first {
       $0.role == .broker && $0.value.legacy?.value != true
     }
-    let isAsked = ["queue", "log"].compactMap(brief.catalog.archetype(_:)).contains {
-      $0.products.contains(where: brief.isRequired)
+    let isAsked = ["queue", "log"].compactMap(input.catalog.archetype(_:)).contains {
+      $0.products.contains(where: input.isRequired)
     }
     var tableQueueRate = 0.0
     for event in open {
@@ -109,11 +109,11 @@ struct Events {
       rest.removeAll { routes[$0] != nil }
     }
     let rate = rest.reduce(0) { $0 + self.rate(of: $1) }
-    var broker = declared.flatMap { brief.openStores.contains($0.name) ? nil : $0.name }
+    var broker = declared.flatMap { input.openStores.contains($0.name) ? nil : $0.name }
     if broker == nil, !rest.isEmpty || declared != nil {
       // A queue suffices only if it can carry the rate and no event has several consumers.
       let fitsQueue =
-        rate <= brief.catalog.archetype(.queue)?.envelope[.writes] ?? 0
+        rate <= input.catalog.archetype(.queue)?.envelope[.writes] ?? 0
         && rest.allSatisfy { receivers[$0]?.count ?? 0 < 2 }
 
       broker =
@@ -177,14 +177,14 @@ struct Events {
 
   /// The regions in which some events are sent and handled.
   private func regions(of events: [String], _ sketch: Sketch) -> [String] {
-    let brief = workload.brief
+    let input = workload.input
     let users = events.flatMap { (senders[$0] ?? []) + (receivers[$0] ?? []) }
     let stores = users.flatMap(\.stores).filter { $0.role != .blob }
     let regions = unique(
       stores.flatMap { sketch.placement(of: $0.name)?.regions ?? $0.allRegions }
-        + (stores.isEmpty ? users.flatMap(brief.entries) : [])
-    ).filter(brief.regions.contains)
-    return regions.isEmpty ? [brief.regions[0]] : regions
+        + (stores.isEmpty ? users.flatMap(input.entries) : [])
+    ).filter(input.regions.contains)
+    return regions.isEmpty ? [input.regions[0]] : regions
   }
 
   private func handlerTime(of receiver: OperationNode) -> Double {

@@ -82,7 +82,7 @@ enum HotWrites {
       let item = operation.writes.max(by: { $0.hottestShare?.low ?? 0 < $1.hottestShare?.low ?? 0 }
       ),
       let share = item.hottestShare?.low,
-      sketch.data[item.name]["hottest_key"] == workload.brief.tree["data"][item.name]["hottest_key"]
+      sketch.data[item.name]["hottest_key"] == workload.input.tree["data"][item.name]["hottest_key"]
     else { return nil }
     let rate = share * workload.load(of: item).rowsWritten * workload.growth
     let slots = min(whole(rate / rowLimit), 10_000)

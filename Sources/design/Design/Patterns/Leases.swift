@@ -22,13 +22,13 @@ enum Leases {
   static let inCoordinationStore: Rewrite = { name, sketch, workload in
     guard let lock = openLock(name, workload),
       let store = sketch.supportingStore(
-        ["coordination"], role: "coordination", in: [workload.brief.regions[0]], workload)
+        ["coordination"], role: "coordination", in: [workload.input.regions[0]], workload)
     else { return nil }
     return declare(lock, in: store, &sketch, workload)
   }
 
   private static func openLock(_ name: String, _ workload: Workload) -> CoordinationNode? {
-    guard workload.brief.isNew else { return nil }
+    guard workload.input.isNew else { return nil }
     return workload.graph.coordination.first {
       $0.name == name && $0.value.store == nil && $0.value.mechanism == nil
     }
@@ -57,7 +57,7 @@ enum Leases {
     let protected = protectedStores(of: lock, workload).map(\.name)
     // Make the lease outlast a process pause, but limit it to half of the required recovery time,
     // because a new holder must wait for it to expire.
-    let pause = workload.brief.topology.pauses?.value.max?.value.inSeconds ?? 0
+    let pause = workload.input.topology.pauses?.value.max?.value.inSeconds ?? 0
     let recovery = holders.compactMap { $0.plan.requirements.recoveryTime?.value.inSeconds }.min()
     let wanted = min(max(term.usual, 3 * pause), (recovery ?? .infinity) / 2)
     let renewal = (max(term.shortest, wanted) / 3).rounded(.down)

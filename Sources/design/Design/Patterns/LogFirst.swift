@@ -49,7 +49,7 @@ enum LogFirst {
       "id": isExact ? code(dedup["name"]?.text ?? "event-id") : nil,
       "approximate": isExact ? nil : "",
       "window": window.map(timeText),
-      "ids": window.map { countText(rounded($0 * rate * workload.brief.spec.averageShare)) },
+      "ids": window.map { countText(rounded($0 * rate * workload.input.spec.averageShare)) },
     ]
   }
 }

@@ -10,11 +10,11 @@ enum OfflineWork {
   private static let bulkRate = 1000.0
 
   static let rewrite: Rewrite = { name, sketch, workload in
-    let brief = workload.brief
+    let input = workload.input
     guard let operation = workload.graph.operation(name), operation.value.steps.isEmpty,
       operation.effects.isEmpty,
       case let regions = unique(operation.value.from.values.map(\.region)).filter(
-        brief.offline.contains),
+        input.offline.contains),
       !regions.isEmpty, case let items = unique(operation.reads + operation.writes), !items.isEmpty,
       // Uniqueness cannot be checked offline, unless each location owns its rows.
       !operation.writes.contains(where: {
@@ -58,7 +58,7 @@ enum OfflineWork {
       }
     }
     value.fill(["service": .text(site.service)])
-    let outage = brief.topology.links.values.compactMap { $0.outage?.value.inSeconds }.max()
+    let outage = input.topology.links.values.compactMap { $0.outage?.value.inSeconds }.max()
     var figures: Figures = [
       "objects": codes(items.filter(\.isBlob).map(\.name)),
       "store": code(site.store), "connected": codes(connected),
@@ -66,7 +66,7 @@ enum OfflineWork {
       "pulls": items.contains { sketch.operations.contains("pull-\($0.name)") } ? "" : nil,
       "outage": outage.map(timeText),
       "shares": codes(operation.writes.filter { $0.isEscrowed }.map(\.name)),
-      "assumed": codes(regions.filter { brief.topology.regions[$0]?.value.kind == nil }),
+      "assumed": codes(regions.filter { input.topology.regions[$0]?.value.kind == nil }),
     ]
     if writes != nil {
       let isOwner = operation.writes.allSatisfy {
@@ -138,23 +138,23 @@ enum OfflineWork {
   )
     -> (store: String, service: String)?
   {
-    let brief = workload.brief
+    let input = workload.input
     if let known = sketch.placements.first(where: { $0.placement.regions == regions }) {
       return (known.name, "\(known.name)-app")
     }
     let isReplicated =
       operation.plan.requirements.survive != nil
-      && regions.allSatisfy { brief.topology.regions[$0]?.value.kind?.value == .site }
-    guard let archetype = brief.catalog.archetype(.device),
-      let layout = brief.catalog.layout("independent"),
-      var placement = brief.placements(of: archetype, in: layout).first(where: {
+      && regions.allSatisfy { input.topology.regions[$0]?.value.kind?.value == .site }
+    guard let archetype = input.catalog.archetype(.device),
+      let layout = input.catalog.layout("independent"),
+      var placement = input.placements(of: archetype, in: layout).first(where: {
         ($0.offering.copies ?? 1 > 1) == isReplicated
       })
     else { return nil }
     placement.regions = regions
     let store = sketch.addStore(placement, workload)
     sketch.services["\(store)-app"].fill([
-      "runs_in": .texts(regions.map { brief.zones(of: $0)[0] }),
+      "runs_in": .texts(regions.map { input.zones(of: $0)[0] }),
       "instances": placement.offering.copies.map { .number($0 * regions.count) },
     ])
     return (store, "\(store)-app")
@@ -178,12 +178,12 @@ enum OfflineWork {
     guard
       item.value.conflict != nil
         || item.readers.contains(where: {
-          $0.value.from.values.contains { workload.brief.offline.contains($0.region) }
+          $0.value.from.values.contains { workload.input.offline.contains($0.region) }
         }),
       // Data that only the offline locations write needs no download.
       item.writers.isEmpty || item.value.home == nil && !item.isLog
         || item.writers.contains(where: {
-          !$0.value.from.values.contains { workload.brief.offline.contains($0.region) }
+          !$0.value.from.values.contains { workload.input.offline.contains($0.region) }
         })
     else { return name }
     sketch.addWorker(

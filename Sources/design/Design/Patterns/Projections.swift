@@ -129,7 +129,7 @@ enum Projections {
     }
     let name = "update-\(writes.keys[0])"
     if sketch.operations[name]["writes"]?.keys == writes.keys,
-      !workload.brief.spec.operations.names.contains(name)
+      !workload.input.spec.operations.names.contains(name)
     {
       sketch.operations[name].fill(["consumes": events])
       return name

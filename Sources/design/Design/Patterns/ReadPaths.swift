@@ -103,7 +103,7 @@ enum ReadPaths {
         operation.stalenessBound ?? .infinity >= $0.placement.archetype.staleSeconds
       })
     else { return nil }
-    let clients = workload.brief.entries(of: operation)
+    let clients = workload.input.entries(of: operation)
     let remote = stores.flatMap { $0.placement.regions.dropFirst() }.filter {
       clients.contains($0) || operation.plan.requirements.survive?.value == .region
     }
@@ -123,10 +123,10 @@ enum ReadPaths {
       let known = workload.graph.store(store)?.value.replicas.values.count ?? 0
       var replicas = sketch.stores[store]["replicas"]?.items ?? []
       var zones = (remote.isEmpty ? [placement.regions[0]] : placement.regions).flatMap(
-        workload.brief.zones)
+        workload.input.zones)
       // Avoid the primary's zone: a replica there could acknowledge a commit, and then be lost with
       // the primary. The read replicas of a managed service never acknowledge one.
-      if zones.count > 1, placement.offering.isVendorFree || !workload.brief.isRented(placement) {
+      if zones.count > 1, placement.offering.isVendorFree || !workload.input.isRented(placement) {
         zones.removeFirst()
       }
       let wanted = min(
@@ -145,7 +145,7 @@ enum ReadPaths {
     ])
     let first = stores[0].placement
     let distant = remote.filter(clients.contains)
-    let trip = distant.map { workload.brief.roundTrip($0, first.regions[0]) }.max()
+    let trip = distant.map { workload.input.roundTrip($0, first.regions[0]) }.max()
     // Omit the advice on replication lag if every region has current data.
     let lags = workload.graph.store(stores[0].name)?.provided.has(.freshCopies) != true
     return [
@@ -177,13 +177,13 @@ enum ReadPaths {
     let permitted = items.compactMap { sketch.permittedRegions[$0.home?.name ?? ""] }.first {
       !$0.isEmpty
     }
-    let clients = permitted ?? workload.brief.entries(of: operation)
+    let clients = permitted ?? workload.input.entries(of: operation)
     guard !items.isEmpty,
       let cache = sketch.supportingStore(
         ["memory"], role: "cache", in: clients.isEmpty ? stores[0].placement.regions : clients,
         workload)
     else { return nil }
-    if !workload.brief.isVendorFree {
+    if !workload.input.isVendorFree {
       sketch.stores[cache].fill(["settings": ["maxmemory-policy": "allkeys-lru"]])
     }
     let rate = workload.rate(of: operation)
@@ -244,7 +244,7 @@ enum ReadPaths {
     guard let (operation, all, _) = sources(name, sketch, workload),
       case let items = needsEdge(operation, workload) ? all : all.filter(\.isBlob), !items.isEmpty,
       // Use no CDN under data residency limits, because it keeps copies wherever its clients are.
-      workload.brief.constraints.residency.isEmpty,
+      workload.input.constraints.residency.isEmpty,
       items.allSatisfy({ sketch.permittedRegions[$0.home?.name ?? ""] ?? [] == [] })
     else { return nil }
     let origins = unique(
@@ -254,7 +254,7 @@ enum ReadPaths {
       .flatMap { $0.value.from.values.map(\.region) })
     guard
       let cdn = sketch.supportingStore(
-        ["cdn"], role: "cache", in: origins.isEmpty ? [workload.brief.regions[0]] : origins,
+        ["cdn"], role: "cache", in: origins.isEmpty ? [workload.input.regions[0]] : origins,
         workload)
     else { return nil }
     _ = readThrough(cdn, items, in: operation, invalidation: "ttl", &sketch, workload)
@@ -296,7 +296,7 @@ enum ReadPaths {
       !operation.plan.reads.contains(where: { $0.query.value?.isSearch == true })
     else { return false }
     return operation.value.from.values.contains { origin in
-      workload.brief.regions.allSatisfy { workload.brief.roundTrip(origin.region, $0) > target }
+      workload.input.regions.allSatisfy { workload.input.roundTrip(origin.region, $0) > target }
     }
   }
 

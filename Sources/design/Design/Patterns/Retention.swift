@@ -19,7 +19,7 @@ enum Retention {
   /// Moves rows to an object store once no operation needs them.
   static let coldTier: Rewrite = { name, sketch, workload in
     guard let item = workload.graph.item(name), let lifetime = item.lifetime,
-      item.value.transient.isEmpty, !workload.brief.openStores.contains(item.home?.name ?? "")
+      item.value.transient.isEmpty, !workload.input.openStores.contains(item.home?.name ?? "")
     else { return nil }
     let window = item.writers.compactMap { $0.value.key?.value.window?.value.inSeconds }.max() ?? 0
     let hot = max(item.readers.isEmpty ? hotTime.unread : hotTime.read, window + hotTime.margin)
@@ -30,7 +30,7 @@ enum Retention {
     let compression = item.value.compression?.value
     let homes = DataGroup(items: [item], store: nil).homes(workload)
     let permitted = DataGroup(items: [item], store: nil).permittedRegions(workload)
-    let regions = (permitted.isEmpty ? homes : permitted).filter(workload.brief.regions.contains)
+    let regions = (permitted.isEmpty ? homes : permitted).filter(workload.input.regions.contains)
     let archive = sketch.addItem(
       "\(name)-archive",
       [
@@ -46,7 +46,7 @@ enum Retention {
     value["items"] = nil
     value["expires_after"] = .time(hot)
     sketch.data[name] = value
-    for guessed in [name, archive] where workload.brief.guessesSize(of: name, in: sketch) {
+    for guessed in [name, archive] where workload.input.guessesSize(of: name, in: sketch) {
       sketch.markAsGuess("size", of: guessed, in: "data")
     }
     sketch.addWorker(

@@ -13,7 +13,7 @@ enum RowLocks {
       let item = operation.writes.first(where: { $0.invariants.contains(.sequentialID) }),
       // Skip an item that is written only offline, because each location numbers its own rows.
       item.writingRegions.isEmpty
-        || !item.writingRegions.allSatisfy(workload.brief.offline.contains),
+        || !item.writingRegions.allSatisfy(workload.input.offline.contains),
       workload.isOpen(item),
       operation.plan.writes.contains(where: {
         // Require an insert. An unspecified write counts as one if the item has no other writer.
@@ -23,7 +23,7 @@ enum RowLocks {
       })
     else { return nil }
     let wanted = "\(item.name)-numbers"
-    let isNew = !sketch.data.contains(wanted) || workload.brief.spec.data[wanted] != nil
+    let isNew = !sketch.data.contains(wanted) || workload.input.spec.data[wanted] != nil
     let counter =
       isNew
       ? sketch.addItem(wanted, ["class": "other", "key": sketch.data[item.name]["key"]]) : wanted

@@ -8,7 +8,7 @@ enum SharedLedger {
   static let rewrite: Rewrite = { name, _, workload in
     guard let store = workload.graph.store(name), store.isLedger else { return nil }
     let count = store.nodes.voters.count
-    let hasParties = workload.brief.topology.trust?.value == .multiOrganization
+    let hasParties = workload.input.topology.trust?.value == .multiOrganization
     let current = unique(store.readers).filter { $0.writes.isEmpty && workload.needsLatest($0) }
     return [
       "current": codes(current.map(\.name)),

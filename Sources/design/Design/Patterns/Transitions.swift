@@ -9,7 +9,7 @@ enum Transitions {
       return nil
     }
     for writer in item.writers
-    where !workload.brief.builtOperations.contains(writer.name) && !writer.lacksProtocol {
+    where !workload.input.builtOperations.contains(writer.name) && !writer.lacksProtocol {
       sketch.editParts(of: writer.name) { part in
         guard var write = part["writes", name], write["from"] == nil, write["update"] == nil,
           part["update"] == nil, writer.value.update == nil,
@@ -57,7 +57,7 @@ enum Transitions {
   /// Like `unguarded`, but only where a constraint is enough. A constraint cannot prevent a lost
   /// update if the operation changes rows that another inserts, or replaces the only matching row.
   static let unguardedClaim: Rewrite = { name, sketch, workload in
-    let stated = workload.brief.analysis.facts.graph.operation(name)
+    let stated = workload.input.analysis.facts.graph.operation(name)
     let isUpdate = stated?.writes.contains { item in
       stated?.reads.contains(identical: item) == true && stated?.appends(to: item) == false
         && (item.invariants.contains(.exactlyOne) || item.writers.contains { $0.appends(to: item) })

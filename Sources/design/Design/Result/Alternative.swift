@@ -23,13 +23,14 @@ package struct Alternative: Sendable {
   ///
   /// - Parameter others: The other candidates, each with its score after model checking, if any.
   static func all(
-    _ others: [(Candidate, Score?)], losingTo winner: Candidate, checked: Score, _ brief: Brief
+    _ others: [(Candidate, Score?)], losingTo winner: Candidate, checked: Score,
+    _ input: DesignInput
   ) -> [Alternative] {
     var best: [String: (alternative: Alternative, distance: Int)] = [:]
     var kinds: [String] = []
     for index in Score.ranking(others.map(\.0.score)) {
       let (other, ownCheck) = others[index]
-      let difference = Difference(other, from: winner, brief)
+      let difference = Difference(other, from: winner, input)
       // Compare like with like: either both scores include model checking, or neither does.
       let (score, against) = ownCheck.map { ($0, checked) } ?? (other.score, winner.score)
       guard difference.size > 0, difference.size < best[difference.kind]?.distance ?? .max,

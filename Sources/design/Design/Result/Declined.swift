@@ -27,20 +27,22 @@ package struct Declined: Sendable {
   private static let limit = 2
 
   /// Designs a spec, and leaves out its busiest operations if that is what makes the design reasonable.
-  static func designing(_ brief: Brief, by design: (Brief) -> TargetDesign) -> TargetDesign {
-    let whole = design(brief)
-    guard brief.analysis.facts.graph.isUnbuilt, whole.obstacles.isEmpty else { return whole }
+  static func designing(_ input: DesignInput, by design: (DesignInput) -> TargetDesign)
+    -> TargetDesign
+  {
+    let whole = design(input)
+    guard input.analysis.facts.graph.isUnbuilt, whole.obstacles.isEmpty else { return whole }
     var current = whole
     var declined: [Declined] = []
     while let next = Declined(in: current) {
       declined.append(next)
-      if declined.count == brief.spec.operations.entries.count {
-        var none = TargetDesign(analysis: brief.analysis)
+      if declined.count == input.spec.operations.entries.count {
+        var none = TargetDesign(analysis: input.analysis)
         none.obstacles = declined.map(\.sentence)
         return none
       }
       guard declined.count <= limit,
-        let rest = brief.analysis.without(declined).flatMap(Brief.init(_:))
+        let rest = input.analysis.without(declined).flatMap(DesignInput.init(_:))
       else { return whole }
       let smaller = design(rest)
       guard smaller.obstacles.isEmpty, smaller.score.cost.total < current.score.cost.total / 2
@@ -49,7 +51,7 @@ package struct Declined: Sendable {
       }
       current = smaller
     }
-    current.source = brief.analysis
+    current.source = input.analysis
     current.declined = declined
     return current
   }

@@ -12,15 +12,15 @@ struct Difference {
   let isAddition: Bool
   private let otherStores: [TargetDesign.NewStore]
 
-  init(_ candidate: Candidate, from other: Candidate, _ brief: Brief) {
-    let compared = Set(brief.knowledge.topics.filter { $0.use?.compares == true }.map(\.id))
-    let before = TargetDesign.NewStore.all(of: other, brief)
+  init(_ candidate: Candidate, from other: Candidate, _ input: DesignInput) {
+    let compared = Set(input.knowledge.topics.filter { $0.use?.compares == true }.map(\.id))
+    let before = TargetDesign.NewStore.all(of: other, input)
     let choices = candidate.sketch.choices.filter { choice in
       let old = other.sketch.choices.first { ($0.topic, $0.path) == (choice.topic, choice.path) }
       return compared.contains(choice.topic)
         && old.map { $0.title != choice.title } ?? (choice.page != nil && choice.path.count == 2)
     }
-    let after = TargetDesign.NewStore.all(of: candidate, brief)
+    let after = TargetDesign.NewStore.all(of: candidate, input)
     stores = after.filter { store in
       // Different patterns can imply different items, so in that case compare only store titles.
       !before.contains {

@@ -46,23 +46,25 @@ extension TargetDesign.NewStore {
   /// The minimum rows per run at which a job counts as a bulk load.
   private static let bulkRows = 100_000
 
-  static func all(of candidate: Candidate, _ brief: Brief) -> [Self] {
+  static func all(of candidate: Candidate, _ input: DesignInput) -> [Self] {
     candidate.sketch.placements.compactMap { name, placement in
       candidate.analysis.facts.graph.store(name).map {
-        Self($0, placement, candidate, brief)
+        Self($0, placement, candidate, input)
       }
     }
   }
 
-  private init(_ store: StoreNode, _ placement: Placement, _ candidate: Candidate, _ brief: Brief) {
+  private init(
+    _ store: StoreNode, _ placement: Placement, _ candidate: Candidate, _ input: DesignInput
+  ) {
     let analysis = candidate.analysis
     let profile = StoreProfile(
-      store, in: analysis.facts, knowledge: brief.knowledge, tables: candidate.score.outlines.tables
+      store, in: analysis.facts, knowledge: input.knowledge, tables: candidate.score.outlines.tables
     )
     let layout = placement.layout
-    let growth = brief.spec.growth
+    let growth = input.spec.growth
     name = store.name
-    product = brief.title(of: placement)
+    product = input.title(of: placement)
     archetype = placement.archetype.id
     let kind = placement.archetype.kind
     self.layout = layout.id
@@ -84,14 +86,14 @@ extension TargetDesign.NewStore {
     }
     manualFailover = mustMove ? placement.manualFailover : nil
     mustProvide = placement.mustProvide
-    candidates = brief.examples(of: placement, carrying: profile.load)
+    candidates = input.examples(of: placement, carrying: profile.load)
     var planned = profile.load
     // Report rows written, which users expect, because the write count treats a batch as one.
     planned[.writes] = max(planned[.writes] ?? 0, planned[.rowsWritten] ?? 0)
     if store.isCache { planned[.size] = nil }
     let isShared = placement.layout.has(.separate) && profile.deployments > 1
     if kind == .device { planned = [:] }
-    let guessed = store.data.filter { brief.guessesSize(of: $0.name, in: candidate.sketch) }
+    let guessed = store.data.filter { input.guessesSize(of: $0.name, in: candidate.sketch) }
     let load = [LoadMeasure.writes, .reads, .searches, .size].compactMap { measure -> String? in
       guard let amount = planned[measure], amount >= 0.05 else { return nil }
       return (measure == .size && !guessed.isEmpty ? "an assumed " : "")
@@ -113,17 +115,17 @@ extension TargetDesign.NewStore {
       (needed.isEmpty ? [] : ["It also needs \(English.list(needed, lastSeparator: ", and "))."])
       + placement.offering.notes(in: placement.model, isSharded: isSharded)
       + Self.dataNotes(profile, placement)
-    let inClouds = placement.regions.filter { brief.provider(of: $0) != nil }
-    if kind == .objects, layout.has(.separate), !profile.isManaged, !brief.isVendorFree,
+    let inClouds = placement.regions.filter { input.provider(of: $0) != nil }
+    if kind == .objects, layout.has(.separate), !profile.isManaged, !input.isVendorFree,
       let regions = codes(inClouds)
     {
       notes.append(
         "The deployments are independent, so you can use the cloud's own object store in \(regions)."
       )
     }
-    let before = brief.analysis.facts.graph.store(name)
+    let before = input.analysis.facts.graph.store(name)
     replaces =
-      before?.isBare == false || brief.spec.system.value.stage?.value != .greenfield
+      before?.isBare == false || input.spec.system.value.stage?.value != .greenfield
       ? before?.product?.name : nil
   }
 

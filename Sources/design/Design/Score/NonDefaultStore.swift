@@ -59,12 +59,14 @@ struct NonDefaultStore: Sendable {
   /// Why a design does not use the default in place of this store, as a sentence or two.
   ///
   /// - Parameter rivals: The other candidates, best first, each with its most thorough score.
-  func reason(in design: TargetDesign, _ rivals: [(Candidate, Score)], _ brief: Brief) -> String {
+  func reason(in design: TargetDesign, _ rivals: [(Candidate, Score)], _ input: DesignInput)
+    -> String
+  {
     guard let node = design.analysis.facts.graph.store(store) else { return "" }
-    if brief.tree["stores"][store]["product"] != nil { return "The spec names this product." }
-    if let name = brief.constraints.required.values.first(where: {
+    if input.tree["stores"][store]["product"] != nil { return "The spec names this product." }
+    if let name = input.constraints.required.values.first(where: {
       design.analysis.stores(using: $0).contains(store)
-    }), node.product.flatMap({ brief.catalog.archetype(of: $0.id) })?.kind != .sql || excess == nil
+    }), node.product.flatMap({ input.catalog.archetype(of: $0.id) })?.kind != .sql || excess == nil
     {
       return "`constraints.required` lists \(code(name))."
     }

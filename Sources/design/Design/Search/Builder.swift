@@ -12,20 +12,20 @@ typealias Rewrite = @Sendable (_ subject: String, inout Sketch, Workload) -> Fig
 
 /// Builds complete designs by deciding the catalog's topics, stage by stage.
 final class Builder: Sendable {
-  private let brief: Brief
+  private let input: DesignInput
   private let topics: [DesignUse.Stage: [DecisionTopic]]
   /// A cache of workloads by spec, since candidates are identical until their first differing
   /// choice.
   private let workloads = Memo<SpecTree, Workload?>()
 
-  init(_ brief: Brief) {
-    self.brief = brief
-    topics = Dictionary(grouping: brief.knowledge.topics.filter { $0.use != nil }) { $0.use!.stage }
+  init(_ input: DesignInput) {
+    self.input = input
+    topics = Dictionary(grouping: input.knowledge.topics.filter { $0.use != nil }) { $0.use!.stage }
   }
 
   /// Builds the design for a selection of choices; `nil` if the user's spec is not valid.
   func build(_ selection: Selection) -> Sketch? {
-    var sketch = Sketch(tree: brief.tree, selection: selection)
+    var sketch = Sketch(tree: input.tree, selection: selection)
     let stages = DesignUse.Stage.allCases.filter { $0 != .outlines && topics[$0] != nil }
     for stage in stages where sketch.obstacles.isEmpty {
       guard let workload = workload(of: sketch) else { return nil }
@@ -37,7 +37,7 @@ final class Builder: Sendable {
   }
 
   private func workload(of sketch: Sketch) -> Workload? {
-    workloads.value(for: sketch.tree) { [tree = sketch.tree] in Workload(tree, brief) }
+    workloads.value(for: sketch.tree) { [tree = sketch.tree] in Workload(tree, input) }
   }
 
   /// Decides the topics of one stage. With `validates`, undoes each option that invalidates the
@@ -60,7 +60,7 @@ final class Builder: Sendable {
   private func isOpen(
     _ subject: Subject, in stage: DesignUse.Stage, _ sketch: Sketch, _ workload: Workload
   ) -> Bool {
-    let blueprints = brief.spec.blueprints
+    let blueprints = input.spec.blueprints
     // For a blueprint's entries, the designer chooses only the stores and where queries read from.
     if subject.kind != .store, let use = blueprints.owner(ofPath: subject.path) {
       let entry = use.entries["operations", subject.name]
@@ -72,7 +72,7 @@ final class Builder: Sendable {
         service.callers.isEmpty
           || service.callers.contains { blueprints.owner(of: $0.name, in: "operations") == nil }
       } ?? true
-    case .operation: !brief.builtOperations.contains(subject.name)
+    case .operation: !input.builtOperations.contains(subject.name)
     case .data: workload.graph.item(subject.name).map(workload.isOpen) == true
     case .store: sketch.placement(of: subject.name) != nil
     default: true
@@ -96,7 +96,7 @@ final class Builder: Sendable {
     let isSafeguard = topic.use?.stage == .safeguards && !topic.isCustom
     let guarded =
       isSafeguard && subject.kind == .operation ? workload.graph.operation(subject.name) : nil
-    for option in options where !brief.withheld.contains([option.id, subject.name]) {
+    for option in options where !input.withheld.contains([option.id, subject.name]) {
       var next = sketch
       var figures: Figures = [:]
       if let name = option.recipe.rewrite, !RetiredRewrites.hasOutline(name) {
@@ -117,7 +117,7 @@ final class Builder: Sendable {
         + Array(next.data.names[sketch.data.names.count...])
       choice.operations += next.operations.names[sketch.operations.names.count...]
       // Do not report a problem for an operation that the design itself added.
-      if subject.kind == .operation, brief.spec.operations[subject.name] == nil {
+      if subject.kind == .operation, input.spec.operations[subject.name] == nil {
         choice.problem = nil
       }
       next.choices.append(choice)

@@ -21,21 +21,21 @@ package struct GrowthLimit: Sendable {
   private static let analysisLimit = 16
 
   /// Returns `nil` if the spec states no load.
-  init?(of winner: Candidate, _ brief: Brief) {
-    guard brief.scaled(by: 2) != SpecTree(brief.analysis.facts.file) else { return nil }
-    var broken: (brief: Brief, candidate: Candidate)?
-    let quota = Workload(winner.sketch.tree, brief).flatMap(Self.tightestQuota)
+  init?(of winner: Candidate, _ input: DesignInput) {
+    guard input.scaled(by: 2) != SpecTree(input.analysis.facts.file) else { return nil }
+    var broken: (input: DesignInput, candidate: Candidate)?
+    let quota = Workload(winner.sketch.tree, input).flatMap(Self.tightestQuota)
     var open = Self.factors.prefix { $0 <= quota?.headroom ?? .infinity }
     let beyondQuota = Self.factors.dropFirst(open.count).first
     while !open.isEmpty {
       let middle = open.startIndex + open.count / 2
       guard
-        let larger = brief.scaled(by: open[middle]).flatMap(brief.quickAnalysis).flatMap(
-          brief.rebased),
+        let larger = input.scaled(by: open[middle]).flatMap(input.quickAnalysis).flatMap(
+          input.rebased),
         let candidate = Search(larger, from: winner.sketch.selection, limit: 1).candidates.first
       else { return nil }
       if winner.score.isBetter(than: candidate.score)
-        || Difference(candidate, from: winner, brief).size > 0
+        || Difference(candidate, from: winner, input).size > 0
       {
         breaksAt = open[middle]
         broken = (larger, candidate)
@@ -85,7 +85,7 @@ package struct GrowthLimit: Sendable {
   }
 }
 
-extension Brief {
+extension DesignInput {
   /// The user's spec with every rate, burst and size multiplied. A budget grows with them.
   fileprivate func scaled(by factor: Double) -> SpecTree? {
     guard var tree = SpecTree(analysis.facts.file) else { return nil }

@@ -17,7 +17,7 @@ struct Candidate: Sendable {
 
 /// Finds the best design by changing one choice at a time in the best candidates so far.
 struct Search {
-  private let brief: Brief
+  private let input: DesignInput
   private let builder: Builder
   /// Every candidate, in the order in which it was built.
   private(set) var candidates: [Candidate] = []
@@ -38,10 +38,10 @@ struct Search {
   private static let (subsystemLimit, combinationLimit) = (3, 16)
 
   /// Runs the search, starting from the candidate with the choices in `start`.
-  init(_ brief: Brief, from start: Selection = [:], limit: Int = analysisLimit) {
-    self.brief = brief
-    builder = Builder(brief)
-    budget = Self.budget(for: brief, within: limit)
+  init(_ input: DesignInput, from start: Selection = [:], limit: Int = analysisLimit) {
+    self.input = input
+    builder = Builder(input)
+    budget = Self.budget(for: input, within: limit)
     evaluate([start])
     var expanded: Set<Int> = []
     while let index = next(besides: expanded) {
@@ -53,8 +53,8 @@ struct Search {
     }
   }
 
-  private static func budget(for brief: Brief, within limit: Int) -> Int {
-    WorkBudget(.design(limit: limit), of: brief.analysis, atLeast: 2).analyses
+  private static func budget(for input: DesignInput, within limit: Int) -> Int {
+    WorkBudget(.design(limit: limit), of: input.analysis, atLeast: 2).analyses
   }
 
   /// Searches separately in each subsystem that has a problem, and combines the results.
@@ -63,7 +63,7 @@ struct Search {
   /// prevent another from reaching its best design.
   mutating func searchSubsystems() {
     guard let best, !best.score.isSound,
-      case let all = Subsystem.all(in: brief), all.count > 1
+      case let all = Subsystem.all(in: input), all.count > 1
     else { return }
     let stores = best.score.subjectsWithIssues.compactMap(best.analysis.facts.graph.store)
     let subjectsWithIssues = best.score.subjectsWithIssues.union(stores.flatMap(\.data).map(\.name))
@@ -76,7 +76,7 @@ struct Search {
     // Merge the largest subsystem last, so that its system-wide choices win.
     for subsystem in searched.reversed() {
       let others = others(than: subsystem)
-      guard let own = brief.without(others).map({ Search($0) }), let index = own.ranking.first
+      guard let own = input.without(others).map({ Search($0) }), let index = own.ranking.first
       else { continue }
       selection = selection.filter { others.contains($0.key.subject) }
         .merging(own.candidates[index].sketch.selection) { $1 }
@@ -86,7 +86,7 @@ struct Search {
     // its stores.
     let movable = others(than: largest)
     let known = candidates.count
-    budget = Self.budget(for: brief, within: Self.combinationLimit)
+    budget = Self.budget(for: input, within: Self.combinationLimit)
     evaluate([selection])
     var expanded: Set<Int> = []
     while budget > 0, let index = ranking.first(where: { $0 >= known }),
@@ -107,13 +107,13 @@ struct Search {
     guard let best,
       !best.score.flaws.isEmpty || best.score.shortfalls.contains(where: { $0.size > 0 })
     else { return }
-    budget = Self.budget(for: brief, within: Self.combinationLimit)
+    budget = Self.budget(for: input, within: Self.combinationLimit)
     evaluate(Array(neighbors(of: best, by: best.sketch.merges).prefix(budget)))
   }
 
   /// Tries to repair the candidate closest to the default stores before it is ruled out.
   mutating func repairSimplest() {
-    budget = Self.budget(for: brief, within: Self.combinationLimit)
+    budget = Self.budget(for: input, within: Self.combinationLimit)
     var expanded: Set<Int> = []
     while budget > 0, let index = simplest, expanded.insert(index).inserted {
       let moves = candidates[index].sketch.moves.filter {
@@ -136,7 +136,7 @@ struct Search {
   /// The indices of the candidates, best first. Vendor-free stores have no price to break a tie, so
   /// the candidate that was built first wins.
   var ranking: [Int] {
-    brief.isVendorFree
+    input.isVendorFree
       ? candidates.indices.sorted { candidates[$0].score.isBetter(than: candidates[$1].score) }
       : Score.ranking(candidates.map(\.score))
   }
@@ -146,7 +146,7 @@ struct Search {
   private func next(besides expanded: Set<Int>) -> Int? {
     let (ranking, isSound) = (ranking, best?.score.isSound == true)
     // A vendor-free search keeps each topic's best option unless the analysis finds a problem.
-    let width = brief.isVendorFree ? (isSound ? 0 : 1) : isSound ? 1 : Self.beamWidth
+    let width = input.isVendorFree ? (isSound ? 0 : 1) : isSound ? 1 : Self.beamWidth
     return ranking.prefix(width).first { !expanded.contains($0) }
   }
 
@@ -165,14 +165,14 @@ struct Search {
     tried.formUnion(selections)
     budget -= selections.count
     let builder = builder
-    let brief = brief
+    let input = input
     let built = Chunks.map(selections, smallest: 2) { $0.compactMap(builder.build) }.joined()
     if candidates.isEmpty { obstacles = built.flatMap(\.obstacles) }
     let sketches = built.filter { $0.obstacles.isEmpty && trees.insert($0.tree).inserted }
     candidates += Chunks.map(Array(sketches), smallest: 2) { sketches in
       sketches.compactMap { sketch in
-        brief.quickAnalysis(of: sketch.tree).map {
-          Candidate(sketch, $0, isVendorFree: brief.isVendorFree)
+        input.quickAnalysis(of: sketch.tree).map {
+          Candidate(sketch, $0, isVendorFree: input.isVendorFree)
         }
       }
     }.joined()
@@ -184,7 +184,7 @@ extension String {
   fileprivate var subject: String { String(drop { $0 != " " }.dropFirst()) }
 }
 
-extension Brief {
+extension DesignInput {
   /// Analyzes a spec without model checking or fixes. Returns `nil` if it is not valid.
   func quickAnalysis(of tree: SpecTree) -> Analysis? {
     tree.read(for: self).map { analysis.evaluating($0, in: $1, depth: .estimates) }

@@ -147,8 +147,8 @@ struct Sketch: Sendable {
 
 extension SpecTree {
   /// Returns `nil` if the tree is not a valid spec.
-  func read(for brief: Brief) -> (spec: SystemDescription, file: SourceFile)? {
+  func read(for input: DesignInput) -> (spec: SystemDescription, file: SourceFile)? {
     let file = file(named: Designer.fileName)
-    return SystemDescription.read(file, uses: .keeping(brief.spec.blueprints)).0.map { ($0, file) }
+    return SystemDescription.read(file, uses: .keeping(input.spec.blueprints)).0.map { ($0, file) }
   }
 }

@@ -7,8 +7,8 @@ struct Subsystem {
   let names: Set<String>
 
   /// The subsystems of a spec, largest first.
-  static func all(in brief: Brief) -> [Subsystem] {
-    let graph = brief.analysis.facts.graph
+  static func all(in input: DesignInput) -> [Subsystem] {
+    let graph = input.analysis.facts.graph
     var links: [[String]] = graph.data.map { item in
       [item.name] + item.stores.map(\.name) + item.value.derivedFrom.values
         + [item.value.owner?.value.data.value.text].compactMap(\.self)
@@ -30,11 +30,11 @@ struct Subsystem {
   }
 }
 
-extension Brief {
-  /// The brief without the named stores, items and operations. System-wide totals are unchanged.
+extension DesignInput {
+  /// The input without the named stores, items and operations. System-wide totals are unchanged.
   ///
   /// - Returns: `nil` if the remaining spec refers to a removed entry, or leaves nothing to choose.
-  func without(_ names: Set<String>) -> Brief? {
+  func without(_ names: Set<String>) -> DesignInput? {
     guard var tree = SpecTree(analysis.facts.file) else { return nil }
     let whole = tree
     for key in ["stores", "data", "operations"] {

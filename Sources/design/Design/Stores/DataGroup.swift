@@ -58,7 +58,7 @@ struct DataGroup {
         let isHomed = { (item: DataNode) in
           item.source(in: workload.graph) { $0.value.home != nil } != nil
         }
-        let added = joinable.filter { workload.brief.spec.data[$0.name] == nil }
+        let added = joinable.filter { workload.input.spec.data[$0.name] == nil }
         let homed = joinable.filter(isHomed)
         join(homed + (homed.isEmpty ? [] : added))
         join(joinable.filter { !isHomed($0) && (homed.isEmpty || !added.contains(identical: $0)) })
@@ -117,19 +117,19 @@ struct DataGroup {
 
   /// The layouts that the requirements could call for, simplest first.
   func layouts(_ workload: Workload) -> [StoreLayout] {
-    let brief = workload.brief
+    let input = workload.input
     let required = users.map(\.plan.requirements)
     let isHomed = items.contains { $0.value.home != nil || $0.isEscrowed }
     // Derived data stays in the home region of its source.
     if homes(workload).count > 1, staysHome(workload) {
-      return [brief.catalog.layout(isHomed ? "home-regions" : "independent")].compactMap(\.self)
+      return [input.catalog.layout(isHomed ? "home-regions" : "independent")].compactMap(\.self)
     }
     let isGlobal =
       required.contains {
         $0.survive?.value == .region
           || $0.availability?.value.fraction ?? 0 > Self.regionalAvailability
       }
-      || Set(users.flatMap(brief.entries) + pinned(brief)).count > 1 || isHomed
+      || Set(users.flatMap(input.entries) + pinned(input)).count > 1 || isHomed
     let isIndivisible =
       writers.contains {
         $0.plan.requirements.statement(of: .consistency).flatMap { ConsistencyModel($0.value) }?
@@ -139,29 +139,29 @@ struct DataGroup {
         $0.isContended && !$0.invariants.isSubset(of: [.nonNegative, .upperBound])
       }
     let mustWriteLocally = writers.contains { writer in
-      let entries = brief.entries(of: writer)
+      let entries = input.entries(of: writer)
       // Whether the round trip from some client exceeds the latency target, wherever the leader is.
-      let isLatencyBound = brief.regions.allSatisfy { leader in
-        entries.contains { brief.roundTrip($0, leader) > writer.latencyTarget ?? .infinity }
+      let isLatencyBound = input.regions.allSatisfy { leader in
+        entries.contains { input.roundTrip($0, leader) > writer.latencyTarget ?? .infinity }
       }
       return writer.plan.requirements.onPartition?.value == .continue || isLatencyBound
     }
-    return brief.catalog.layouts.filter { layout in
+    return input.catalog.layouts.filter { layout in
       // A managed service can supply the third region of a quorum, as a witness.
       let permitted = permittedRegions(workload)
       guard permitted.isEmpty || permitted.count >= layout.fewestRegions else { return false }
-      guard brief.regions.count >= layout.fewestRegions - (layout.id == "quorum" ? 1 : 0),
+      guard input.regions.count >= layout.fewestRegions - (layout.id == "quorum" ? 1 : 0),
         layout.fewestRegions == 1 || isGlobal
       else { return false }
       if layout.isSingleNode {
         return !users.isEmpty && users.allSatisfy { toleratesNodeLoss($0, workload) }
       }
       if layout.has(.merges) {
-        let hasOneWritingRegion = Set(writers.flatMap(brief.entries)).count < 2
+        let hasOneWritingRegion = Set(writers.flatMap(input.entries)).count < 2
         let risksRecordsForNothing =
           hasOneWritingRegion && items.contains(where: \.isBusinessRecord)
         return !items.contains(where: \.isContended) && !risksRecordsForNothing
-          && pinned(brief).count != 1
+          && pinned(input).count != 1
       }
       // Assigning rows a home region changes behavior, so do it only if the spec calls for it.
       if layout.has(.homed) {
@@ -177,8 +177,8 @@ struct DataGroup {
   /// The home regions of the items or of their sources; empty if they have none.
   func homes(_ workload: Workload) -> [String] {
     let homed = items.compactMap { $0.source(in: workload.graph) { $0.value.home != nil } }
-    let named = homed.flatMap(\.writingRegions).filter(workload.brief.regions.contains)
-    return unique(named.isEmpty ? homed.flatMap(\.writers).flatMap(workload.brief.entries) : named)
+    let named = homed.flatMap(\.writingRegions).filter(workload.input.regions.contains)
+    return unique(named.isEmpty ? homed.flatMap(\.writers).flatMap(workload.input.entries) : named)
   }
 
   /// Whether all replicas of a row stay in its home region. They leave it only to survive a region
@@ -212,37 +212,37 @@ struct DataGroup {
   }
 
   /// Whether the spec says that several regions write the items.
-  func isWrittenEverywhere(_ brief: Brief) -> Bool {
-    pinned(brief).count > 1
-      || items.contains { $0.value.home != nil } && Set(writers.flatMap(brief.entries)).count > 1
+  func isWrittenEverywhere(_ input: DesignInput) -> Bool {
+    pinned(input).count > 1
+      || items.contains { $0.value.home != nil } && Set(writers.flatMap(input.entries)).count > 1
   }
 
   /// The server regions that the items list under `written_in`.
-  func pinned(_ brief: Brief) -> [String] {
-    unique(items.flatMap { $0.value.writtenIn.values.map(\.region) }).filter(brief.regions.contains)
+  func pinned(_ input: DesignInput) -> [String] {
+    unique(items.flatMap { $0.value.writtenIn.values.map(\.region) }).filter(input.regions.contains)
   }
 
   /// Assigns regions to a placement, and a witness region if it needs one.
   func locating(_ placement: Placement, _ workload: Workload) -> Placement {
     var placement = placement
-    let brief = workload.brief
+    let input = workload.input
     let ranked = regions(for: placement, workload)
     placement.regions = ranked
     if placement.offering.isVendorFree, placement.layout.id == "quorum", ranked.count == 2 {
-      placement.witness = brief.offeredWitness(for: ranked)
+      placement.witness = input.offeredWitness(for: ranked)
     }
     guard placement.layout.id == "quorum", placement.offering.has(.witness) else {
       return placement
     }
     // The second copy of the data goes where clients are, and the witness where none are.
-    let clients = users.flatMap(brief.entries)
+    let clients = users.flatMap(input.entries)
     let order = unique(
-      ranked.prefix(1) + ranked.filter(clients.contains) + ranked + brief.regions(for: placement))
+      ranked.prefix(1) + ranked.filter(clients.contains) + ranked + input.regions(for: placement))
     let pairs = order.indices.flatMap { first in order[(first + 1)...].map { [order[first], $0] } }
-    guard let pair = pairs.first(where: { brief.witness(of: placement, for: $0) != nil }) else {
+    guard let pair = pairs.first(where: { input.witness(of: placement, for: $0) != nil }) else {
       return placement
     }
-    placement.witness = brief.witness(of: placement, for: pair)
+    placement.witness = input.witness(of: placement, for: pair)
     placement.regions = pair
     return placement
   }
@@ -250,21 +250,21 @@ struct DataGroup {
   /// The regions for a placement, leader first. The leader's region is the one that misses the
   /// fewest latency targets, with ties broken by write latency.
   private func regions(for placement: Placement, _ workload: Workload) -> [String] {
-    let brief = workload.brief
+    let input = workload.input
     let users = users
     let writers = writers
     let layout = placement.layout
     let permitted = permittedRegions(workload)
     if layout.has(.separate), case let homes = homes(workload), homes.count > 1 { return homes }
-    let offered = brief.regions(for: placement)
+    let offered = input.regions(for: placement)
     let available =
       offered.contains(where: permitted.contains) ? offered.filter(permitted.contains) : offered
     guard available.count > 1 else { return available }
     let entries = Dictionary(
-      uniqueKeysWithValues: workload.graph.operations.map { ($0.name, brief.entries(of: $0)) })
+      uniqueKeysWithValues: workload.graph.operations.map { ($0.name, input.entries(of: $0)) })
     func distance(_ region: String, _ operations: [OperationNode]) -> Double {
       operations.reduce(0) { sum, operation in
-        let trips = entries[operation.name, default: []].map { brief.roundTrip($0, region) }
+        let trips = entries[operation.name, default: []].map { input.roundTrip($0, region) }
         return sum + (workload.rate(of: operation) + 1) * trips.reduce(0, +)
           / Double(max(trips.count, 1))
       }
@@ -272,27 +272,27 @@ struct DataGroup {
     func cost(_ region: String) -> [Double] {
       let shortfalls = (layout.has(.localReads) ? writers : users).flatMap { operation in
         entries[operation.name, default: []].filter {
-          brief.roundTrip($0, region) > operation.latencyTarget ?? .infinity
+          input.roundTrip($0, region) > operation.latencyTarget ?? .infinity
         }
       }
       return [
-        brief.zones(of: region).count < 2 ? 1 : 0, Double(shortfalls.count),
+        input.zones(of: region).count < 2 ? 1 : 0, Double(shortfalls.count),
         distance(region, writers),
         distance(region, users), distance(region, workload.graph.operations),
       ]
     }
-    let pinned = pinned(brief).filter(available.contains)
+    let pinned = pinned(input).filter(available.contains)
     // Equivalent regions have the same cost, so evaluate only the first of each class.
     let candidates = (pinned.isEmpty ? available : pinned).groups { region in
-      [brief.regionClass(region)]
+      [input.regionClass(region)]
         + workload.graph.operations.map { entries[$0.name, default: []].contains(region) ? 1 : 0 }
     }.map { $0[0] }
     let home = candidates.map { ($0, cost($0)) }
       .min { $0.1.lexicographicallyPrecedes($1.1) }!.0
-    let nearest = available.sorted { brief.roundTrip(home, $0) < brief.roundTrip(home, $1) }
+    let nearest = available.sorted { input.roundTrip(home, $0) < input.roundTrip(home, $1) }
     if layout.hasValidators { return nearest }
     guard layout.fewestRegions > 1 else { return [home] }
-    let clients = users.flatMap(brief.entries)
+    let clients = users.flatMap(input.entries)
     let served = unique([home] + nearest.filter { pinned.contains($0) || clients.contains($0) })
     if layout.id == "remote-standby" { return Array(nearest.prefix(2)) }
     return layout.has(.remoteCommit)

@@ -74,7 +74,7 @@ struct Placement: Sendable {
 }
 
 /// The products that the constraints, the cloud and the team permit.
-extension Brief {
+extension DesignInput {
   func isNamed(_ offering: Archetype.Offering, in names: [String]) -> Bool {
     names.contains { knowledge.name($0, covers: offering) }
   }
@@ -247,7 +247,7 @@ extension Sketch {
     _ placement: Placement, named declared: String? = nil, ownedBy owner: String? = nil,
     role: String? = nil, _ workload: Workload
   ) -> String {
-    let brief = workload.brief
+    let input = workload.input
     let offering = placement.offering
     let name =
       declared
@@ -258,7 +258,7 @@ extension Sketch {
     let faults = workload.graph.operations.compactMap { $0.plan.requirements.tolerateFaults?.value }
     // Replace an engine name in the spec, such as `postgresql`, with the chosen product.
     if let product = stores[name]["product"]?.text,
-      brief.knowledge.product(named: product)?.id != offering.id
+      input.knowledge.product(named: product)?.id != offering.id
     {
       stores[name]["product"] = .text(offering.id)
     }
@@ -270,22 +270,22 @@ extension Sketch {
     for entry in (placement.keys ?? []).reversed() {
       stores[name].fill([entry.key: entry.value])
     }
-    if offering.isVendorFree { adaptReference(name, to: placement, brief) }
+    if offering.isVendorFree { adaptReference(name, to: placement, input) }
     if role == "cache", declared == nil, let setting = placement.term("not_for_caches") {
       stores[name]["settings", setting] = nil
     }
     stores[name].fill([
-      "replicas": .list(brief.replicas(of: placement, tolerating: min(faults.max() ?? 1, 20))),
-      "deployment": brief.isRented(placement) ? ["platform": "managed"] : nil,
+      "replicas": .list(input.replicas(of: placement, tolerating: min(faults.max() ?? 1, 20))),
+      "deployment": input.isRented(placement) ? ["platform": "managed"] : nil,
     ])
     for part in offering.parts(in: placement.model, isSharded: false)
-    where !brief.isRented(placement) {
+    where !input.isRented(placement) {
       guard let product = part.product else { continue }
       let regions = placement.regions
       let isSeparate = placement.regions.count > 1 && !placement.layout.has(.remoteCommit)
       let zones =
         isSeparate || regions.count == 1
-        ? regions.map(brief.zones) : [regions.map { brief.zones(of: $0)[0] }]
+        ? regions.map(input.zones) : [regions.map { input.zones(of: $0)[0] }]
       let coordinator = addComponent(
         "\(name)-\(product)", to: "stores",
         [
@@ -303,8 +303,10 @@ extension Sketch {
   }
 
   /// Fits the keys of a vendor-free store to its kind and its regions.
-  private mutating func adaptReference(_ name: String, to placement: Placement, _ brief: Brief) {
-    let isStrict = brief.analysis.facts.graph.operations.contains {
+  private mutating func adaptReference(
+    _ name: String, to placement: Placement, _ input: DesignInput
+  ) {
+    let isStrict = input.analysis.facts.graph.operations.contains {
       $0.plan.requirements.consistency?.value == .strictSerializable
     }
     if !placement.offers("transactions") {
@@ -312,11 +314,11 @@ extension Sketch {
     } else if isStrict, stores[name]["guarantees", "reads"] == "linearizable" {
       stores[name]["guarantees", "isolation"] = "strict-serializable"
     }
-    if brief.constraints.managedOnly?.value == true {
+    if input.constraints.managedOnly?.value == true {
       stores[name].fill(["deployment": ["platform": "managed"]])
     }
     guard placement.layout.has(.remoteCommit), stores[name]["failover", "timeout"] == "1s",
-      let trip = placement.regions.map({ brief.roundTrip(placement.regions[0], $0) }).max()
+      let trip = placement.regions.map({ input.roundTrip(placement.regions[0], $0) }).max()
     else { return }
     // An election timeout must be an order of magnitude above the round trip between the voters.
     stores[name]["failover", "timeout"] = .time(max(1, (10 * trip).rounded(.up)))
@@ -333,22 +335,22 @@ extension Sketch {
     }) {
       return known.name
     }
-    let brief = workload.brief
-    let declared = brief.openStores.compactMap(workload.graph.store).first {
+    let input = workload.input
+    let declared = input.openStores.compactMap(workload.graph.store).first {
       $0.role.rawValue == role && placement(of: $0.name) == nil
     }
     let isSpread = regions.count > 1 || kinds == ["cdn"]
-    guard let layout = brief.catalog.layout(isSpread ? "independent" : "one-region") else {
+    guard let layout = input.catalog.layout(isSpread ? "independent" : "one-region") else {
       return nil
     }
-    let options = kinds.compactMap(brief.catalog.archetype(_:)).flatMap {
-      brief.placements(of: $0, in: layout, named: declared?.value.product?.value).prefix(2)
+    let options = kinds.compactMap(input.catalog.archetype(_:)).flatMap {
+      input.placements(of: $0, in: layout, named: declared?.value.product?.value).prefix(2)
     }
     guard !options.isEmpty else { return nil }
-    let required = options.filter { brief.isRequired($0.offering) }
+    let required = options.filter { input.isRequired($0.offering) }
     let permitted = required.isEmpty ? options : required
     var chosen = permitted[choose("product \(kinds)", among: permitted.map(\.id))]
-    let available = brief.regions(for: chosen)
+    let available = input.regions(for: chosen)
     chosen.regions =
       kinds == ["cdn"] || regions.allSatisfy(available.contains)
       ? regions : Array(available.prefix(regions.count))

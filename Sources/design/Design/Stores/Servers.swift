@@ -17,13 +17,13 @@ enum Servers {
   private static let warmUp = 3600.0
 
   static let rewrite: Rewrite = { _, sketch, workload in
-    let brief = workload.brief
+    let input = workload.input
     var added: [Set<String>: String] = [:]
     var placed: [String: (regions: [String], rate: Double)] = [:]
     var order: [String] = []
     var rerouted: Set<String> = []
     for operation in workload.graph.operations
-    where !brief.builtOperations.contains(operation.name) && !isServedDirectly(operation, sketch) {
+    where !input.builtOperations.contains(operation.name) && !isServedDirectly(operation, sketch) {
       let regions = regions(running: operation, sketch, workload)
       var name = sketch.operations[operation.name]["service"]?.text ?? added[Set(regions)]
       if name == nil {
@@ -56,9 +56,9 @@ enum Servers {
       let stated = service?.runsIn.values ?? []
       let zones =
         stated.isEmpty
-        ? regions.flatMap(brief.zones)
+        ? regions.flatMap(input.zones)
         : stated.flatMap {
-          $0.description == $0.region ? brief.zones(of: $0.region) : [$0.description]
+          $0.description == $0.region ? input.zones(of: $0.region) : [$0.description]
         }
       // If clients fail over between regions, add the capacity to absorb a failed region's load.
       let count = Set(zones.map { $0.prefix { $0 != "/" } }).count
@@ -77,7 +77,7 @@ enum Servers {
       }
     }
     let long = workload.graph.operations.filter {
-      !brief.builtOperations.contains($0.name)
+      !input.builtOperations.contains($0.name)
         && busyCores(of: $0, workload.facts.budgets) > instanceCores
     }
     let cores = long.reduce(0) { $0 + busyCores(of: $1, workload.facts.budgets) }
@@ -149,7 +149,7 @@ enum Servers {
     // Data residency also limits where a server runs, because it sees the data that it handles.
     let items = (operation.reads + operation.writes).filter { $0.home?.isLocal != true }
     let permitted = DataGroup(items: items, store: nil).permittedRegions(workload).filter(
-      workload.brief.regions.contains)
+      workload.input.regions.contains)
     let homes = permitted.filter { region in
       items.contains { $0.home?.allRegions.contains(region) == true }
     }
@@ -160,8 +160,8 @@ enum Servers {
     }
     let isNearClients = stores.isEmpty || operation.value.readsFrom?.value == .cache
     let hosts = stores.flatMap { sketch.placement(of: $0.name)?.regions ?? $0.allRegions }
-    let regions = unique(hosts + (isNearClients ? workload.brief.entries(of: operation) : []))
-      .filter(workload.brief.regions.contains)
-    return regions.isEmpty ? [workload.brief.regions[0]] : regions
+    let regions = unique(hosts + (isNearClients ? workload.input.entries(of: operation) : []))
+      .filter(workload.input.regions.contains)
+    return regions.isEmpty ? [workload.input.regions[0]] : regions
   }
 }

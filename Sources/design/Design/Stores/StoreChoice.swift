@@ -24,15 +24,15 @@ struct StoreChoice {
 
   static let rewrite: Rewrite = { _, sketch, workload in
     StoreChoice(workload, sketch.tree).place(in: &sketch)
-    let brief = workload.brief
-    let isAssumed = brief.regions.allSatisfy { brief.provider(of: $0) == nil }
+    let input = workload.input
+    let isAssumed = input.regions.allSatisfy { input.provider(of: $0) == nil }
     let isManaged = sketch.placements.contains {
-      brief.isRented($1) || brief.knowledge.product(id: $1.offering.id)?.platform != nil
+      input.isRented($1) || input.knowledge.product(id: $1.offering.id)?.platform != nil
     }
     return [
-      "cloud": isAssumed && isManaged ? brief.cloud.map(code) : nil,
-      "hosted": brief.cloud == nil && !brief.isVendorFree
-        && !brief.regions.allSatisfy(brief.spec.isOwnHardware) ? "" : nil,
+      "cloud": isAssumed && isManaged ? input.cloud.map(code) : nil,
+      "hosted": input.cloud == nil && !input.isVendorFree
+        && !input.regions.allSatisfy(input.spec.isOwnHardware) ? "" : nil,
     ]
   }
 
@@ -44,14 +44,14 @@ struct StoreChoice {
     }
   }
 
-  private var brief: Brief { workload.brief }
+  private var input: DesignInput { workload.input }
 
   private init(_ workload: Workload, _ tree: SpecTree) {
     self.workload = workload
     groups = DataGroup.all(in: workload)
-    owners = groups.map { workload.brief.isNew ? $0.owner : nil }
+    owners = groups.map { workload.input.isNew ? $0.owner : nil }
     var known: [String: [Placement]] = [:]
-    guard brief.isVendorFree else {
+    guard input.isVendorFree else {
       eligible = groups.map { products(for: $0, remembering: &known) }
       return
     }
@@ -59,9 +59,9 @@ struct StoreChoice {
     eligible = groups.enumerated().map { index, group in
       let isNamed = group.store?.value.product != nil
       let named =
-        isNamed || !brief.constraints.required.isEmpty
+        isNamed || !input.constraints.required.isEmpty
         ? products(for: group, remembering: &known).filter {
-          isNamed || $0.archetype.isGeneral && brief.isRequired($0.offering)
+          isNamed || $0.archetype.isGeneral && input.isRequired($0.offering)
         } : []
       return preferringLocalWrites(
         schemes.placements(for: index, kinds: kinds(for: group), named: named), for: group)
@@ -81,11 +81,11 @@ struct StoreChoice {
       // Keep the product name as the user wrote it, since a name like `rds-mysql` selects the
       // engine.
       $0.hasOnlyImpliedSettings
-        ? brief.tree["stores"][$0.name]["product"]?.text
+        ? input.tree["stores"][$0.name]["product"]?.text
         : workload.graph.description.stores[$0.name]?.value.product?.value
     }
     let isTables = group.holdsTables(workload)
-    let scheme = group.items.lazy.compactMap { brief.schemes[$0.name] }.first
+    let scheme = group.items.lazy.compactMap { input.schemes[$0.name] }.first
     let key =
       "\(kinds.map(\.id)) \(needs) \(layouts.map(\.id)) \(product ?? "") \(group.isDivisible) \(isTables) \(scheme?.option.id ?? "") \(scheme?.layout.id ?? "")"
     func all(_ scheme: Scheme?) -> [Placement] {
@@ -99,9 +99,9 @@ struct StoreChoice {
       // cost.
       let isConstrained =
         scheme != nil
-        && implementing.contains { $0.archetype.isGeneral && brief.isRequired($0.offering) }
+        && implementing.contains { $0.archetype.isGeneral && input.isRequired($0.offering) }
       let others = (isConstrained ? all(nil) : []).filter { other in
-        other.archetype.isGeneral && !brief.isRequired(other.offering)
+        other.archetype.isGeneral && !input.isRequired(other.offering)
           && !implementing.contains { $0.id == other.id }
       }
       known[key] = implementing + others
@@ -110,7 +110,7 @@ struct StoreChoice {
   }
 
   private func preferringLocalWrites(_ all: [Placement], for group: DataGroup) -> [Placement] {
-    guard group.isWrittenEverywhere(brief) else { return all }
+    guard group.isWrittenEverywhere(input) else { return all }
     // Prefer layouts in which each region writes locally, and fall back to a cross-region quorum.
     let local = all.filter { $0.layout.has(.localWrites) }
     return [local, all.filter { $0.layout.id == "quorum" }].first { !$0.isEmpty } ?? all
@@ -118,7 +118,7 @@ struct StoreChoice {
 
   /// The kinds of store that suit every item of a group, best first.
   private func kinds(for group: DataGroup) -> [Archetype] {
-    guard let topic = brief.knowledge.topics.first(where: { $0.id == Self.topic }) else {
+    guard let topic = input.knowledge.topics.first(where: { $0.id == Self.topic }) else {
       return []
     }
     let subjects = workload.facts.all(.data)
@@ -130,14 +130,14 @@ struct StoreChoice {
     let isTables = group.holdsTables(workload)
     // Put a copy that the designer added for search in a search store. In the source's database,
     // the copy would amount to an index.
-    if group.items.allSatisfy({ $0.isOf(.search) && brief.spec.data[$0.name] == nil }) {
-      return [brief.catalog.archetype(.search)].compactMap(\.self)
+    if group.items.allSatisfy({ $0.isOf(.search) && input.spec.data[$0.name] == nil }) {
+      return [input.catalog.archetype(.search)].compactMap(\.self)
     }
     return topic.options.compactMap { option -> (Archetype, Int)? in
       let scores = rankings.compactMap { $0.first { $0.option === option }?.score }
-      guard scores.count == rankings.count, let archetype = brief.catalog.archetype(option.id),
+      guard scores.count == rankings.count, let archetype = input.catalog.archetype(option.id),
         scores.contains(where: { $0 > 0 }) || isNamed || isTables && option.id == "sql"
-          || archetype.role == nil && archetype.products.contains(where: brief.isRequired)
+          || archetype.role == nil && archetype.products.contains(where: input.isRequired)
             && option.id != "memory"
       else { return nil }
       return (archetype, scores.max()!)
@@ -150,12 +150,12 @@ struct StoreChoice {
   ) -> [Placement] {
     let all = kinds.flatMap { kind in
       layouts.flatMap { layout in
-        let capable = brief.withProducts.placements(of: kind, in: layout, named: product).filter {
+        let capable = input.withProducts.placements(of: kind, in: layout, named: product).filter {
           needs.allSatisfy($0.offers) && scheme?.isImplemented(by: $0) != false
         }
         let suited = capable.filter { prefersPostgreSQL && $0.hasRowLocks }
         let preferred =
-          suited.first { brief.isNamed($0.offering, in: ["postgresql"]) } ?? suited.first
+          suited.first { input.isNamed($0.offering, in: ["postgresql"]) } ?? suited.first
         return ([preferred].compactMap(\.self) + capable.filter { $0.id != preferred?.id })
           .prefix(Self.productsTried)
       }
@@ -185,10 +185,10 @@ struct StoreChoice {
   /// The required products that could hold the group in place of this placement. It is empty for a
   /// specialized store, which does not compete with them.
   private func displaced(by placement: Placement, _ index: Int) -> [String] {
-    guard placement.archetype.isGeneral, !brief.isVendorFree, !brief.isRequired(placement.offering)
+    guard placement.archetype.isGeneral, !input.isVendorFree, !input.isRequired(placement.offering)
     else { return [] }
-    return brief.constraints.required.values.filter { name in
-      eligible[index].contains { $0.archetype.isGeneral && brief.isNamed($0.offering, in: [name]) }
+    return input.constraints.required.values.filter { name in
+      eligible[index].contains { $0.archetype.isGeneral && input.isNamed($0.offering, in: [name]) }
     }
   }
 
@@ -198,11 +198,11 @@ struct StoreChoice {
     let mustSpread = group.users.contains { $0.plan.requirements.survive?.value == .region }
     // Skip this for vendor-free stores, whose ranking already accounts for writes in a partition.
     let mustStayUp =
-      !brief.isVendorFree
+      !input.isVendorFree
       && group.writers.contains { $0.plan.requirements.onPartition?.value == .continue }
     // Start with a layout that the requirements evidently need, to save analyses.
     let placement =
-      (brief.isVendorFree ? simplestLayout(of: permitted, for: group) : nil)
+      (input.isVendorFree ? simplestLayout(of: permitted, for: group) : nil)
       ?? permitted.first { mustStayUp && $0.layout.has(.localWrites) }
       ?? permitted.first { mustSpread && $0.layout.failoverSeconds != nil } ?? permitted.first
     if let existing = existingStores(for: index).first { return "@\(existing.name)" }
@@ -215,7 +215,7 @@ struct StoreChoice {
 
   /// The first layout of the best scheme that reaches every region in which the group is needed.
   private func simplestLayout(of placements: [Placement], for group: DataGroup) -> Placement? {
-    let isRemote = Set(group.users.flatMap(brief.entries)).count > 1
+    let isRemote = Set(group.users.flatMap(input.entries)).count > 1
     let readsLocally =
       isRemote && group.users.contains { $0.plan.requirements.onPartition?.value == .continue }
     let spreading = group.users.filter { $0.plan.requirements.survive?.value == .region }
@@ -242,7 +242,7 @@ struct StoreChoice {
       guard let placement = placement(value, for: index), let scheme = placement.scheme,
         placement.archetype.replication == nil, !placement.writesEverywhere, !scheme.merges,
         fits(index, value),
-        let options = brief.knowledge.topics.first(where: { $0.id == Scheme.topic })?.options
+        let options = input.knowledge.topics.first(where: { $0.id == Scheme.topic })?.options
       else { return nil }
       return [scheme.layout.fewestRegions, options.firstIndex { $0 === scheme.option } ?? 0]
     }
@@ -260,9 +260,9 @@ struct StoreChoice {
   private func existingStores(for index: Int) -> [StoreNode] {
     guard groups[index].store == nil else { return [] }
     return workload.graph.stores.filter { store in
-      let kind = store.product.flatMap { brief.catalog.archetype(of: $0.id) }
+      let kind = store.product.flatMap { input.catalog.archetype(of: $0.id) }
       return store.isSourceOfTruth && store.value.legacy?.value != true && !store.isLocal
-        && brief.spec.stores[store.name] != nil && !brief.openStores.contains(store.name)
+        && input.spec.stores[store.name] != nil && !input.openStores.contains(store.name)
         && eligible[index].contains { $0.archetype.id == kind?.id }
     }
   }
@@ -283,7 +283,7 @@ struct StoreChoice {
       values.append(value)
     }
     guard sketch.obstacles.isEmpty else { return }
-    if brief.isVendorFree { values = consolidated(values) }
+    if input.isVendorFree { values = consolidated(values) }
     for (index, group) in groups.enumerated() {
       if let selected = sketch.selection["store \(group.name)"], fits(index, selected) {
         values[index] = selected
@@ -294,7 +294,7 @@ struct StoreChoice {
       let store = addStore(value, for: members[value]!, to: &sketch)
       // Try no alternatives to a store that the spec declares without data, as it is meant for this
       // data.
-      if value == "@\(store)", brief.analysis.facts.graph.store(store)?.data.isEmpty == true {
+      if value == "@\(store)", input.analysis.facts.graph.store(store)?.data.isEmpty == true {
         continue
       }
       offerMoves(from: value, members[value]!, store: store, others: unique(values), to: &sketch)
@@ -353,14 +353,14 @@ struct StoreChoice {
   private func assignWriters(of item: DataNode, _ placement: Placement, _ sketch: inout Sketch) {
     let regions = placement.regions
     if placement.layout.has(.homed) {
-      let isShared = item.isBounded && item.value.home == nil && brief.spec.data[item.name] != nil
+      let isShared = item.isBounded && item.value.home == nil && input.spec.data[item.name] != nil
       sketch.data[item.name].fill([
         "home": "per-item", "escrow": isShared ? "true" : nil, "written_in": .texts(regions),
       ])
     } else if placement.layout.has(.merges)
       || placement.layout.has(.separate) && item.value.derivedFrom.isEmpty
     {
-      let origins = item.writers.flatMap(brief.entries)
+      let origins = item.writers.flatMap(input.entries)
       let writing = regions.filter { origins.isEmpty || origins.contains($0) }
       sketch.data[item.name].fill(["written_in": .texts(writing.isEmpty ? regions : writing)])
     } else if placement.layout.id == "remote-replicas" {
@@ -390,7 +390,7 @@ struct StoreChoice {
         // Try each consensus-based product even in a sound design, because their prices vary
         // widely.
         let isPlain =
-          !brief.isVendorFree && (isFirst || placement.scheme?.option.id == "consensus")
+          !input.isVendorFree && (isFirst || placement.scheme?.option.id == "consensus")
           && !placement.isSharded && displaced(by: placement, index).isEmpty
           && placement.layout.fewestRegions <= current?.layout.fewestRegions ?? 1
         offer(members, placement.id + declared, remedies: isPlain ? nil : all)
@@ -403,7 +403,7 @@ struct StoreChoice {
       var kinds: Set<String> = []
       for placement in eligible[index]
       where kinds.insert("\(placement.archetype.id) \(placement.layout.id) \(placement.isSharded)")
-        .inserted || brief.isVendorFree
+        .inserted || input.isVendorFree
       {
         offer([index], "\(placement.id)#\(groups[index].name)", remedies: own)
       }
@@ -440,8 +440,8 @@ struct StoreChoice {
       (isByzantine ? ["Byzantine fault tolerance"] : [])
       + group.needs(workload).compactMap { DataGroup.phrases[$0] }
     let limits = [
-      brief.constraints.managedOnly?.value == true ? "`managed_only`" : nil,
-      brief.constraints.forbidden.isEmpty ? nil : "`forbidden`",
+      input.constraints.managedOnly?.value == true ? "`managed_only`" : nil,
+      input.constraints.forbidden.isEmpty ? nil : "`forbidden`",
     ].compactMap(\.self)
     let items = codes(group.items.map(\.name)) ?? ""
     if let product = group.store?.value.product?.value {

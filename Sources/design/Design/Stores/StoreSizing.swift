@@ -24,7 +24,7 @@ enum StoreSizing {
       placement.isSharded || !placement.hasSinglePrimary
     else { return nil }
     let profile = StoreProfile(
-      store, in: workload.facts, knowledge: workload.brief.knowledge,
+      store, in: workload.facts, knowledge: workload.input.knowledge,
       tables: workload.outlineTables.value)
     let count = min(
       max(whole(profile.demand), offering.leastShards, placement.isSharded ? 2 : 1), mostShards)
@@ -52,7 +52,7 @@ enum StoreSizing {
       placement.archetype.kind != .memory, sketch.stores[name]["backups"] == nil
     else { return nil }
     let permitted = sketch.permittedRegions[name] ?? []
-    let remote = (placement.regions + workload.brief.regions).first {
+    let remote = (placement.regions + workload.input.regions).first {
       $0 != placement.regions[0] && (permitted.isEmpty || permitted.contains($0))
     }
     let backups = YAMLValue.map(placement.offering.backups).filled([

@@ -11,7 +11,7 @@ import YAMLDocument
 /// The operation plans, inferred requirements and loads of a design in progress. Options read these
 /// instead of the spec's keys.
 final class Workload: Sendable {
-  let brief: Brief
+  let input: DesignInput
   let facts: FactBase
   let outlineTables: Once<[Outline.Table]>
   private let allNeeds: [Needs]
@@ -21,23 +21,23 @@ final class Workload: Sendable {
   static let placeholder = "_"
 
   var graph: Graph { facts.graph }
-  var growth: Double { brief.spec.growth }
+  var growth: Double { input.spec.growth }
 
   /// Returns `nil` if the tree is not a valid spec.
-  init?(_ tree: SpecTree, _ brief: Brief) {
+  init?(_ tree: SpecTree, _ input: DesignInput) {
     var tree = tree
     for name in tree["data"].names
     where tree["data"][name]["store"] == nil && tree["data"][name]["stores"] == nil {
       tree["data"][name]["store"] = .text(Self.placeholder)
       tree["stores"][Self.placeholder] = ["role": "source-of-truth"]
     }
-    guard let (spec, file) = tree.read(for: brief) else { return nil }
-    self.brief = brief
+    guard let (spec, file) = tree.read(for: input) else { return nil }
+    self.input = input
     // Compute estimates only for user-defined topics, because built-in design topics read none.
-    let hasOwnTopics = brief.knowledge.topics.contains { $0.isCustom && $0.use != nil }
-    (facts, allNeeds) = brief.analysis.evaluatingFacts(
+    let hasOwnTopics = input.knowledge.topics.contains { $0.isCustom && $0.use != nil }
+    (facts, allNeeds) = input.analysis.evaluatingFacts(
       of: spec, in: file, withEstimates: hasOwnTopics)
-    outlineTables = Once { [facts] in Outline.tables(in: facts, knowledge: brief.knowledge) }
+    outlineTables = Once { [facts] in Outline.tables(in: facts, knowledge: input.knowledge) }
   }
 
   func needs(of operation: OperationNode) -> Needs {
@@ -54,9 +54,9 @@ final class Workload: Sendable {
 
   /// Whether the design chooses the item's store.
   func isOpen(_ item: DataNode) -> Bool {
-    brief.openItems.contains(item.name)
-      || brief.spec.data[item.name] == nil
-        && item.home?.allRegions.contains(where: brief.offline.contains) != true
+    input.openItems.contains(item.name)
+      || input.spec.data[item.name] == nil
+        && item.home?.allRegions.contains(where: input.offline.contains) != true
   }
 }
 

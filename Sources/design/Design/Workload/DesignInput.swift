@@ -6,7 +6,7 @@ import SystemModel
 import YAMLDocument
 
 /// The designer's input: what the user's spec has decided, and what it leaves open.
-struct Brief: Sendable {
+struct DesignInput: Sendable {
   let analysis: Analysis
   /// The spec from which every candidate starts.
   private(set) var tree: SpecTree
@@ -53,24 +53,24 @@ struct Brief: Sendable {
   var isNew: Bool { analysis.facts.graph.isUnbuilt }
 
   /// The same spec, to be designed without products.
-  var vendorFree: Brief {
-    var brief = self
-    brief.isVendorFree = true
-    return brief
+  var vendorFree: DesignInput {
+    var input = self
+    input.isVendorFree = true
+    return input
   }
 
   /// The same spec with products, if it is vendor-free.
-  var withProducts: Brief {
-    var brief = self
-    brief.isVendorFree = false
-    return brief
+  var withProducts: DesignInput {
+    var input = self
+    input.isVendorFree = false
+    return input
   }
 
-  /// The brief for a variant of the spec, with the same approach.
-  func rebased(on variant: Analysis) -> Brief? {
-    guard var brief = Brief(variant) else { return nil }
-    (brief.isVendorFree, brief.schemes) = (isVendorFree, schemes)
-    return brief
+  /// The input for a variant of the spec, with the same approach.
+  func rebased(on variant: Analysis) -> DesignInput? {
+    guard var input = DesignInput(variant) else { return nil }
+    (input.isVendorFree, input.schemes) = (isVendorFree, schemes)
+    return input
   }
 
   /// Returns `nil` if the spec leaves nothing to choose.
