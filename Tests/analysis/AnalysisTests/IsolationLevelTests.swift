@@ -39,13 +39,14 @@ import Testing
     }
   }
 
-  /// The cells in each row of the first table in `docs/reference/isolation.md`.
+  /// Each store in the first table of `docs/reference/isolation.md`, followed by its row's cells.
   static let documented: [[String]] = {
     let page = ProjectKnowledge.folder.deletingLastPathComponent().appending(
       path: "docs/reference/isolation.md")
     let lines = (try? String(contentsOf: page, encoding: .utf8))?.split(separator: "\n") ?? []
-    return lines.filter { $0.hasPrefix("| `product:") }.map { line in
-      line.split(separator: "|").map { $0.trimmingCharacters(in: [" ", "`"]) }
+    return lines.filter { $0.hasPrefix("| `") }.flatMap { line -> [[String]] in
+      let cells = line.split(separator: "|").map { $0.trimmingCharacters(in: [" ", "`"]) }
+      return cells[0].components(separatedBy: "`; `").map { ["product: \($0)"] + cells.dropFirst() }
     }
   }()
 
