@@ -2,8 +2,9 @@ import Expressions
 import Knowledge
 import SystemModel
 
-/// Chooses each finding's advice by its cause: an option if requirements conflict, and otherwise a
-/// layout or the first remedy whose precondition holds. Other findings keep their rule's advice.
+/// Chooses each finding's advice by its cause. For conflicting requirements, the advice is one way
+/// to resolve the conflict. Otherwise it is a replica layout or the first remedy whose precondition
+/// holds. If none of these applies, the finding keeps its rule's advice.
 struct AdviceStage {
   private let facts: FactBase
   private let knowledge: KnowledgeBase
@@ -51,8 +52,8 @@ struct AdviceStage {
     let layout = layouts.advice(for: finding)
     var advice = layout.advice
     if let choice = layout.choice { return settled(choice, for: finding.with(nil)) }
-    // If a layout change is advised, drop the settings or replacement products found earlier. The
-    // layout keeps the product and has its own settings.
+    // If the advice is a new replica layout, drop the finding's suggested settings or replacement
+    // products, because the layout keeps the current product and has its own settings.
     let isReplaced = advice.contains {
       $0.layout != nil && ($0.layout?.added != [] || finding.remedy?.changes.isEmpty == true)
     }
@@ -127,8 +128,9 @@ struct AdviceStage {
       literal: clause.prefix(1).uppercased() + clause.dropFirst() + ".")
   }
 
-  /// Recommends an option. The decision on network partitions narrows the options, and the
-  /// priorities choose among the rest. The default is the first remaining option.
+  /// Recommends one option to resolve a requirement conflict. The subject's CP or AP decision
+  /// narrows the options, and the spec's priorities choose among the rest. The default is the first
+  /// remaining option.
   private mutating func settled(_ choice: RequirementChoice?, for finding: Finding) -> Finding {
     guard var choice else { return finding }
     let (options, subject) = (choice.options, finding.subject)
@@ -155,8 +157,8 @@ struct AdviceStage {
     return CAPChoice(rawValue: option)
   }
 
-  /// Whether an option could duplicate a payment or lose an acknowledged write of money. Any call
-  /// could be a payment.
+  /// Whether an option could duplicate a payment or lose an acknowledged write of money. Giving up
+  /// exactly-once always counts, because any call could be a payment.
   private func risksMoney(_ option: RequirementChoice.Option, in subject: Subject) -> Bool {
     let items = subject.record.records(subject.kind == .store ? "data" : "writes")
     return option.gives.contains(.exactlyOnce)

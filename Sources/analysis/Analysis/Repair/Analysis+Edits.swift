@@ -4,7 +4,7 @@ import SystemModel
 import Verification
 
 /// Analyzes edited versions of the spec. Patches, candidates and designs are all analyzed here, so
-/// that they have the options of the original and reuse its searches and simulations.
+/// that they use the original analysis's options and reuse its searches and simulations.
 extension Analysis {
   /// Analyzes an edited spec to `depth`, but no deeper than this analysis. `findings` are those
   /// that the edits are meant to fix, if any.
@@ -36,7 +36,7 @@ extension Analysis {
     }
   }
 
-  /// Only the facts of an edited spec, and the requirements of each operation.
+  /// Computes only the facts of an edited spec and the requirements of each operation.
   ///
   /// - Parameter withEstimates: Whether to include the facts that depend on estimates and results.
   package func evaluatingFacts(

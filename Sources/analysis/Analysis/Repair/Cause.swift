@@ -8,8 +8,8 @@ package struct Cause: Sendable {
   package let root: Finding
   /// The findings that disappear with the root's fix, most important first.
   package private(set) var consequences: [Finding] = []
-  /// The findings whose rules declare the same cause as the root's, and less serious findings with
-  /// its category and subject. They may need a fix of their own.
+  /// The findings whose rules declare the same cause as the root's rule, and less serious findings
+  /// with the same category and subject as the root. They may need a fix of their own.
   package private(set) var related: [Finding] = []
 
   /// The highest severity among the root and its consequences. Presumed consequences count only if
@@ -70,7 +70,8 @@ private struct Index {
   private let byViolation: [Int?: [Int]]
   private let bySubject: [String: [Int]]
   private let byLayout: [[SpecEdit]?: [Int]]
-  /// The findings whose rules declare a cause, keyed by each path in their `partsWorkedOn`.
+  /// The findings whose rules declare a cause, keyed by the path of each data item, service or
+  /// in-memory queue in the finding's `partsWorkedOn`.
   private var byPart: [String: [Int]] = [:]
 
   init(_ findings: [Finding]) {
@@ -84,13 +85,14 @@ private struct Index {
     }
   }
 
-  /// The findings in which the model checker has found the same cause.
+  /// The findings whose model checker violation has the same cause as the violation of `root`.
   private func violations(with root: Finding) -> [Int] {
     root.violation.flatMap { byViolation[$0.cause] } ?? []
   }
 
-  /// The findings about operations that lose messages in the root's queue or need the same layout
-  /// change. No operation can compensate for either defect, so the store must change first.
+  /// If `root` is about a store, the findings about operations that lose messages in that store or
+  /// need the same change to its replica layout. No operation can compensate for either defect, so
+  /// the store must change first.
   func users(of root: Finding) -> [Int] {
     guard root.subject.kind == .store else { return [] }
     return byPart[root.subject.path, default: []].filter { root.hasCause(of: findings[$0]) }
@@ -139,7 +141,7 @@ private struct Index {
 }
 
 extension Finding {
-  /// A presumed finding can explain only other presumed findings.
+  /// A finding that only presumes a safeguard to be missing can explain only other such findings.
   fileprivate func canExplain(_ other: Finding) -> Bool { !isPresumed || other.isPresumed }
 
   /// Whether `other` has the same category and subject. Serious findings and counterexamples are

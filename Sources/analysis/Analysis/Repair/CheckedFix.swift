@@ -10,7 +10,8 @@ package struct CheckedFix: Sendable {
     case adds(FindingLabel)
     /// The fix would weaken a guarantee of the operation or store with this name.
     case weakens(String)
-    /// The fix would do other harm, such as missing a requirement. The phrase has names in backticks.
+    /// The fix would do other harm, such as violating a requirement. The string describes the harm,
+    /// with names in backticks.
     case harms(String)
 
     /// Whether the fix closes its finding and fails only because of a side effect.

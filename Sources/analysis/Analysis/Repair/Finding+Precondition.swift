@@ -50,7 +50,7 @@ extension Finding {
     }
   }
 
-  /// A new zone in each of the store's regions that has only two.
+  /// A third zone for each of the store's regions that has only two zones.
   private func thirdZones(of store: StoreNode) -> [Place] {
     store.nodes.regions.filter { zones(of: $0).count == 2 }.map { region in
       Place(region: region, zone: ["c", "b", "a"].first { !zones(of: region).contains($0) })

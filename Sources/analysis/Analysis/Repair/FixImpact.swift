@@ -4,9 +4,10 @@ import SystemModel
 /// The cost of a fix to one operation, such as added latency or load.
 package struct FixImpact: Sendable {
   package enum Kind: Sendable {
-    /// The p99 in the client region in which it rises most, in seconds. The region is `nil` if there is only one.
+    /// The p99 latency, in seconds, in the client region where the fix raises it most. `region` is
+    /// `nil` if there is only one client region.
     case latency(before: Double, after: Double, region: String?)
-    /// The reads per second that reach a store behind caches. The second figure is an upper bound.
+    /// The reads per second that reach a store behind caches. `after` is an upper bound.
     case originLoad(store: String, before: Double, after: Double, assumesHitRatio: Bool)
     /// The reads per second that move from replicas to the leader of a store.
     case leaderLoad(store: String, rate: Double)

@@ -56,8 +56,8 @@ struct GuaranteeStrength {
     ["interval": 1, "none": 2][value ?? ""] ?? 0
   }
 
-  /// The total number of implied consistency models. Among otherwise equal fixes the lowest number
-  /// wins, because guarantees beyond the requirements only add cost.
+  /// The total number of implied consistency models. Among otherwise equal fixes, the one with the
+  /// fewest models is preferred, because guarantees beyond the requirements only add cost.
   var size: Int {
     reads.impliedModels.count + writes.impliedModels.count + isolation.impliedModels.count
   }

@@ -91,9 +91,9 @@ struct PlanStage {
     return merged
   }
 
-  /// Returns the records whose findings a decision's steps can fix. These are the subject, the
-  /// subject's service, and either the data that the subject writes or the operations that write to
-  /// the subject.
+  /// Returns the records whose findings can be fixed by the steps of a decision about `subject`.
+  /// These are the subject, its service, and the data that it writes (or, for a data item, the
+  /// operations that write it).
   private static func settled(by subject: Subject) -> [ObjectIdentifier] {
     let service = subject.record.record("service").map { [$0] } ?? []
     let others = subject.record.records(subject.kind == .data ? "writers" : "writes")
@@ -168,7 +168,7 @@ struct PlanStage {
         add(
           Key(rule: finding.rule.id, option: -1), finding.instead, first.id,
           finding.rule.id, finding.subject.name, finding.rule.severity, remedy.changes)
-        // If the change leaves a less severe finding, the rule also gets its regular step.
+        // If the settings change triggers a less severe rule, also add this finding's regular step.
         if remedy.uncovers.isEmpty { continue }
       }
       let subject = ObjectIdentifier(finding.subject.record)

@@ -11,13 +11,13 @@ import SystemGraph
 /// the configurations tried on a store differ only in settings that few profiles read.
 final class ProductConfiguration {
   let product: Product
-  /// The store's record, containing the facts that are known before profiles are applied. The facts
-  /// that profiles read must not change, apart from the settings.
+  /// The store's record, with the facts that are known before the product's profiles are applied.
+  /// Results are cached by settings, so any other fact that a profile reads must not change.
   private let record: Expressions.Record
   private let globals: [Value]
-  /// The store's effective settings before any trial change. The first entry uses the defaults of
-  /// the specified version, or of the newest version if none is specified. In the latter case, there
-  /// is one more entry for the release before each version that changed a default.
+  /// The store's effective settings before any trial change, by product version. The first entry
+  /// uses the defaults of the specified version. If no version is specified, it uses the newest
+  /// defaults, and each version that changed a default adds an entry for the release before it.
   private let versions: [(before: Version?, settings: [Setting])]
   /// The isolation levels that operations request, expressed as setting changes.
   private let levels: [Change]

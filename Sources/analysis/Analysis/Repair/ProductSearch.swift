@@ -64,8 +64,8 @@ struct ProductSearch {
       guard
         let settings = settings(
           candidate.product, target, users, &budget,
-          // When a lock is replaced, only the lock moves to new nodes, so findings about the
-          // current store do not apply.
+          // A replacement for a lock store takes over only the lock, on new nodes, so skip the
+          // rules about the current store in that case.
           {
             search.regressionRules.triggered(of: subjectsToCheck(subjects), supposing: $0)
               .isSubset(of: before)

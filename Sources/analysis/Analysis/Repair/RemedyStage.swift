@@ -143,8 +143,8 @@ struct RemedyStage {
   }
 
   /// Returns the indices of the findings for which to search for a fix, most important first. For
-  /// each rule that settings can affect, these are the first few findings that are not accepted, any
-  /// findings that an unrecognized setting might invalidate, and then one finding for each other store.
+  /// each rule that settings can affect, `leading` has the first few unaccepted findings and any
+  /// that an unrecognized setting might invalidate. `others` has one finding per remaining store.
   private func worthTrying(_ findings: [Finding], options: AnalysisOptions) -> (
     leading: [Int], others: [Int]
   ) {

@@ -4,7 +4,7 @@ import TextFormatting
 import YAMLDocument
 import SystemModel
 
-/// The edits or user input that close a finding, as declared with its advice.
+/// The edits or user input that close a finding. They are declared along with the finding's advice.
 package struct Resolution: Sendable {
   /// A spec edit. If `hasValue` is false, only its path is known.
   package typealias Line = (edit: SpecEdit, hasValue: Bool)

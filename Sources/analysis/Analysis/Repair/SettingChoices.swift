@@ -91,8 +91,8 @@ final class SettingChoices {
       (candidates, changes, links) = ([], [], [])
       return
     }
-    // Collect the settings that each profile or product remark reads. A profile's condition and its
-    // texts are treated as a single condition.
+    // Collect the settings that each profile, rejected configuration or published defect reads. A
+    // profile's condition and the values that it sets count as a single condition.
     let conditions = product.readers.ofProfiles + product.readers.ofRemarks
     var candidates: [Candidate] = []
     var changes: [ProductConfiguration.Change] = []

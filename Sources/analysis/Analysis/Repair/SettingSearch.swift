@@ -71,8 +71,8 @@ struct SettingSearch {
       // Trying three settings at once is slow, so do it only if another product would otherwise be
       // recommended.
       if step == .triples, finding.rule.severity < .high || !dependsOnGuarantees { continue }
-      // Skip this phase if the condition is already unknown without any change, as it is for a rule
-      // that triggers because a safeguard is absent.
+      // This phase accepts changes that make the rule's condition unknown. Skip it if the condition
+      // is already unknown, as it is for a rule that triggers because a safeguard is absent.
       if step == .uncertain, evaluateRule(supposing: nil).isUnknown { continue }
       let attempt = clearing(step.choices(choices), target, &budget, orUnknown: step == .uncertain)
       if let first = attempt.harmless.first {
@@ -307,7 +307,7 @@ struct SettingSearch {
     {
       return false
     }
-    // Reject conditional writes as a fix for durability or session guarantees: quorums cost less.
+    // Do not fix durability or session guarantees with conditional writes, as quorums cost less.
     let required =
       finding.subject.kind == .operation
       ? facts.graph.operation(finding.subject.name)?.plan.requirements.consistency : nil
@@ -332,7 +332,8 @@ struct SettingSearch {
 
   private static let derived = Set(GuaranteeGap.fields)
 
-  /// The facts that settings can change while the guarantees stay the same.
+  /// The store facts that a settings change can affect even if the store's guarantees stay the
+  /// same.
   private static let rawSettings = StoreFacts.ofSettings
     .union([
       "refused", "refused_instead", "reported", "reported_instead", "hazards", "hazards_instead",
@@ -356,7 +357,7 @@ struct SettingSearch {
     // Exclude rules about fault tolerance, which depends on the number of nodes.
     return category?.givenBy != nil
       && !fields.contains { $0.field == "tolerate_faults" || $0.field == "write_quorum" }
-      // Exclude problems with the specified failover, which are fixed in its configuration.
+      // Exclude rules about the spec's `failover`, which are fixed by reconfiguring the failover.
       && !fields.contains { $0.record == "failover" }
       && fields.contains { field in
         field.record == "store" ? provided.contains(field.field) : derived.contains(field.field)

@@ -100,7 +100,8 @@ extension Finding {
       edit.settingAliases = product?.setting(named: change.setting)?.names ?? []
       return edit
     }
-    // For a hazardous setting, keep the rule's text, which has further steps such as moving data.
+    // If the finding is about a hazardous setting, keep the rule's advice, because it has further
+    // steps, such as moving data.
     if rule.when.referencedFields.contains(where: { $0.field == "hazards" }), changes.count == 1 {
       return [
         SpecFix(
@@ -142,7 +143,8 @@ extension Analysis {
     }
   }
 
-  /// Whether a patch may include the edit: it must be implementable and not reserved for the user.
+  /// Whether a patch is allowed to include the edit. The system must be able to implement the edit,
+  /// and the edit must not change what only the user can state, such as a requirement.
   package func mayPatch(_ edit: SpecEdit) -> Bool {
     !edit.isReserved(in: description) && facts.canBuild(edit, knowledge: knowledge)
   }

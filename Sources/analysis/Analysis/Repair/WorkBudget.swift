@@ -15,7 +15,8 @@ package struct WorkBudget: Sendable {
 
   /// Creates the budget of a search, with at least `minimum` analyses even for a large spec.
   package init(_ search: Search, of analysis: Analysis, atLeast minimum: Int) {
-    // Each round of a plan checks the fixes of all open findings, which grow with the operations.
+    // Allow fewer planning rounds for a spec with many operations. Each round checks the fixes of
+    // all open findings, and more operations mean more findings.
     let rounds = 400 / max(analysis.facts.graph.operations.count, 40)
     let (bytes, most, states) =
       switch search {

@@ -38,8 +38,8 @@ struct LayoutAdvisor {
   /// Returns advice for each store that causes the finding, or a choice for the user if no layout
   /// is sufficient.
   ///
-  /// If a service also causes the outage, no choice is returned. The store is listed in `deferred`
-  /// instead, and its own finding presents the choice.
+  /// If a service also causes the finding's outage, no choice is returned. The store is listed in
+  /// `deferred` instead, and the finding about that store presents the choice.
   mutating func advice(for finding: Finding) -> (
     advice: [Advice], choice: RequirementChoice?, deferred: [String]
   ) {
@@ -178,14 +178,16 @@ struct LayoutAdvisor {
       return step.change?.edits.isEmpty == true ? nil : .step(step)
     }
     if let step = queuePerRegion(for: needs, by: search) { return .step(step) }
-    // Report no conflict if the product's list of layouts may be incomplete: no layout has a
-    // vendor's name, or the product can survive a region outage but has no multi-region layout.
+    // Report no requirement conflict if the product's list of layouts may be incomplete. That is
+    // the case if none of the layouts is named by the vendor, or if the product can survive a
+    // region outage but lists no multi-region layout.
     let named = search.layouts.filter { $0.name != nil }
     let lacksFeature =
       needs.level == .region && store.offers(.regionSurvival) == true
       && named.allSatisfy { $0.shape.fewestRegions == 1 }
     if best == nil, named.isEmpty || lacksFeature { return property }
-    // A database that serves as a queue is replaced by a queue or a table, which have their own fixes.
+    // Give no advice for a database that serves as a queue. Separate fixes replace it with a real
+    // queue or a table.
     if store.role == .broker, ![.log, .queue].contains(search.product.family) { return nil }
     guard stated.level != nil || store.isService,
       best != nil || search.candidates(for: stated).isEmpty

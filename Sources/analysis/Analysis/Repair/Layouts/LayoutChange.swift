@@ -21,8 +21,8 @@ package struct LayoutChange: Sendable {
 }
 
 extension LayoutSearch {
-  /// Computes the change to a candidate layout. The store keeps its current nodes and settings
-  /// wherever they meet the needs as well as the layout's do.
+  /// Computes the edits that move the store to a candidate layout. The store keeps its current
+  /// nodes and settings unless the layout's nodes and settings meet `needs` better.
   func change(to candidate: Candidate, for needs: [LayoutNeed]) -> LayoutChange {
     let (layout, path) = (candidate.layout, ["stores", store.name])
     let existing = store.nodes.nodes.map { node -> YAMLValue in
@@ -138,8 +138,9 @@ extension LayoutSearch {
       ]
   }
 
-  /// Edits that are applied together. An optional group overrides a user's choice or is not about
-  /// redundancy, and is dropped if the layout works without it.
+  /// A group of edits that are applied together. A group is optional if it overrides a user's
+  /// choice or is unrelated to redundancy. An optional group is dropped if the layout works without
+  /// it.
   private typealias Difference = (edits: [SpecEdit], isOptional: Bool)
 
   private func differences(from layout: ProductLayout, with wanted: YAMLValue) -> [Difference] {
@@ -170,7 +171,8 @@ extension LayoutSearch {
       wanted["failover", "mode"] == nil
         && ![nil, "automatic"].contains(current["failover", "mode"])
       ? [.init("mode", "automatic")] : []
-    // Remove the timeout when a manual failover is automated, because it was the operator's delay.
+    // When automating a manual failover, remove its timeout, which was the operator's response
+    // time.
     let timeout =
       current["failover", "mode"] == "manual" && (failover + mode).contains { $0.key == "mode" }
         && store.value.failover?.value.timeout != nil

@@ -15,8 +15,8 @@ struct LayoutSearch {
     /// The numbers of regions and zones that the layout needs and the topology lacks.
     let newRegions: Int
     let newZones: Int
-    /// The closest region combination that the provider offers, if it does not offer the chosen
-    /// one.
+    /// The closest combination of regions that the provider offers, if it does not offer the
+    /// combination in `regions`.
     let offeredRegions: [String]?
 
     var regions: [String] { unique(replicas.map(\.place.region)) }
@@ -60,8 +60,8 @@ struct LayoutSearch {
     regions = unique(own + others.sorted { $0.distance < $1.distance }.map(\.name))
   }
 
-  /// The layouts that violate none of `needs`. The ranking prefers, in order: fewer new regions,
-  /// needs that are shown to be met, local commits, and automatic failover.
+  /// The layouts that violate none of `needs`, best first. The criteria are, in order: fewer new
+  /// regions, `needs` proven to be met, commits within one region, and automatic failover.
   func candidates(for needs: [LayoutNeed]) -> [Candidate] {
     func rank(_ candidate: Candidate) -> (Int, Int, Int, Int) {
       let layout = candidate.layout

@@ -4,7 +4,7 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// What a layout does in the largest failure that it survives.
+/// A replica layout's data loss and failover behavior in the largest failure that it survives.
 package struct LayoutSummary: Sendable {
   package let layout: ProductLayout
   package let name: String
