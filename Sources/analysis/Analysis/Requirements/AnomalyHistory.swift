@@ -43,8 +43,9 @@ struct AnomalyHistory {
     second(of: operation.reads.contains { $0 === item } ? reads : reads + writes)
   }
 
-  /// The name of a second item, as in `other`. If the reader is another operation, only the items
-  /// that it reads are considered.
+  /// The name of a second item that is read in the history. If another operation reads the main
+  /// item and the analyzed one does not, the second item must be one that the other operation
+  /// reads.
   private var otherRead: String {
     guard !operation.reads.contains(where: { $0 === item }),
       let otherReader = item?.readers.first(where: { $0 !== operation })

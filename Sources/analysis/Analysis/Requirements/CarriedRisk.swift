@@ -23,9 +23,9 @@ package struct CarriedRisk: Sendable {
 }
 
 extension Analysis {
-  /// All risks that the spec carries: accepted findings and results, ignored serious findings,
-  /// tolerated duplicates or losses of money, and guarantees that exclude the writes that
-  /// `data_loss` allows a failover to lose.
+  /// All risks that the spec carries: accepted findings and results, ignored serious findings, and
+  /// tolerated duplicates or losses of money. A guarantee also counts as a risk if it does not hold
+  /// for writes that are lost in a failover, as `data_loss` permits.
   package var carriedRisks: [CarriedRisk] {
     let ignored = suppressed.filter { finding in
       finding.rule.severity >= .high || finding.broken != nil
@@ -50,7 +50,8 @@ extension Analysis {
     return ofFindings + ofResults + toleratedMoneyErrors + exceptions
   }
 
-  /// The operations that may repeat or lose a write of money, by their `tolerates` or `data_loss`.
+  /// A risk for each operation whose `tolerates` or `data_loss` allows a write of money to be
+  /// duplicated or lost.
   var toleratedMoneyErrors: [CarriedRisk] {
     let risks = AcceptedRisks(description, today: options.today)
     return graph.operations.compactMap { operation in

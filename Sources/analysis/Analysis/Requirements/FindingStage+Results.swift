@@ -7,10 +7,10 @@ import TextFormatting
 
 extension FindingStage {
   /// Adds a finding for each stated requirement that is not met. The severity is at least high, or
-  /// medium if the result depends on an estimate.
+  /// at least medium if the result depends on an estimate.
   ///
-  /// - Parameter isProposal: Whether the spec is a proposal. A proposal already lists its
-  ///   shortfalls, so a finding is added only if an external service is the cause.
+  /// - Parameter isProposal: Whether the spec is a proposed design. A proposal already lists its
+  ///   unmet requirements, so a finding is added only if an external service is the cause.
   func reporting(
     _ results: [RequirementResult], in found: FindingFilter.Found, _ knowledge: KnowledgeBase,
     isProposal: Bool
@@ -64,8 +64,8 @@ extension FindingStage {
     result.checked.causes.contains { facts.graph.service($0)?.isExternal == true }
   }
 
-  /// If an unfenced failover is why a result fails, returns the store and the rule for that
-  /// problem, because that rule has the fix.
+  /// If `result` fails because of an unfenced failover, returns the affected store and the index of
+  /// the `unfenced-automatic-failover` rule, whose advice has the fix.
   private func unfencedStore(behind result: RequirementResult, _ knowledge: KnowledgeBase) -> (
     rule: Int, store: Subject
   )? {

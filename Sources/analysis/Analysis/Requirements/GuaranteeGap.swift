@@ -116,8 +116,8 @@ struct GuaranteeGap {
     guard !excess.isEmpty else { return [] }
     let waits = operation.stores.filter { Self.contactsOtherNodes($0, operation) }
       .compactMap { floor.order($0, operation) }.max()
-    // Do not report a stronger model than required if it adds no latency, or if durability requires
-    // waiting for other nodes anyway.
+    // Report an unnecessarily strong consistency model only if it adds latency. It adds none if
+    // durability already requires waiting for other nodes.
     guard let waits, waits > .zero, !needs.durability else { return [] }
     return excess.map { ExcessGuarantee(model: $0, waits: waits) }
   }

@@ -10,8 +10,8 @@ package struct RequirementResult: Sendable {
     case stated([String])
     /// Another operation states the requirement, and that operation's result includes this result.
     case passedOn
-    /// The requirement is inferred from the data, or stated system-wide for another kind of
-    /// operation.
+    /// The requirement is inferred from the data, or is a system-wide uptime target that does not
+    /// apply to this operation because it is background work.
     case inferred
   }
 
@@ -82,8 +82,8 @@ package struct RequirementResult: Sendable {
     }
   }
 
-  /// Whether the design falls short of the requirement, or nothing enforces its bound. Overloads
-  /// are excluded, because separate rules report them.
+  /// Whether the design misses the requirement, or does not enforce a required staleness bound.
+  /// Misses that are due to overload are excluded, because separate rules report them.
   package var hasGap: Bool {
     checked.status == .notMet && checked.caveat != .overloaded
       || kind == .staleness && checked.caveat == .unenforcedLag

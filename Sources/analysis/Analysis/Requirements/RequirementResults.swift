@@ -46,8 +46,8 @@ package struct RequirementResults: Sendable {
       func isCritical(_ result: RequirementResult) -> Bool {
         result.finding?.rule.severity == .critical
       }
-      // Blueprints report separately on requirements such as atomicity and ordering. If the spec
-      // uses any, omit such a requirement unless it has results here.
+      // If the spec uses blueprints, omit a protocol requirement (such as atomicity or ordering)
+      // that has no results here, because blueprints report on such requirements separately.
       if results.isEmpty, requirement.kind.dependsOnProtocol, !index.graph.description.uses.isEmpty
       {
         return nil
@@ -68,8 +68,9 @@ package struct RequirementResults: Sendable {
     bySubject[path, default: []].map { all[$0] }
   }
 
-  /// Recomputes the results using only `findings`. Use this when an outline replaces the steps that
-  /// the other findings refer to.
+  /// Recomputes the results using only `findings`. Use this when the other findings no longer
+  /// apply, because a generic protocol description (`Outline`) replaces the steps that they refer
+  /// to.
   package func counting(_ findings: [Finding]) -> RequirementResults {
     let checked = all.map { RequirementResult($0.kind, of: $0.subject, $0.origin, $0.checked) }
     return RequirementResults(checked, ThreatIndex(findings, in: index.graph, index.knowledge))

@@ -4,7 +4,8 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// A requirement, invariant or constraint as the spec states it, with the result of its worst subject.
+/// A requirement, invariant or constraint as the spec states it, with the worst result among the
+/// subjects that it applies to.
 package struct StatedRequirement: Sendable {
   /// The requirement's key path in the spec. An invariant's path ends with the invariant's name.
   package let path: [String]

@@ -47,8 +47,8 @@ package struct Verdict: Sendable {
   /// The calls whose handler must meet the caller's requirements, but is not identified.
   package let ambiguousCalls: [(caller: String, service: String)]
 
-  /// Computes the verdict. `notMet` and `notShown` are the claims that the blueprint designs fail
-  /// and leave undecided, respectively. The caller reports the failed ones.
+  /// Computes the verdict. `notMet` lists the requirements that the spec's blueprints fail to meet,
+  /// which the caller must report. `notShown` lists those that the blueprints leave undecided.
   package init(_ analysis: Analysis, notMet: [Claim] = [], notShown: [Claim] = []) {
     undecided = notShown
     // A scan is never unfinished, because deployment files cannot describe operations.
@@ -70,7 +70,8 @@ package struct Verdict: Sendable {
 
     let open = analysis.findings.filter { !$0.isAccepted && $0.rule.severity >= .medium }
     let serious = open.filter(\.isSeriousProblem)
-    // Omit the claims to verify if there is a serious finding, which already directs the user.
+    // Omit the unverified claims if there is a serious finding, which already tells the user what
+    // to do next.
     if !serious.isEmpty { unverified = [] }
     let isDecided =
       undecidedChecks == 0 && unknownGuarantees.isEmpty && undecided.isEmpty

@@ -66,8 +66,8 @@ public struct BoundText: Sendable {
     )
   }
 
-  /// The text without its preface, for callers that have their own way of marking findings that
-  /// need verification.
+  /// The text without its leading caveat ("Unless …"), for callers that have their own way of
+  /// marking findings that need verification.
   public var withoutPreface: BoundText { prefaced("") }
 
   func prefaced(_ preface: String) -> BoundText {
@@ -87,8 +87,8 @@ public struct BoundText: Sendable {
     template.source == other.template.source && literal == other.literal && wording == other.wording
   }
 
-  /// The `remedy` label of the chosen text variant. The label identifies the fix that is applied in
-  /// a counterexample.
+  /// The `remedy` label of the chosen text variant. The label identifies the fix to apply when the
+  /// finding's counterexample is simulated.
   public var remedy: String? { wording.lazy.compactMap { template.cases[$0].label }.first }
 
   /// The metadata of the chosen text variants, such as their spec edits, bound to the same subject
@@ -152,8 +152,8 @@ public struct FactPremise: Sendable {
   public let value: Value
   public let origin: FactOrigin
 
-  /// The value formatted for a report. A list is cut after 100 entries, because each entry can have
-  /// a conclusion that cites the whole list.
+  /// The value formatted for a report. A list is cut after 100 entries to avoid quadratic output,
+  /// because a report can cite the whole list once for each of its entries.
   public var valueText: String {
     let limit = 100
     guard case .list(let items) = value, items.count > limit else { return ValueText.plain(value) }

@@ -235,8 +235,8 @@ public struct Question: Sendable {
   public let couldChange: [DecisionTopic]
   /// The effect of each answer, if the answers can be enumerated. Answers with no effect come last.
   public let answers: [Answer]
-  /// Whether `words` asks for a value. If so, "yes" and "no" in `answers` describe a fact computed
-  /// from that value, and do not answer the question as worded.
+  /// Whether the question asks for a value, such as a number or a name. If so, "yes" and "no" in
+  /// `answers` describe a fact computed from that value, and do not answer the question as worded.
   package var asksForValue = false
 
   /// A group of answers that have the same effect.

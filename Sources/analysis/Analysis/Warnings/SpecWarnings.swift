@@ -11,8 +11,8 @@ enum SpecWarnings {
       + misspelledProducts(spec, in: file, knowledge: knowledge)
   }
 
-  /// Warns about a required or forbidden product that resembles one in the catalog. Other names are
-  /// accepted, because a constraint can name a product that the catalog lacks.
+  /// Warns about a required or forbidden product name that looks like a misspelling of a catalog
+  /// name. Other unknown names are accepted, because the catalog does not list every product.
   private static func misspelledProducts(
     _ spec: SystemDescription, in file: SourceFile, knowledge: KnowledgeBase
   ) -> [Diagnostic] {

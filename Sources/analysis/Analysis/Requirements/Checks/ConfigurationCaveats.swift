@@ -36,9 +36,9 @@ struct ConfigurationCaveats: Sendable {
       "dsdesign does not know the effect of \(names) in the settings of \(owner.label)", at: owner)
   }
 
-  /// Marks the results that rely on `owner`'s settings as unproven. `ratio: -1` gives precedence to
-  /// any other reason for an unproven result, so that accepting the setting as a risk cannot hide
-  /// it.
+  /// Marks the results that rely on `owner`'s settings as unproven. If a result is also unproven
+  /// for another reason, `ratio: -1` gives that reason precedence. Otherwise, accepting the setting
+  /// as a risk would hide the other reason.
   private mutating func addCaveat(_ reason: String, at owner: Node) {
     unknown[ObjectIdentifier(owner)] = .notShown(reason, at: owner).with(
       ratio: -1, caveat: .setting)

@@ -6,7 +6,7 @@ import TextFormatting
 /// Tests the lag of background work against the outages, pauses and loads that the spec states.
 extension RequirementCheck {
   /// Checks whether delays with no enforced bound, such as replication lag, fit within `slack`
-  /// seconds. At best, the requirement is met on the assumption that they do.
+  /// seconds. The best possible result is conditional: met, assuming that the delays fit.
   ///
   /// - Parameter outlasting: Whether to count the lag during link outages and process pauses.
   func condition(on lags: [DataAge.Lag], within slack: Double, outlasting: Bool, remedy: String)

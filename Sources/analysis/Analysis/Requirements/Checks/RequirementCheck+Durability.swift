@@ -79,7 +79,8 @@ extension RequirementCheck {
     let edges = commits + paths.edges + (keepsInput ? node.inputs : [])
     let kept = edges.flatMap { edge -> [Conclusion?] in
       func keeping(_ stores: [StoreNode], _ user: OperationNode) -> [Conclusion?] {
-        // Skip on-device stores for background work. Their loss counts against the client request.
+        // For background work, skip on-device stores. Data that they lose counts against the RPO of
+        // the client's request instead.
         stores.filter {
           user.isRequest || !$0.nodes.regions.contains(where: graph.devices.contains)
         }.map {

@@ -85,8 +85,8 @@ extension RequirementCheck {
         "the compensation of \(code(step.name.value)) can fail", at: node,
         fix: "Retry the compensation until it succeeds, or add a job that `repairs` \(node.label).")
     }
-    // After a periodic job crashes, its next run rewrites absolute values but does not make up for
-    // missed increments, so atomicity is unproven.
+    // Atomicity is unproven for a periodic job that increments or decrements values. After a crash,
+    // the next run rewrites absolute values, but does not apply the missed increments.
     if commits.parts.count > 1, node.value.every != nil, !node.isResumed,
       node.value.progress != nil,
       node.plan.writes.contains(where: { [.increment, .decrement].contains($0.update.value) })

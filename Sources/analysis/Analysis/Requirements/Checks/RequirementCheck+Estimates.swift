@@ -123,8 +123,8 @@ extension RequirementCheck {
       ratio: ratio, attained: attained, basis: .estimate)
   }
 
-  /// Returns `.notShown` if a hot row could be overloaded at a plausible lock hold time. Batches
-  /// are exempt, because they take the lock in turn.
+  /// Returns `.notShown` if a hot row could be overloaded at a plausible lock hold time. A batched
+  /// operation is not checked, because its batches take the row lock in turn.
   private func busyRow(of node: OperationNode) -> Conclusion {
     guard !facts.budgets.budgets.isEmpty, node.value.batch == nil else { return .satisfied }
     let row = path(of: node).flatMap(\.writes).flatMap(budgets).first {
@@ -171,8 +171,8 @@ extension RequirementCheck {
       "each row of \(homed.labels) is written from its home region; from another, add up to \(durationText(farthest))"
   }
 
-  /// Checks that parallel calls finish within `limit` seconds if they outnumber the callee's
-  /// workers.
+  /// If parallel calls outnumber the callee's workers, checks that the calls still finish within
+  /// `limit` seconds.
   private func workerWait(for call: OperationPlan.Call, within limit: Double) -> Conclusion {
     let service = call.service.value
     guard let calls = call.fanOut.value, let each = service.concurrency?.value,

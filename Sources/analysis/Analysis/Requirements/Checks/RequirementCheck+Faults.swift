@@ -120,7 +120,8 @@ extension RequirementCheck {
     add(deployment?.metadataReplicas?.value ?? configured, "metadata replica")
     add(deployment?.replicates?.value == false && part is StoreNode ? 1 : nil, "replica")
     for detector in part.watchedBy where detector.value.onSuspect?.value == .failover {
-      // Losing the detector is harmless until the leader fails too, so it tolerates one more fault.
+      // Count one extra tolerated fault, because losing the failure detector is harmless until the
+      // leader fails too.
       guard let count = detector.value.observers?.value else { continue }
       all.append(
         Spares(
@@ -195,8 +196,8 @@ extension RequirementCheck {
       [(node.reads + node.writes).first(where: \.stores.isEmpty).map { .omitted("store", of: $0) }])
   }
 
-  /// Checks that the faulty parties hold less than a third of the validators, and likewise each
-  /// failure domain whose loss must be tolerated.
+  /// Checks that the faulty parties together hold less than a third of the validators. If a zone or
+  /// region outage must be tolerated, each zone or region must also hold less than a third.
   private func shares(in store: StoreNode, faults: Int, surviving level: SystemModel.Loss?)
     -> Conclusion
   {

@@ -21,7 +21,7 @@ extension RequirementCheck {
   func histories(of items: [DataNode], acceptsLoss: Bool = true) -> [History] {
     unique(items).flatMap { item -> [History] in
       guard let store = item.home, store.isSourceOfTruth, store.failsOverByItself else { return [] }
-      // Check only one of the writers without their own settings, as all have the same durability.
+      // Writers without their own settings all have the same durability, so check only one of them.
       let writers =
         operationsWithSettings.filter { $0.writes.contains(identical: item) }
         + item.writers.lazy.filter { $0.value.settings == nil }.prefix(1)

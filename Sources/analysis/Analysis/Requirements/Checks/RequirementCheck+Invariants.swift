@@ -51,7 +51,8 @@ extension RequirementCheck {
       isSum ? sum(of: item, by: $0.writer) : self.guard(of: $0.write, by: $0.writer, for: invariant)
     }
     let checked = worst(races, guards, histories) ?? .notShown("dsdesign cannot decide it")
-    // Every commit preserves sums and references, so losing the latest commits violates neither.
+    // Skip the failover check for sum and referential invariants. They hold after every commit, so
+    // losing the latest commits cannot violate them.
     guard !isSum, invariant != .referential, item.value.conflict?.value != .merge else {
       return checked
     }
@@ -168,8 +169,8 @@ extension RequirementCheck {
     {
       return .met("\(store.label) increments it atomically")
     }
-    // If writers decrement rows in place, each row must be non-negative, rather than the sum of all
-    // rows. Inserting a row is then safe.
+    // If writers decrement rows in place, the invariant applies to each row, not to the sum of all
+    // rows. An insert changes no existing row, so it is safe.
     if invariant == .nonNegative, write.update.value == .append,
       item.writers.contains(where: {
         $0.plan.writes.contains { $0.item === item && $0.update.value == .decrement }

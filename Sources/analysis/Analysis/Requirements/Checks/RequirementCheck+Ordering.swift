@@ -57,8 +57,8 @@ extension RequirementCheck {
     let unconsumed = paths.edges.filter {
       $0.to.operation == nil && flow.edges(outOf: $0.to).isEmpty
     }
-    // Per-key order is enough for a consumer of several events, or for one that declares its own
-    // ordering while the publisher records the order in its data.
+    // Per-key order is enough if the consumer handles several events. It is also enough if the
+    // consumer declares its own ordering and the publisher records the order in its data.
     func needs(_ end: OperationNode) -> RequiredOrdering {
       end.consumes.count > 1 || !node.writes.isEmpty && end.consumes[0].entry.value.ordering != nil
         ? .perKey : level
@@ -268,8 +268,8 @@ extension RequirementCheck {
         if level != .total, [.logical, .hybrid].contains(write.item.value.timestamps?.value) {
           return .met("logical timestamps order the writes to \(write.item.label)")
         }
-        // A consumer needs no ordering from the store: one worker at a time applies a key's
-        // messages.
+        // A consumer does not need the store to order its writes, because only one worker at a time
+        // applies the messages for a key.
         guard node.inputs.isEmpty else { return nil }
         if level == .total, node.commitsPerShard(in: store) || store.isDeployedPerSite {
           return .notMet(

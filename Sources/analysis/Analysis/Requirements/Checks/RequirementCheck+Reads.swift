@@ -286,7 +286,8 @@ extension RequirementCheck {
       }) ?? .satisfied
   }
 
-  /// Whether a client's own requests update a copy before they respond, so that only others' changes lag.
+  /// Whether a client's own requests update `copy` before they return, so that the copy lags only
+  /// for other clients' changes.
   ///
   /// - Parameter earlier: The client's requests, if the spec names them.
   private func isWrittenDirectly(

@@ -150,7 +150,8 @@ extension RequirementCheck {
   {
     let parts = components(of: node)
     let promoted = parts.compactMap { $0 as? StoreNode }.filter { $0.hasStandby(outside: loss) }
-    // Ignore a lost coordination store if an operator promotes the standby that depends on it.
+    // Ignore a failed coordination store if a store that depends on it has a standby that an
+    // operator can promote.
     let moved = stopping(parts, by: loss).filter { part in
       (part as? StoreNode)?.role != .coordination
         || !promoted.contains { $0.dependsOn.contains(identical: part) }
@@ -277,7 +278,7 @@ extension RequirementCheck {
     func waits(for part: ComponentNode) -> [Wait] {
       let id = ObjectIdentifier(part)
       if let found = known[id] { return found }
-      // The placeholder ends the recursion in a cycle.
+      // Cache an empty result first, so that a dependency cycle cannot recurse forever.
       known[id] = []
       let earlier = part.recoversWith.map(waits).max { $0.seconds < $1.seconds } ?? []
       let own = Wait(part.run.capacity?.value.coldStart, "capacity.cold_start", of: part)
@@ -411,7 +412,7 @@ extension StoreNode {
 }
 
 extension ServiceNode {
-  /// Whether its platform starts a new instance in place of a failed one.
+  /// Whether the platform automatically replaces a failed instance of this service.
   fileprivate var isReplaced: Bool {
     value.failover?.value.mode?.value == .automatic || run.deployment?.value.restarts?.value == true
       || run.healthCheck?.value.onFailure?.value == .restart

@@ -30,7 +30,8 @@ final class RequirementCheck: Sendable {
   var graph: Graph { facts.graph }
   var flow: DataFlow { graph.flow }
 
-  /// The requirements that rules can read, because they are decided before the model checker runs.
+  /// The requirements that are checked before the model checker runs, so that rules can read their
+  /// results.
   private static let early: [RequirementKind] = [
     .consistency, .session, .staleness, .onPartition, .survive, .dataLoss, .recoveryTime, .latency,
     .availability, .deadline, .tolerateFaults, .byzantine,
@@ -189,8 +190,8 @@ final class RequirementCheck: Sendable {
     guard let shared = systemWide[kind], shared.span == statement.span else {
       return .passedOn
     }
-    // System-wide uptime targets bind only requests, if there are any, because background work
-    // catches up after an outage.
+    // System-wide uptime targets do not apply to background work, which catches up after an outage,
+    // unless the system has no request operations.
     let isUptime = kind == .recoveryTime || kind == .availability && !node.hasShortDeadline
     return isUptime && !node.isRequest && hasRequests ? .inferred : .stated(shared.path)
   }

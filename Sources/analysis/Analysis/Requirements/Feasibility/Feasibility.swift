@@ -154,9 +154,9 @@ struct FeasibilityModel: Sendable {
     return options
   }
 
-  /// Returns the sets of regions that could form a voting group. If there are few regions, these
-  /// are all sets of odd size. If there are many, the empty set represents all sets, which can only
-  /// lower the computed latency bound.
+  /// Returns the sets of regions that could form a voting group. With up to seven regions, these
+  /// are all odd-sized sets of three or more. With more regions, a single empty set stands for the
+  /// best possible group. This approximation can only lower the computed latency bound.
   private func votingSets(_ names: [String]) -> [[String]] {
     guard names.count > 2 else { return [] }
     guard names.count <= 7 else { return [[]] }

@@ -16,7 +16,8 @@ public struct FeasibilityConflict: Sendable {
   /// The index of the relaxation that sacrifices the lowest priority, or `nil` if the spec's
   /// priorities do not determine one.
   public let settled: Int?
-  /// The highest priority that the relaxation preserves, or the decision topic that selects it.
+  /// Why the relaxation at `settled` was chosen: the highest priority that it preserves, or the
+  /// topic of the decision that selected it.
   public let settledBy: String?
   /// Whether a design decision selected the relaxation, which keeps the report's conflicts
   /// consistent with its decisions.

@@ -20,9 +20,9 @@ struct FeasibilityStage {
       uniquingKeysWith: { first, _ in first })
 
     return feasibilityConflicts(operations).map { clash in
-      // If the spec requires the operation to reject requests during a partition, no decision
-      // resolves the conflict. Relaxing that requirement would mean staying available, which no
-      // decision calls for.
+      // If the spec requires the operation to reject requests during a partition, do not let a
+      // decision resolve the conflict. A CP decision would relax that requirement, which means
+      // staying available, the opposite of what was decided.
       let own = graph.operations[clash.operation].plan.requirements.onPartition
       guard own?.value != .refuse else { return clash }
       return stances[clash.subject].flatMap { decided(clash, $0) } ?? clash
