@@ -33,7 +33,7 @@ package struct Budget: Sendable {
     case coldCache = "cold-cache"
     case retries
     case deploy
-    /// A link is down, or a worker fails and the operation must survive that.
+    /// A link is down, or a worker has failed in an operation that is required to survive failures.
     case failure
   }
 

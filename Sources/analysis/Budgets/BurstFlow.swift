@@ -68,7 +68,7 @@ struct BurstFlow {
     return true
   }
 
-  /// The operation's own burst, or else the largest burst of the events.
+  /// The burst that the operation declares, or else the largest burst among the events in `links`.
   ///
   /// - Parameter throughput: A burst that arrives no faster than this leaves no backlog, and is ignored.
   func largest(

@@ -97,8 +97,8 @@ final class LoadFlow {
     description.operations.position(of: operation.name)!
   }
 
-  /// Scales a specified rate to a degraded scenario. The specified rate describes the peak, and it
-  /// grows with the load from the operation's callers.
+  /// Scales an operation's specified peak rate to a degraded scenario, in which the rate grows with
+  /// any extra load from the operation's callers.
   private func grown(_ rate: Estimate, _ index: Int, _ peak: LoadFlow) -> Estimate {
     let (now, before) = (inflows[index], peak.inflows[index])
     func added(_ now: Double, _ before: Double) -> Double {

@@ -23,7 +23,8 @@ extension LoadModel {
 
   /// The maximum messages per second that a consumer's queues deliver; `nil` if any is unlimited.
   ///
-  /// - Parameter isShared: Whether to divide each limit among its consumers in proportion to load.
+  /// - Parameter isShared: Whether to divide each queue's limit among the queue's consumers, in
+  ///   proportion to their load.
   func dispatchLimit(of consumer: OperationNode, isShared: Bool = false) -> Limit? {
     guard consumer.isDrivenByMessages, consumer.consumes.allSatisfy({ $0.store != nil }) else {
       return nil

@@ -156,7 +156,7 @@ final class LoadModel {
     return calls.reduce(.zero) { $0.raised(to: share(misses(of: $1), scenario)) }
   }
 
-  /// Returns the mean time that a cold cache adds to a request, which then makes all of its calls.
+  /// Returns the mean time that a cold cache adds to a request, because every cached call misses.
   func coldCacheDelay(of operation: OperationNode) -> Estimate {
     plan(of: operation).calls.reduce(.zero) { delay, call in
       guard let misses = call.misses else { return delay }
@@ -353,7 +353,7 @@ final class LoadModel {
     let setting: String?
   }
 
-  /// Returns a product limit under the store's settings, which those of `operation` override.
+  /// Returns a product limit under the store's settings. Settings on `operation` take precedence.
   func limit(_ name: LimitName, of store: StoreNode, for operation: OperationNode? = nil) -> Limit?
   {
     let operation = operation?.value.settings == nil ? nil : operation

@@ -50,7 +50,8 @@ struct RequestPlan {
     for step in steps {
       let (reads, calls, writes) = work(of: step, model)
       var own = [Part(accesses: reads + writes, calls: calls)]
-      // Split the step, because outside a transaction a request holds no connection during calls.
+      // Split the step into reads, calls and writes, because outside a transaction a request holds
+      // no database connection while it calls other services.
       if !calls.isEmpty, step.listed?.runTime == nil, step.position == nil || steps.count == 1 {
         own = [Part(accesses: reads), Part(calls: calls), Part(accesses: writes)].filter {
           !$0.accesses.isEmpty || !$0.calls.isEmpty
@@ -186,8 +187,9 @@ struct RequestPlan {
     return (reads, calls, writes)
   }
 
-  /// Returns whether the row lock applies to an item that the operation only reads. It does if the
-  /// operation tests this item's state, or if no item that it reads is tested or written.
+  /// Returns whether the row lock applies to an item that the operation only reads. The lock
+  /// applies if the operation checks this item's state. It also applies if the operation neither
+  /// checks nor writes any of the items that it reads.
   private func isLockTarget(_ read: OperationPlan.ItemAccess, in step: OperationPlan.Step) -> Bool {
     let reads = step.listed?.guardKind == nil ? operation.plan.reads : step.reads
     return !read.states.isEmpty

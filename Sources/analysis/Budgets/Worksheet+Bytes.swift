@@ -181,8 +181,8 @@ extension Worksheet {
     }
   }
 
-  /// The pairs of regions between which a transfer moves, from the sender to the receiver, each with its
-  /// share. Requests are assumed to start evenly in the operation's regions.
+  /// The (sender, receiver) pairs of regions that a transfer crosses, each with its share of the
+  /// traffic. Requests are assumed to originate evenly across the operation's regions.
   private func crossings(of transfer: Transfer) -> [(ends: [String], share: Estimate)] {
     let store = transfer.store
     let copies = unique(store.nodes.holders.map(\.place.region))

@@ -14,9 +14,9 @@ extension Worksheet {
     var key: String?
   }
 
-  /// The upstream paths whose time counts against a consumer's deadline. A path is cut at a
-  /// schedule, a `delay` or an operation with its own deadline. The list is empty if there are too
-  /// many paths, which the requirement's result reports.
+  /// The upstream paths whose time counts against a consumer's deadline. A path ends at a schedule,
+  /// a `delay` or an operation with its own deadline. If there are too many paths, the list is
+  /// empty, and the check of the `deadline` requirement reports that it is incomplete.
   private func timedRoutes(to operation: OperationNode) -> [[FlowEdge]] {
     graph.flow.routes(to: operation) { edge in
       switch edge {

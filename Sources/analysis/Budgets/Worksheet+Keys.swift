@@ -141,8 +141,8 @@ extension Worksheet {
         }
       }
     }
-    // If no operation writes a data item that is stored in a stream, treat the item as the events
-    // that are published to that stream.
+    // If the item is stored in a stream and no operation writes it, count the events that are
+    // published to that stream as the item's writes.
     if isWrite, key.item.writers.isEmpty {
       for (operation, rate) in publications(to: key.store, scenario) {
         add(operation, rate, key.share, cost(.one))

@@ -42,7 +42,8 @@ extension Worksheet {
         writes += rows * units(write.item.itemBytes, .writeUnit)
         bytes += rows * write.item.itemBytes
       }
-      // An event that is published to the store that takes the write is part of that write.
+      // Count events only if the operation does not also write to this store. If it does, the
+      // events are part of that write.
       if events > 0, written.isEmpty {
         let rate =
           (model.executions(of: operation, .peak) * model.events(perRunOf: operation)).low * events

@@ -255,8 +255,7 @@ extension Worksheet {
     let rate = model.flow(scenario).rate(of: operation)
     if operation.value.rate == nil, let every = operation.period?.value.inSeconds {
       // A scheduled job makes all of its calls during the run, instead of spreading them over its
-      // period.
-      // The time of one call says nothing about a run that handles a batch.
+      // period. If a run handles a batch, its duration cannot be derived from one call's latency.
       let isTimed = operation.value.duration != nil || model.itemsPerRun(of: operation).high == 1
       let run =
         (isTimed ? model.duration(of: operation)?.mean : nil)
@@ -268,7 +267,8 @@ extension Worksheet {
     guard window > 3600 else { return rate }
     // A daily quota is consumed at the average rate, unless the rate is already specified per day.
     if let stated = operation.value.rate?.value, stated.window >= window { return rate }
-    // Average the rate before queue limits, because a consumer drains its backlog after the peak.
+    // Average the offered rate, which ignores queue limits, because a consumer still processes the
+    // delayed messages after the peak.
     return (model.offered.rate(of: operation).raised(to: rate) * averageShare).capped(at: rate)
   }
 

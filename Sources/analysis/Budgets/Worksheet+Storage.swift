@@ -75,7 +75,7 @@ extension Worksheet {
     guard store.provided.has(.splitsItself) || store.provided.has(.partLeaders) else {
       return disk * shards * model.deployments(of: store)
     }
-    // This product distributes the replicas of the data across its nodes.
+    // The product spreads its replicas across its nodes, so divide by the replication factor.
     let nodes = Double(store.value.replicas.count)
     guard nodes > 0 else { return nil }
     let copies = store.provided[.copies].flatMap { Double($0) } ?? min(3, nodes)

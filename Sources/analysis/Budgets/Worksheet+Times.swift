@@ -37,8 +37,8 @@ extension Worksheet {
     add(.fanOutLatency, operation) { _ in
       targets.flatMap { target in
         fans.compactMap { callee, curve, count, misses -> Budget? in
-          // Convert the target to a percentile of cache misses, as hits make no call and are
-          // fastest.
+          // Convert the SLO's percentile of all requests to a percentile of cache misses. Cache
+          // hits make no call, so they are the fastest requests.
           let quantile = (min(target.percent.fraction, 0.99999) - (1 - misses)) / misses
           guard quantile > 0 else { return nil }
           let best = curve.quantile(quantile, slowestOf: count.low)
@@ -70,8 +70,8 @@ extension Worksheet {
 
   func addRunTime(of operation: OperationNode) {
     var limits: [(value: Estimate, bound: Budget.Bound, name: String, change: String)] = []
-    // A run must end before the next one starts, unless the job polls for due rows. Such runs claim
-    // different rows, so they may overlap.
+    // A run must end before the next one starts, unless the job polls for due rows. Polling runs
+    // claim different rows, so they can safely overlap.
     if let every = Estimate(operation.period, "every"),
       operation.value.polls?.value.dueWithin == nil
     {

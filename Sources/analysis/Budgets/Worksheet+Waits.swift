@@ -99,7 +99,8 @@ extension Worksheet {
     add(.deadline, operation, degraded: [.failure, .retries]) { scenario in
       let delay = delay(of: operation, in: scenario)
       guard scenario == .peak || delay != nil else { return [] }
-      // If retries are declared to last far longer, apply the deadline to the first attempt only.
+      // If the declared retries last over ten times the deadline, apply the deadline to the first
+      // attempt only.
       if scenario == .retries, bound != .expiry, operation.value.retries?.value.maxElapsed != nil,
         delay?.time.low ?? 0 > 10 * limit.low
       {
@@ -136,7 +137,8 @@ extension Worksheet {
     -> Estimate
   {
     let (most, size) = (bottleneck.throughput, bottleneck.allowance)
-    // Use the full offered load, because work that waits in an upstream queue is just as late.
+    // Use the offered load, before upstream queues limit it, because waiting in an upstream queue
+    // delays work as much as waiting in this one.
     let rate = model.offered.rate(of: operation)
     let arrivals = operation.countsRuns || rate.isZero ? .zero : rate
     let excess = arrivals.citing(most).with(
@@ -144,8 +146,8 @@ extension Worksheet {
     let waiting = (burst(of: operation, fasterThan: most.low) ?? .zero).map {
       bottleneck.spansRuns ? max(0, roundedUp($0 / size) - 1) * size : max(0, $0 - size)
     }
-    // A peak cannot outlast the arrival of the whole daily volume. Apply that cap only if each
-    // day's backlog drains within the day.
+    // Cap the peak's duration at the time in which the whole daily volume arrives at the peak rate.
+    // The cap applies only if each day's backlog drains within the day.
     let longest = dailyShare(of: operation).flatMap {
       $0 * arrivals.high < most.low ? $0 * 86400 : nil
     }

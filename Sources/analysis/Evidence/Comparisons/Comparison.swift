@@ -105,8 +105,8 @@ package struct Comparison: Sendable {
         + (assumed.isEmpty ? [] : ["Assumed: \(ValueText.joined(assumed))."]))
   }
 
-  /// Adds a column with each option's CPU time, if `timings` has any. It uses the smallest
-  /// benchmarked size (such as a node count) that is at least the option's size.
+  /// Adds a column with each option's CPU time, if `timings` has any. Each time is taken at the
+  /// smallest benchmarked size (such as a node count) that is at least the size the option uses.
   func adding(_ timings: OperationReport) -> Comparison {
     let times = rows.map { row -> MeasuredValue? in
       guard let work = row.work,

@@ -166,7 +166,8 @@ private struct LostDomain {
 
   var isRegion: Bool { if case .region = target { true } else { false } }
 
-  /// The run with the failover policy that applies to this failure.
+  /// Returns `built`, configured with the failover policy for the loss of this node, zone or
+  /// region.
   func configuring(_ built: BuiltRun) -> BuiltRun {
     guard isRegion else { return built }
     var built = built

@@ -94,8 +94,8 @@ extension ComparisonPlanner {
         option: merge == .map ? "merging updates of different fields" : "merging")
       let lost = rows.compactMap { $0.figures[0] }
       if let stated {
-        // Count the updates of the hot key. Without one, all records are equally busy, so count
-        // them all.
+        // Count only the hot key's updates. If the spec names no hot key, all records are equally
+        // busy, so count all updates.
         let daily = 86_400 * (node.value.hottestKey == nil ? total : stated)
         tradeOff.weigh(
           harm: lost.map { .init(id: "", SampleMean($0.value * daily)) }, "lost updates a day")
