@@ -31,7 +31,8 @@ package struct SafeguardSQL {
       .replacing("INDEX_NAME", with: quoting.quoted(Names.identifier(name, "unique")))
   }
 
-  /// Returns the SQL for an edit of the spec, or `nil` if the store's dialect or the key has none.
+  /// Returns the SQL that implements a spec edit, or `nil` if there is no SQL for this store or for
+  /// the edited key.
   ///
   /// - Parameter keys: The path of the edited key.
   package func text(setting keys: [String], to value: String) -> String? {

@@ -12,11 +12,11 @@ package struct StoreSchema {
 
   let model: StoreModel
   let output: Output
-  /// The uses of blueprints that have their tables in the store.
+  /// The blueprint instances whose tables are in this store.
   private var blueprints: [BlueprintDesign] = []
 
   package var name: String { model.store.name }
-  /// Descriptions of the names in the spec that get the same identifier.
+  /// A message for each collision in which different names in the spec map to the same identifier.
   package var conflicts: [String] { script == nil && layout == nil ? [] : model.conflicts }
 
   package init(_ store: StoreNode, in graph: Graph, choices: [TargetDesign.Choice] = []) {

@@ -1,7 +1,7 @@
 import Design
 
-/// The table in which an outlined protocol records each attempt of an operation. It does not
-/// reference the user's tables.
+/// The table that records each attempt of an operation whose protocol is only described in prose
+/// (an `Outline`). It does not reference the user's tables.
 struct Attempts {
   private let operation: String
   private let name: String
@@ -15,7 +15,8 @@ struct Attempts {
 
   private var key: [Binding] { [Binding(.id, .computed("attempt_id"))] }
 
-  /// Returns `nil` if the choice's outline has no table. `name` makes a table name unique.
+  /// Returns `nil` if the design choice needs no table of attempts. The closure `name` makes a
+  /// table name unique.
   init?(_ choice: TargetDesign.Choice, name: (String) -> String) {
     guard let outline = choice.outline, let table = outline.table else { return nil }
     operation = choice.subject

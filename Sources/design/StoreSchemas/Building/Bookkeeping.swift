@@ -8,7 +8,7 @@ struct Outbox {
   private static let pending = "pending"
   private static let dead = "dead"
   static let eventID = "event_id"
-  /// The attempts after which an event is dead-lettered, if the spec gives no number.
+  /// The number of delivery attempts before an event is dead-lettered, unless the spec sets one.
   static let usualAttempts = 10
 
   private var key: [Binding] { [Binding(.id, .computed(Self.eventID))] }

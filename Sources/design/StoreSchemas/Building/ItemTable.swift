@@ -39,8 +39,8 @@ struct ItemTable {
   /// The name of the parameter for one of the row's values.
   func parameter(_ suffix: String) -> String { Names.identifier(name, suffix) }
 
-  /// The parameter name for a column. Standard columns get the table's name as a prefix. The spec's
-  /// own fields do not, because they mean the same in every table.
+  /// The parameter name for a column. Standard columns get the table's name as a prefix. Fields
+  /// from the spec get no prefix, because a field name has the same meaning in every table.
   func parameter(for column: String) -> String {
     guard Column.standard[column] != nil else { return column }
     return table.key.contains(parameter(column)) ? parameter("row_\(column)") : parameter(column)
@@ -64,7 +64,8 @@ struct ItemTable {
     item.value.pruned?.value == true ? item.value.deletedAfter?.value.inSeconds : nil
   }
 
-  /// Whether a value must be unique only in some states, which the spec does not name.
+  /// Whether the table's unique index cannot be generated, because the spec does not say in which
+  /// row states the value must be unique.
   var lacksUniqueIndex: Bool { layout.hasUniqueField && !table.states.isEmpty }
 
   /// The column from which a row's age counts.

@@ -8,8 +8,8 @@ struct Lease {
   /// The number of attempts, and the time in seconds, after which workers give up on a row.
   var attempts: Int?
   var span: Double?
-  /// Whether `span` counts from the row's last state change, because another operation made the
-  /// first attempt.
+  /// Whether the retry time limit (`span`) counts from the row's last state change. This is the
+  /// case if another operation made the first attempt.
   var spanStartsWithState = false
 
   /// The seconds added to a lease, so that it outlasts the failover of a dependency.
@@ -44,7 +44,8 @@ struct Lease {
     span = retries?.maxElapsed?.value.inSeconds
   }
 
-  /// Completes the query for the next row, and adds the write that claims it.
+  /// Returns the statements that lease the next row: `query`, extended to return the attempt
+  /// number, and the update that claims the row.
   func claim(_ query: Statement, key: [Binding]) -> [Procedure.Action] {
     var query = query
     let next = Value.sum(.column(Column.attempts.name), .number(1))

@@ -29,8 +29,8 @@ extension ProcedureBuilder {
     ]
   }
 
-  /// Publishes the events that belong to no step in the transaction of the last write. A saga
-  /// publishes them in its last step, because it can be compensated until then.
+  /// Publishes the events that no step lists, using the transaction of the last write. A saga
+  /// publishes them in its last step instead, because it can still be rolled back before that step.
   func addPublications(to procedure: inout Procedure, isSaga: Bool) {
     let last = procedure.steps.count - 1
     let writing = procedure.steps.lastIndex(where: \.writes).map { isSaga ? last : $0 }
@@ -101,8 +101,8 @@ extension ProcedureBuilder {
       Lease.backOff(procedure.unusedName("back-off"), in: rows.name, key: rows.key, states: states))
   }
 
-  /// Makes a request that changes a waiting row's state read the parameters saved in that row, as a
-  /// polling job would.
+  /// If a request changes the state of a row that is waiting for a polling job, adds a query that
+  /// reads the parameters saved in that row, as the job would.
   func addRecalls(to procedure: inout Procedure, _ groups: [Group]) {
     var seen = [operation.polledItem].compactMap(\.self)
     for (index, group) in groups.enumerated() {
@@ -132,8 +132,9 @@ extension ProcedureBuilder {
 
   // MARK: Idempotency
 
-  /// Records the idempotency key in the same transaction as the effect. Unless a conditional state
-  /// change stops duplicates, each transaction gets its own record, so a retry can finish the run.
+  /// Records the idempotency key in the same transaction as the writes. Unless a conditional state
+  /// change stops duplicates, each transaction records the key separately, so that a retry can run
+  /// the transactions that have not committed yet.
   func addKeys(to procedure: inout Procedure, _ groups: [Group], isSaga: Bool) {
     let writing = procedure.steps.indices.filter { procedure.steps[$0].writes }
     guard let first = writing.first, polled == nil else { return }

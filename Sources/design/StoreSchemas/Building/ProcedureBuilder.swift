@@ -142,8 +142,8 @@ struct ProcedureBuilder {
       ? "REPEATABLE READ" : nil
   }
 
-  /// A transaction covers all steps from the first to the last that name it. Steps that only read
-  /// join the step that follows them.
+  /// The plan's steps, grouped by transaction. A transaction spans from the first step that names
+  /// it to the last such step. A read-only step joins the group of the next step.
   var groups: [Group] {
     var groups: [Group] = []
     var start = 0
@@ -211,7 +211,7 @@ struct ProcedureBuilder {
           : .run(accesses.changes))
     }
     actions += step.calls.map { .call(call($0, in: step)) }
-    // Order the writes to other stores: blobs before the local rows, and copies after them.
+    // Write blobs before this store's rows, and make all other writes to other stores afterward.
     let remote = step.writes.filter { $0.stores.contains { $0 !== store } || $0.stores.isEmpty }
     func verb(_ write: OperationPlan.ItemAccess) -> String {
       write.update.value == .delete ? "Delete" : "Write"

@@ -96,8 +96,9 @@ struct Saga {
     }
   }
 
-  /// Adds the compensations in the order in which they run, and returns each one's name with the
-  /// index of the step that it reverses. The steps that follow all compensations have the index -1.
+  /// Adds the compensations in execution order, and returns each one's name with the index of the
+  /// step that it reverses. Error-handling steps that run after the rollback are also added, and
+  /// are returned with the index -1.
   private func addCompensations(to procedure: inout Procedure) -> [(index: Int, name: String)] {
     var chain: [(index: Int, step: Step)] = []
     for (index, group) in groups.enumerated().reversed() {

@@ -9,7 +9,7 @@ struct StoreModel {
   private(set) var items: [String: ItemTable] = [:]
   private(set) var tables: [Table] = []
   private(set) var procedures: [Procedure] = []
-  /// Descriptions of the names that get the same identifier.
+  /// A message for each collision in which different names map to the same identifier.
   private(set) var conflicts: [String] = []
   /// For each event, the operations that consume it from this store.
   private(set) var consumers: [String: [String]] = [:]
@@ -26,7 +26,7 @@ struct StoreModel {
     repaired = Set(graph.operations.flatMap(\.value.repairs.values))
     uses = graph.description.instances
     var names = Names()
-    // Skip the entries of blueprints, which supply their own tables and statements.
+    // Skip the spec entries that blueprints generate, because blueprints have their own SQL.
     let blueprints = graph.description.blueprints
     let data = unique(store.data).filter { blueprints.owner(of: $0.name, in: "data") == nil }
     for item in data { items[item.name] = ItemTable(item, choices: choices, names: &names) }

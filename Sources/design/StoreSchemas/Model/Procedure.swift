@@ -1,4 +1,4 @@
-/// The statements and calls of one operation, as they concern one store.
+/// The statements that one operation runs on one store, and the service calls between them.
 struct Procedure {
   enum Trigger: String {
     case request, message, schedule, poll
@@ -25,7 +25,7 @@ struct Procedure {
     case call(Call)
     /// A blueprint's procedure, which joins the transaction.
     case include(String)
-    /// Work that is done outside the store, as a sentence.
+    /// A sentence that describes work done outside the store.
     case elsewhere(String)
     /// A statement that the spec does not determine, with a sentence that says what is missing.
     case missing(String)

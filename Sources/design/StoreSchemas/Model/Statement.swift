@@ -57,7 +57,7 @@ struct Condition: Hashable, Sendable {
   }
 }
 
-/// A value with the name of the column that receives it, or of the parameter that it sets.
+/// A value paired with the name of the column or parameter to which it is assigned.
 struct Binding {
   let name: String
   let value: Value
@@ -88,7 +88,8 @@ struct Statement {
   var initial: [Binding] = []
   var onNoRow: NoRowAction?
   var note: String?
-  /// The conditions that replace an earlier row lock in a store that has no locks.
+  /// Extra conditions for a store without row locks. They check that the row has not changed since
+  /// an earlier read, which would otherwise have locked it.
   var lockSubstitute: [Condition] = []
 
   var outputs: [Binding] = []

@@ -3,11 +3,12 @@ import Design
 import SystemGraph
 import TextFormatting
 
-/// The tables and procedures of the blueprints in one store. Each use gets a schema.
+/// The SQL script for the blueprints in one store. Each blueprint instance gets its own schema.
 struct BlueprintScript {
   let designs: [BlueprintDesign]
   let model: StoreModel
-  /// Whether the store runs PostgreSQL. If not, the table definitions are commented out too.
+  /// Whether the store runs PostgreSQL. If not, the script comments out the table definitions as
+  /// well as the procedures.
   let isPostgreSQL: Bool
 
   private static let legend = """
@@ -37,7 +38,7 @@ struct BlueprintScript {
     return (notes + blocks).map { "\n\($0)\n" }.joined()
   }
 
-  /// The designs in dependency order: each follows the blueprint use that triggers it.
+  /// The designs, sorted so that each blueprint instance comes after the instance that triggers it.
   private var ordered: [BlueprintDesign] {
     func depth(_ instance: BlueprintInstance) -> Int {
       instance.trigger.source.map { depth($0) + 1 } ?? 0

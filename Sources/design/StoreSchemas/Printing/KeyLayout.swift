@@ -2,7 +2,7 @@
 ///
 /// All texts are single lines. Their backticks enclose only identifiers and words.
 struct KeyLayout {
-  /// The cases are the IDs of the products that define each interface.
+  /// A store's API. Each case is named after the ID of the product that defines the API.
   enum Interface: String, CaseIterable {
     case dynamodb, cosmosdb, firestore, bigtable, cassandra, mongodb, redis, sqlserver
     /// Any other relational database. Its conditions do not rely on row locks.

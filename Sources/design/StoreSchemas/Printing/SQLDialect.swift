@@ -27,7 +27,8 @@ enum SQLDialect: String {
     }
     if text.unicodeScalars.allSatisfy(isPlain) { return "'\(text)'" }
     guard self == .postgreSQL else {
-      // Add no character set prefix, or MariaDB would store the literal unescaped in a CHECK.
+      // Omit the character set prefix. With a prefix, MariaDB stores the literal unescaped if it
+      // appears in a CHECK constraint.
       return "X'\(text.utf8.map { hex(UInt32($0), digits: 2) }.joined())'"
     }
     let escaped = text.unicodeScalars.map {
@@ -88,8 +89,9 @@ enum SQLDialect: String {
       : "SET TRANSACTION ISOLATION LEVEL \(isolation);\nBEGIN;"
   }
 
-  /// Splits an upsert that has a condition or constraint into an insert and an update, because a
-  /// single statement would check the row proposed for insertion. Other statements are unchanged.
+  /// Splits an upsert into an insert and an update if it has conditions or its table has
+  /// constraints. A single statement would apply the checks to the row proposed for insertion, not
+  /// only to the updated row. Other statements are returned unchanged.
   func expanded(_ statement: Statement, in table: Table?) -> [Statement] {
     guard statement.kind == .upsert,
       !statement.conditions.isEmpty || table?.bounds.isEmpty == false
