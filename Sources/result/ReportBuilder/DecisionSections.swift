@@ -118,7 +118,7 @@ package struct DecisionSections {
     return reasons.isEmpty ? nil : reasons.joined(separator: " ")
   }
 
-  /// The spec lines that the first subject's reasons are based on.
+  /// Cites the spec lines that support the chosen option for the group's first subject.
   private func lines(_ group: DecisionGroup) -> String {
     let decision = group.decisions[0]
     let bindings = analysis.facts.bindings(decision.subject)
@@ -193,8 +193,8 @@ package struct DecisionSections {
     let others = group.topic.options.indices.filter {
       $0 != group.choice && $0 != group.current && !group.topic.options[$0].isFlaw
     }
-    // An option with no argument for it and a strong one against it is not a real alternative, such
-    // as a counter for text data.
+    // An option with no argument for it and a strong one against it is not a real alternative. An
+    // example is a counter as the data type for text.
     let remote = others.filter {
       verdicts[$0].excluded.isEmpty && verdicts[$0].supported.isEmpty
         && verdicts[$0].score <= -Consideration.Strength.strong.rawValue

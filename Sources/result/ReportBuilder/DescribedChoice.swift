@@ -43,8 +43,8 @@ extension DecisionGroup {
       if case .unknown = $0.origin { true } else { false }
     }
     guard case .string = value, isKnown else { return false }
-    // Report a difference only if the topic's `current` expression can detect the recommended
-    // option. Otherwise, the system may already use that option.
+    // Report a difference only if the expression that detects the option in use can return the
+    // recommended option. If it cannot, the system might use that option undetected.
     return current.source.contains("'\(option.id)'")
   }
 }

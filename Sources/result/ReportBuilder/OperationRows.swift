@@ -167,8 +167,8 @@ package struct OperationRows {
     let isInPart =
       operation.needs.atomicity && !operation.subject.names(of: "external_calls").isEmpty
     guard !provided.isEmpty else { return "no guarantee" }
-    // Next to an isolation level, `linearizable` and `eventual` describe only the freshness of
-    // reads, so label them accordingly.
+    // If an isolation level is also listed, `linearizable` and `eventual` describe only the
+    // freshness of reads, so use labels that make this narrower meaning clear.
     let isPerItem = !operation.missing.isEmpty || operation.needs.scope ?? .perKey == .perKey
     let node = analysis.facts.graph.operation(operation.subject.name)
     let lagging = provided.contains("linearizable") ? node?.laggingCopy : nil

@@ -9,7 +9,8 @@ import Markup
 /// The status column of the operations table. It summarizes the operation's results and the
 /// findings that concern it.
 struct OperationStatus {
-  /// The highest severity of the open findings on each subject, split by whether they are presumed.
+  /// The highest severity of each subject's open findings. `stated` covers the confirmed findings,
+  /// and `presumed` covers those that assume that a safeguard is missing.
   private var stated: [SubjectKind: [String: Severity]] = [:]
   private var presumed: [SubjectKind: [String: Severity]] = [:]
   /// For each operation, the highest severity of the confirmed findings whose fix edits it.
@@ -95,7 +96,7 @@ struct OperationStatus {
     let risk = Self.worst(
       [("", self.worst(operation))] + others + [("", causes[node.name] ?? .note)]
     ).flatMap { $0.severity >= .medium ? $0 : nil }
-    // If there is a risk to show, add the summary only if a requirement is not met.
+    // If there is a risk to show, omit the requirement results unless a requirement is not met.
     let parts = [worst == .notMet || risk == nil ? summary : nil, risk.map(Self.text)].compactMap(
       \.self)
     return (
@@ -136,8 +137,8 @@ extension OperationAnalysis {
     !subject.names(of: "reads").isEmpty || !subject.names(of: "writes").isEmpty
   }
 
-  /// Whether `provided` covers only the stores that the operation writes, although it also reads
-  /// others.
+  /// Whether the guarantees in `provided` cover only the stores that the operation writes, although
+  /// the operation also reads other stores.
   var omitsReads: Bool {
     let written = subject.names(of: "written_stores")
     return needs.appliesOnlyToWrites && !written.isEmpty

@@ -61,8 +61,9 @@ package struct PlanSections {
       )
     case .pivot:
       (
-        // If the saga's pivot step has a compensation, call it unnecessary. Such a step is the
-        // pivot only if the spec says that every later step eventually succeeds.
+        // If the saga's pivot step has a compensation, say that the compensation is not needed. A
+        // step with a compensation is the pivot only if the spec says that every later step
+        // eventually succeeds.
         "**pivot (point of no return)**"
           + (step.undo.map {
             ": no later step can be rejected, so \(MarkdownText.tableCode($0)) is not needed here"

@@ -26,8 +26,9 @@ package struct QuestionText {
     "\(questionText(question)) \(question.answers.isEmpty || !isYesOrNo(question) ? possibleOutcomes(question) : outcomes(question))"
   }
 
-  /// Whether the listed answers fit the question's wording. They do not if the question asks for a
-  /// location or a number but the answers are "yes" and "no", which then refer to a derived fact.
+  /// Whether the listed answers fit the question's wording. Returns `false` if the question asks
+  /// for a value, such as a location or a number, but the answers are "yes" and "no". Such answers
+  /// refer to a fact derived from that value.
   private func isYesOrNo(_ question: Question) -> Bool {
     !question.asksForValue || !question.answers.contains { $0.values.contains("yes") }
   }
@@ -56,7 +57,7 @@ package struct QuestionText {
     }.joined(separator: " ")
   }
 
-  /// Describes the most severe rule and says how many other rules there are.
+  /// Describes a finding of the most severe rule, adding "among others" if there are more rules.
   private func findingSummary(_ rules: [FindingRule], _ word: String) -> String? {
     guard let worst = rules.first else { return nil }
     let title = English.lowercasingFirst(MarkdownText.fragment(worst.title))

@@ -7,8 +7,8 @@ package enum RemedyText {
   /// Up to three distinct fixes for a group of findings.
   package static func text(_ findings: [Finding]) -> String? {
     var seen: Set<String> = []
-    // Skip findings about locks, because no choice of lock store can stop a client that still acts
-    // on an expired lock.
+    // Skip findings about locks. Changing the lock's store would not fix them, because no store can
+    // stop a client from acting on an expired lock.
     let texts = findings.filter { $0.subject.kind != .coordination }.compactMap {
       $0.remedy.flatMap(text)
     }.filter { seen.insert($0).inserted }

@@ -41,12 +41,12 @@ package struct Report: Sendable {
   package private(set) var sourceName: String
   /// Maps lines of a generated spec to the user's spec; `nil` if the user's spec was analyzed.
   package private(set) var sourceMap: SourceMap?
-  /// Every decision that applies, including those that the target leaves open.
+  /// Every decision that applies to the system, including those that the target design leaves open.
   package private(set) var applicableDecisions: [Decision]
   /// Whether this report was returned by `describingTarget`, and so has the target's decisions.
   package private(set) var describesTarget = false
-  /// The report on the generated spec, which supplies the build steps. It is set only for a
-  /// proposal whose own findings are about the user's spec (`replacesSpec` is `false`).
+  /// For a proposal, a second report that analyzes the generated spec and supplies the build steps.
+  /// It is set only if this report analyzes the user's spec (`replacesSpec` is `false`).
   private(set) var presented: Once<Report>?
 
   package init(
@@ -73,8 +73,8 @@ package struct Report: Sendable {
     let lazyCauses = Once<(all: [Cause], roots: [String: Finding])> {
       let open = analysis.findings.filter { !$0.isAccepted }
       let causes = Cause.all(of: open, conflict: analysis.conflict(explaining:)) { finding in
-        // If resolving this finding takes a design decision, group the findings that the decision
-        // removes under this one, even if the decision's edits have side effects.
+        // If this finding needs a design decision, treat it as the cause of the other findings that
+        // the decision would remove. Do so even if the decision's edits have side effects.
         decisions.value[finding.fingerprint]
           ?? major.value[finding.fingerprint].flatMap { $0.failure == nil ? $0 : nil }
       }
@@ -119,11 +119,11 @@ package struct Report: Sendable {
   /// Whether the report proposes an architecture for a system that has none.
   package var isProposal: Bool { describesTarget && target?.isProposal == true }
 
-  /// Returns the report to print, in which the decisions are those of the target.
+  /// Returns the report to print, which shows the decisions of the target design.
   ///
-  /// - Parameter replacesSpec: Whether a proposal reports on the generated spec instead of the
-  ///   user's spec, which has no design to check. If so, requirement conflicts are resolved as
-  ///   recommended.
+  /// - Parameter replacesSpec: Whether the report for a proposal analyzes the generated spec
+  ///   instead of the user's spec, which has no design to check. If `true`, requirement conflicts
+  ///   are resolved as recommended.
   package func describingTarget(replacesSpec: Bool = true) -> Report {
     let settled =
       replacesSpec && hasSpec ? Designer.settledTarget(of: analysis, stated: lazyTarget) : nil
@@ -184,7 +184,8 @@ package struct Report: Sendable {
     return ([finding.location] + items).lazy.compactMap { sourceMap[$0] }.first ?? sourceMap.start
   }
 
-  /// The fix of a finding, as checked without the other fixes. It may be shown only if it has no `failure`.
+  /// Returns a finding's fix, checked in isolation from the other fixes. Callers must not show the
+  /// fix if its `failure` is set.
   ///
   /// - Complexity: The first call checks the fixes of all findings.
   package func checkedFix(for finding: Finding) -> CheckedFix? {

@@ -12,8 +12,8 @@ struct BudgetSection {
   /// Returns `nil` if the spec has no input for any budget.
   var table: ReportedFigures.Table? {
     let sheet = analysis.budgets
-    // If a budget's demand is based only on assumptions, show the budget only when its status is
-    // not `ok`. Otherwise, it says nothing about this system.
+    // Hide a budget whose status is `ok` if its demand is based only on assumptions, because such a
+    // budget says nothing about this system.
     let shown = sheet.budgets.filter { $0.status != .ok || !$0.demand.inputs.isEmpty }
     guard !shown.isEmpty || !sheet.unchecked.isEmpty else { return nil }
     let rows = shown.prefix(ReportResult.rowLimit).map(row)

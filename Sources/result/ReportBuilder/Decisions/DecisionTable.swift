@@ -61,8 +61,8 @@ package struct DecisionTable {
     }
   }
 
-  /// Returns the step's secondary findings whose fix shares an edit with the step's patch, so that
-  /// the table also shows the decisions that those fixes change.
+  /// Returns the step's secondary findings whose own fix has an edit in common with the step's
+  /// patch. The table shows the decisions for these findings as well as for the main finding.
   private func sharingFix(_ step: PresentedFinding) -> [Finding] {
     let edits = Set(step.edits)
     return step.findings.prefix(ReportResult.rowLimit).filter { finding in

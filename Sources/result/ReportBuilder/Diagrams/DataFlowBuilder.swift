@@ -7,7 +7,7 @@ import SystemGraph
 import SystemModel
 
 extension FlowDiagram {
-  /// The numbers of the steps that concern a subject, given its kind and name.
+  /// Returns the numbers of the plan steps that concern the subject with the given kind and name.
   typealias Findings = (SubjectKind, String) -> [Int]
 
   /// How data flows between the clients, handlers, workers, stores and external services of a system.
@@ -26,10 +26,9 @@ extension FlowDiagram {
 private struct DataFlowBuilder {
   private typealias Part = DataFlows.Part
 
-  /// The maximum number of boxes at which a service's workers are still drawn separately.
+  /// If a diagram would have more boxes than this, each service's workers are merged into one box.
   static let comfortableBoxes = 11
-  /// The maximum number of boxes in a diagram that gives workers their own boxes, separate from
-  /// their service.
+  /// The maximum number of boxes in a diagram. Further boxes are omitted.
   private static let boxLimit = 30
 
   private enum Key: Hashable {

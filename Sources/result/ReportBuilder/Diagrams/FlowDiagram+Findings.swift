@@ -5,7 +5,7 @@ import ReportModel
 import SystemModel
 
 extension FlowDiagram {
-  /// The data flow, in which each box has the numbers of the steps that concern it.
+  /// Returns the data flow diagram, with each box labeled by the numbers of the related plan steps.
   static func dataFlow(of analysis: Analysis, marking steps: [FindingSummary.Entry]) -> FlowDiagram
   {
     var ids: [SubjectKind: [String: [Int]]] = [:]

@@ -6,7 +6,7 @@ import ReportModel
 import SystemGraph
 import SystemModel
 
-/// Finds where each component runs today and in the target.
+/// Finds where each component runs today and in the target design.
 struct TopologyBuilder {
   typealias Item = TopologyLayout.Item
   typealias Zone = TopologyLayout.Zone

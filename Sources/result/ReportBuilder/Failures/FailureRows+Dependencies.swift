@@ -8,8 +8,8 @@ import TextFormatting
 
 /// The failures of called services, caches and workers.
 extension FailureRows {
-  /// The rows for dependency failures. A proposal shows how it handles each failure. An existing
-  /// system has rows only for failures that spread.
+  /// The table rows for dependency failures. For a proposed design, the rows show how each failure
+  /// is handled. For an existing system, only cascading failures get a row.
   var dependencies: [ReportedFailure] {
     guard let proposal else {
       return preparedLocks + coldCaches + NumbersSections(analysis: analysis).amplifiedFaults

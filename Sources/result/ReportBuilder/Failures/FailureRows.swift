@@ -18,7 +18,7 @@ package struct FailureRows {
   static let anyZone = FailureKey(kind: .zone, name: "")
 
   let analysis: Analysis
-  /// The design, if the analysis is that of a proposal.
+  /// The proposed design that was analyzed; `nil` if the analysis is not of a proposal.
   let proposal: TargetDesign?
   /// The user's operations, and their indices in the analysis.
   let operations: [OperationNode]
@@ -126,8 +126,8 @@ package struct FailureRows {
 
   // MARK: Failures
 
-  /// Whether the failure would stop any system: a power outage, or the loss of the only region. A
-  /// failure that the spec requires the system to survive does not count.
+  /// Whether the failure would stop any system: a power outage, or the loss of the only region.
+  /// Returns `false` if the spec requires the system to survive the failure.
   private func isTrueOfAnySystem(_ key: FailureKey) -> Bool {
     let regions = graph.description.topology?.value.regions.entries.count ?? 0
     let levels = operations.map(\.plan.requirements.survive?.value)

@@ -93,8 +93,8 @@ package final class FindingPresenter: Sendable {
       finding.advice.filter { !$0.after.isEmpty }.map { (finding, $0) }
     }
     let receivers = self.receivers(of: parts.flatMap(\.fixes).flatMap(\.fix.edits))
-    // An availability fix can run an operation in more locations, so the steps that resolve write
-    // conflicts must come first.
+    // An availability fix can run an operation in more locations, which can cause write conflicts.
+    // The steps that handle those conflicts must therefore come first.
     let spread = parts.flatMap(\.findings).filter {
       $0.rule.category == "availability-infeasible"
     }.flatMap { [$0.subject.name] + $0.subject.names(of: "writes") }
@@ -116,8 +116,8 @@ package final class FindingPresenter: Sendable {
     }
   }
 
-  /// Returns the consumers that the edits expose to more deliveries. Their idempotency and race
-  /// findings must be fixed first.
+  /// Returns the consumers that could receive more duplicate messages after the edits. Findings
+  /// about idempotency and races in these consumers must be fixed before the edits are applied.
   private func receivers(of edits: [SpecEdit]) -> Set<String> {
     let events = edits.filter { $0.key == "via" }.map { $0.keys[$0.keys.count - 2] }
     let consumers = report.analysis.facts.graph.operations.filter { operation in
@@ -211,7 +211,7 @@ package final class FindingPresenter: Sendable {
   }
 
   private func consequences(_ findings: [Finding], of root: Finding) -> ReportedStep.Consequences? {
-    // Skip findings about the same violation as the root, because they only restate it.
+    // Skip findings that only restate the model checker violation that `root` reports.
     let others = findings.filter { $0.violation == nil || $0.violation?.key != root.violation?.key }
     let stated = others.filter { root.isPresumed || !$0.isPresumed }
     guard !others.isEmpty else { return nil }

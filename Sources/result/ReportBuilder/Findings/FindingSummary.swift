@@ -15,8 +15,8 @@ package struct FindingSummary: Sendable {
     package let group: FindingGroup
     /// The findings that disappear once the root findings are fixed.
     package var consequences: [Finding] = []
-    /// The findings that have the same cause, or that presume the same safeguard to be missing, but
-    /// that may need a fix of their own.
+    /// Other findings in this step that might need their own fix. Each has the same cause as the
+    /// step's root findings, or assumes that the same safeguard is missing.
     package var related: [Finding] = []
     /// The severity of the worst consequence.
     package let severity: Severity
@@ -77,8 +77,8 @@ package struct FindingSummary: Sendable {
     }
     // The sort is stable, so serious entries keep their order of importance.
     entries.sort { rank($0) > rank($1) }
-    // Move each critical finding earlier, but not ahead of another critical finding or of one that
-    // needs no rare event to occur (`isPressing`).
+    // Move each critical finding earlier, but not ahead of another critical finding or of a finding
+    // whose failure can occur without a rare event (`isPressing`).
     for index in entries.indices where entries[index].severity == .critical {
       let earlier = entries[..<index].lastIndex {
         $0.first.isPressing || $0.severity == .critical

@@ -77,7 +77,8 @@ struct ChangeWriter {
         change.action.instruction += " Do the same for \(others)."
       }
     case .product, .catalog, nil:
-      // Drop the alternatives only if a checked patch shows that the main advice works.
+      // In brief output, omit the alternative fixes, but only if a checked patch shows that the
+      // main fix works.
       if isBrief, !finding.rule.isSearched, fix != nil { change.action.alternatives = nil }
       change.action = cautioned(change.action, for: finding)
       address()
@@ -128,7 +129,8 @@ struct ChangeWriter {
 
   private func shortened(_ text: String) -> String { isBrief ? Sentences.first(text) : text }
 
-  /// Adds the rule's caveat to the action, as a precondition or after the instruction.
+  /// Adds the rule's caveat to the action, either as its precondition or at the end of its
+  /// instruction.
   private func cautioned(_ action: ReportedStep.Action, for finding: Finding) -> ReportedStep.Action
   {
     guard let template = finding.rule.caution else { return action }

@@ -7,7 +7,7 @@ import TextFormatting
 
 /// Describes the estimated effect of fixes on latency, load and availability, as Markdown.
 enum ImpactText {
-  /// Describes the largest latency increase, the reads that move to a store or leader, and the
+  /// Describes the largest latency increase, the added read load on a store or its leader, and the
   /// operations that become unavailable during a network partition.
   static func sentences(_ impacts: [FixImpact]) -> String? {
     var slowest: (added: Double, text: String)?

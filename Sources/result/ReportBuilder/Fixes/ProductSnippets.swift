@@ -55,7 +55,7 @@ struct ProductSnippets {
     return unique(generated).map { .init(language: "sql", text: $0) } + own
   }
 
-  /// The SQL for each item that a change protects. There is at least one entry.
+  /// Returns a SQL generator for each data item that a change protects. The array is never empty.
   private func safeguards(
     for change: SpecEdit, among changes: [SpecEdit], of subject: Subject, in store: StoreNode
   )
@@ -69,8 +69,8 @@ struct ProductSnippets {
         ? graph.operations.first { $0.plan.lock.value?.name == keys[1] } : nil
     let steps = operation.map { $0.plan.steps + $0.plan.errorSteps } ?? []
     let edited = steps.filter { keys.count > 4 && $0.listed?.name.value == keys[3] }
-    // Skip a data item if another edit sets the same key on its write, overriding this step-level
-    // edit.
+    // Skip a data item if another edit sets the same spec key on the write of that item, because
+    // that more specific edit overrides this one.
     let overridden = changes.filter {
       $0 != change && $0.key == change.key && $0.keys.starts(with: keys.dropLast())
     }.map { $0.keys[$0.keys.count - 2] }

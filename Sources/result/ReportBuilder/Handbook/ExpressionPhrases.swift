@@ -6,7 +6,8 @@ struct ExpressionPhrases {
   let isNumber: (String) -> Bool
   /// Whether to render the text for writes or for reads, or `nil` if the two are the same.
   let isWrite: Bool?
-  /// The source of the numeric expressions seen so far, which are shown as n, m, k and so on.
+  /// The source text of each numeric expression seen so far. These expressions are displayed as the
+  /// variables n, m, k and so on.
   var numbers: [ArraySlice<UInt8>] = []
   /// The expression that is being converted.
   var source: [UInt8] = []
@@ -45,9 +46,10 @@ struct ExpressionPhrases {
 
   /// Chooses the branch of `c ? a : b` to show when there is no spec to evaluate `c` on.
   ///
-  /// The default is `b`. The result is `a` if it is empty and `c` tests for a zero or empty value,
-  /// or if it only names the value whose presence `c` tests and `b` is not empty. If `c` tests
-  /// `operation.is_write`, `isWrite` decides, but an empty `b` is never chosen.
+  /// The result is `b`, except that `a` is chosen in these cases:
+  /// - `c` tests `operation.is_write`, and either `isWrite` is not `false` or `b` is empty.
+  /// - `c` tests for a zero or empty value, and `a` is empty.
+  /// - `c` tests that a value is present, `a` only names that value, and `b` is not empty.
   private func defaultBranch(of syntax: Syntax) -> Syntax? {
     guard case .conditional(let condition, let yes, let no, _) = syntax else { return nil }
     if condition.testsForWrite { return isWrite == false && no.text != "" ? no : yes }

@@ -86,7 +86,8 @@ final class AnalysisJSON: Sendable {
   }
 
   /// Returns an operation's CP or AP choice and consistency model in the target design. If the
-  /// stores do not determine these, returns the weakest that meet the operation's requirements.
+  /// design's stores do not determine them, returns the weakest guarantees that meet the
+  /// operation's requirements.
   private func recommended(for name: String) -> JSONValue? {
     let design = target?.target.presented
     let built = design?.analysis ?? analysis

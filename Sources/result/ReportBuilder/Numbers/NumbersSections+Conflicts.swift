@@ -31,7 +31,7 @@ extension NumbersSections {
     let stores = data.records("stores").filter {
       ["source-of-truth", "coordination"].contains($0.string("role"))
     }
-    // Compare-and-set writes cannot conflict if the store's replicas agree on each comparison.
+    // Compare-and-set writes cannot conflict if the store makes them atomic across its replicas.
     let isConditional = data.records("writers").allSatisfy {
       $0.string("guard") == "compare-and-set"
     }

@@ -63,8 +63,8 @@ extension NumbersSections {
     // With only one figure there is nothing to compare, and the estimates table already shows that
     // figure.
     guard Set(options.map(\.p99Milliseconds)).count > 1 else { return nil }
-    // Show no latencies if the current quorum writes do not give the required consistency, because
-    // their latency is not the cost of that consistency.
+    // Show no latencies if the current quorum writes do not provide the required consistency. Their
+    // latency would be mistaken for the cost of providing it.
     let isQuorum = options.contains { $0.id == "quorum-write" && $0.isInUse }
     if matter == .consistency, isQuorum,
       case .bool(false)? = analysis.operations[operation].subject.record["met"]

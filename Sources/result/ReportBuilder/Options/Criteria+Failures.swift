@@ -29,8 +29,8 @@ extension Criteria {
   var isolation: [Criterion] {
     guard comparesOutages else { return [] }
     let all = analyses.map(outages)
-    // Returns the effect of a component's outage in each design, omitting operations that all
-    // designs treat the same.
+    // Returns the effect of a component's outage in each design, omitting the operations that are
+    // affected in the same way in all designs.
     func effects(_ name: String) -> [Outage] {
       let own = all.map { $0[name] ?? Outage() }
       let alike = Self.common(own.map(\.failed)) + Self.common(own.map(\.delayed))
@@ -100,8 +100,9 @@ extension Criteria {
       values: values)
   }
 
-  /// Compares the outages of components that only some designs have. Designs are ranked by the
-  /// number of components per operation, so swapping one component for another is neutral.
+  /// Compares the outages of components that only some designs have. Designs are ranked by how many
+  /// components each operation depends on, so swapping one component for another does not affect
+  /// the ranking.
   private func ownOutages(_ all: [[String: Outage]]) -> Criterion {
     let values = all.map { outages -> Criterion.Value in
       let own = outages.filter { !components.contains($0.key) && !$0.value.all.isEmpty }
@@ -134,7 +135,8 @@ extension Criteria {
   }
 
   /// The criteria for a crash during a dual write. Publishing before the commit risks a phantom
-  /// event, and publishing after it risks a lost event, but both produce the same finding.
+  /// event, and publishing after it risks a lost event. Both orders produce the same finding, so
+  /// comparing findings would not show this difference.
   var interruptedPublications: [Criterion] {
     func times(_ name: String) -> [PublicationTime?] {
       graphs.map { graph in

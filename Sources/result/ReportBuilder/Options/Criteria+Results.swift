@@ -33,8 +33,8 @@ extension Criteria {
   {
     let result = row.reported
     return switch result.status {
-    // A proposal's spec omits its outlined protocols, so show a requirement that depends on one as
-    // "to implement" instead of "not met".
+    // Some protocols of a proposal are described only in prose and are missing from its spec. Show
+    // a requirement that depends on such a protocol as "to implement" instead of "not met".
     case .notMet
     where design.isProposal && row.stated?.finding.map(design.score.outlines.cover) == true,
       .toImplement:
@@ -116,8 +116,8 @@ extension Criteria {
       values: values)
   }
 
-  /// The criteria for stale reads, which are no reason to prefer another design unless a
-  /// requirement forbids them.
+  /// The criteria for stale reads. Stale reads alone do not make another design preferable, unless
+  /// a requirement forbids them.
   var freshness: [Criterion] {
     func isFresh(_ name: String) -> [Bool?] {
       each(name) { analysis, index -> Bool? in

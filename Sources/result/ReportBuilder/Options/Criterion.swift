@@ -12,8 +12,8 @@ struct Criterion {
     /// Quantities for which lower is better. Each key is compared separately, and a missing key
     /// counts as zero. The value is `nil` if the spec says too little to rank the design.
     var harm: [String: Double]?
-    /// Whether `harm` is serious and confirmed. If not, the harm can stop this design from beating
-    /// another, but cannot make the other design win.
+    /// Whether `harm` is serious and confirmed. If not, `harm` can prevent this design from winning
+    /// a comparison, but it does not count as a reason to prefer the other design.
     var isDecisive = true
   }
 

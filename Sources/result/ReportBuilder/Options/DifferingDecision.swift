@@ -55,8 +55,8 @@ struct DifferingDecision {
     }.filter { decision, uses in
       let known = uses.compactMap(\.self)
       guard unique(known.map(\.title)).count == 1 else { return true }
-      // The specs that make this decision all choose the same option. A spec that omits the
-      // decision counts as different only if that option is a mechanism that must be built.
+      // Every spec that makes this decision chooses the same option, but some specs might omit it.
+      // An omission counts as a difference only if the option is a mechanism that must be built.
       let recipe = known[0].option.recipe
       let isSafeguard = recipe.edits != nil && criteria.operations.contains(decision.subject.name)
       return (isSafeguard || recipe.phrase != nil) && decision.subject.kind != .store

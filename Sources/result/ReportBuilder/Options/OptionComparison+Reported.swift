@@ -46,7 +46,8 @@ extension OptionComparison {
     func gains(_ one: Int, _ other: Int) -> [String] {
       criteria.filter { $0.isWorse(other, than: one) }.compactMap(\.gain)
     }
-    // Drop an advantage that both designs can claim, such as less downtime in different failures.
+    // Omit an advantage that each design has over the other. For example, each can have less
+    // downtime in a different kind of failure.
     let all = others.flatMap { other in
       let opposed = Set(gains(other, one))
       return gains(one, other).filter { !opposed.contains($0) }

@@ -23,7 +23,8 @@ package struct OptionComparison {
   let requirements: [Criterion]
   /// The criteria in which the designs differ, with the most important first, and then the price.
   let criteria: [Criterion]
-  /// The criteria for problems that only some designs have, and the findings of shared problems.
+  /// The criteria for problems that only some designs have. `sharedProblems` has the findings for
+  /// the problems that all designs have.
   let problems: [Criterion]
   let sharedProblems: [[Finding]]
 
@@ -39,8 +40,8 @@ package struct OptionComparison {
       source.isolation,
       source.failures, source.freshness, source.latencies, source.loads, [source.operatingWork],
     ]
-    // Keep the row of a requirement that no design meets, or it would seem to be met. Put it after
-    // the differences, so that a truncated table still shows them.
+    // List a requirement that no design meets, because readers would otherwise assume that it is
+    // met. Put it after the differences, so that a truncated table still shows the differences.
     let unmet = requirements.filter {
       !$0.differs && $0.values[0].isDecisive && $0.values[0].harm?.isEmpty == false
     }
@@ -63,8 +64,8 @@ package struct OptionComparison {
   private func reason(for one: Int, over other: Int) -> Reason? {
     if criteria.dominates(one, other) { return .dominance }
     if requirements.dominates(one, other) { return .requirements }
-    // A design cannot win on the spec's `priorities` if it is worse on requirements or serious
-    // defects.
+    // The spec's `priorities` cannot make a design the winner if that design does worse on
+    // requirements or has a serious defect that the other design avoids.
     guard !requirements.dominates(other, one),
       !problems.contains(where: { $0.favors(other, over: one) })
     else { return nil }

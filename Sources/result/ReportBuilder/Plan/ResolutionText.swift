@@ -121,7 +121,8 @@ struct ResolutionText {
 }
 
 extension CheckedFix {
-  /// Whether this fix applies the finding's advice, and the check showed that the finding remains.
+  /// Whether this fix shows that the finding's advice does not work: the fix makes all the advised
+  /// edits, but the finding remains.
   func refutes(_ finding: Finding) -> Bool {
     let edits = finding.resolution.edits
     return failure == .remains && !edits.isEmpty && Set(edits).isSubset(of: fix.edits)

@@ -39,8 +39,8 @@ struct StepPart: Sendable {
     var patterns: [[String]: Int] = [:]
     for part in all {
       let first = part.findings[0]
-      // Skip advice on a minor availability shortfall, which follows from the step's other
-      // findings.
+      // Skip advice for a minor finding about a missed availability target, because that finding
+      // results from the step's other findings.
       if part.fixes.isEmpty, !parts.isEmpty, first.rule.severity < .medium,
         first.rule.category == "availability-infeasible"
       {

@@ -21,8 +21,9 @@ struct BlueprintSections {
 
   var context: [String] { designs.map(\.text.context).filter { !$0.isEmpty } }
 
-  /// Each blueprint instance with its guarantees. For an existing system, this includes the steps,
-  /// which appear nowhere else in the report.
+  /// A section for each blueprint instance, with its guarantees. For an existing system, the
+  /// section also has the blueprint's implementation steps, which appear nowhere else in the
+  /// report.
   var approach: [String] {
     let uses = designs.map { design -> String in
       let heading =
@@ -133,7 +134,7 @@ struct BlueprintSections {
         + " Make these writes in its transaction, after the statement that changes the state, and only if that statement matched a row."
   }
 
-  /// The trade-offs of the first use of each blueprint.
+  /// The trade-offs of each blueprint, taken from its first instance.
   var tradeOffs: [String] {
     built.groups(by: \.instance.blueprint.name).map { $0[0].text.tradeOffs }.filter { !$0.isEmpty }
   }

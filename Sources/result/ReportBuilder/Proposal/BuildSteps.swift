@@ -149,7 +149,7 @@ package struct BuildSteps {
 
   // MARK: Patterns
 
-  /// Explains why the generated SQL does not partition a table as the choice recommends.
+  /// If `choice` recommends partitioning a table but the generated SQL does not, explains why.
   private func obstacle(to choice: Choice) -> String? {
     guard choice.path.first == "data", let item = graph.item(choice.subject),
       schemas.contains(where: { $0.name == item.home?.name && $0.dialect != nil })
@@ -191,8 +191,8 @@ package struct BuildSteps {
     return "`dsdesign explain \(page)` shows a sound spec."
   }
 
-  /// Suggests blueprints that could replace an outline. The user must choose, because the spec does
-  /// not state the operation's purpose.
+  /// Suggests blueprints that could replace a protocol that is described only in prose. The user
+  /// must choose one, because the spec does not state the operation's purpose.
   private func blueprints(replacing outline: Choice) -> String? {
     let all = (try? target.source.description.catalog?.all()) ?? []
     // Blueprints assume an ordinary database, so none fits a ledger that several organizations
@@ -235,7 +235,8 @@ package struct BuildSteps {
   // MARK: Transactions
 
   /// The step that describes the transactions of operations with several writes, calls or events.
-  /// Outlined and blueprint operations are excluded.
+  /// It excludes operations that come from a blueprint or whose protocol is described only in
+  /// prose.
   private var transactions: Step? {
     let outlined = Set(target.choices.outlinedOperations)
     let known = graph.operations.filter {

@@ -24,7 +24,7 @@ package struct DesignTradeOffs {
     sections.relaxations + problems
   }
 
-  /// The open problems, excluding the shortfalls that the requirements table shows.
+  /// The design's open problems, other than the unmet requirements in the requirements table.
   var problems: [String] {
     (target.verdict?.flaws ?? []) + findings
   }
@@ -98,8 +98,8 @@ package struct DesignTradeOffs {
   /// The table rows for the chosen design and its main alternatives; empty if there are no
   /// alternatives.
   var candidates: [[String]] {
-    // Also count the requirements that the chosen design's verdict marks as missed, because its
-    // score may omit them. The alternatives have only a score.
+    // The chosen design's score can omit missed requirements, so also take them from its verdict.
+    // The alternative designs have a score but no verdict.
     let needs = (target.verdict?.rows ?? []).filter { $0.answer.status == .missed }.map(\.need.key)
     func row(_ title: String, _ score: Score, _ verdict: String, also: [String] = []) -> [String] {
       let missed = unique(score.shortfalls.filter(\.isNotMet).map(\.requirement) + also).map(

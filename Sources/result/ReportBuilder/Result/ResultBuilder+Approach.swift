@@ -16,7 +16,8 @@ extension ResultBuilder {
   var recommendation: ReportedRecommendation {
     let table = DecisionTable(report, steps: steps, isFull: isFull)
     let explains = isFull || report.isProposal || report.steps.major.isEmpty
-    // The operations table describes the target, so omit it if patches change an existing system.
+    // The operations table describes the target design. Omit the table for an existing system if
+    // the plan changes that system, because the table would not match the system as it is today.
     let described = report.target.flatMap {
       explains && (report.isProposal || !$0.isChanged) ? $0 : nil
     }

@@ -21,7 +21,8 @@ extension ResultBuilder {
     return next
   }
 
-  /// The unverified requirements that no finding causes, and that therefore have no step.
+  /// The requirements that remain unverified after the plan. No step addresses them, because no
+  /// finding accounts for them.
   private var unsettled: ReportedFollowUp.Unverified? {
     guard !report.isProposal, case let open = PlanText(report).unsettled, let first = open.first
     else { return nil }

@@ -40,9 +40,10 @@ extension ResultBuilder {
     return plan
   }
 
-  /// Adds a step's subjects, requirements, topic, drill, rollback and reasoning.
+  /// Adds a step's subjects, requirements, failure drill, rollback and reasoning.
   ///
-  /// - Parameter broken: The paths of the requirements that each finding keeps from being met.
+  /// - Parameter broken: For each finding's fingerprint, the spec paths of the requirements that
+  ///   are not met because of the finding.
   private func completed(_ found: PresentedFinding, broken: [String: [[String]]], notes: Footnotes)
     -> ReportedStep
   {

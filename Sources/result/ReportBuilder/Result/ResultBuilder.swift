@@ -55,8 +55,8 @@ final class ResultBuilder: Sendable {
   init(_ report: Report, detail: ReportResult.Detail) {
     (self.report, self.detail) = (report, detail)
     let limit = ReportResult.rowLimit
-    // Apply no limit to a scan of deployment files, because its report has no other list of
-    // findings.
+    // Do not limit the number of problems for a scan of deployment files, because a scan's report
+    // lists its findings nowhere else.
     let problems = Once { FindingPresenter(report).all(limit: report.hasSpec ? limit : .max) }
     self.problems = problems
     briefProblems = Once { FindingPresenter(report, isBrief: true).all() }

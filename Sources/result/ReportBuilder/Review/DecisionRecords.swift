@@ -29,8 +29,9 @@ struct DecisionRecords {
         all, shown: records.count + settled.count, "decision"))
   }
 
-  /// The rejected options of the main decisions. For an existing system, the plan's decisions come
-  /// first. If there are few, decisions that are already in place are added.
+  /// The rejected options of the main decisions. For an existing system, the decisions that the
+  /// plan changes come first. If there are few of those, decisions that are already implemented
+  /// follow.
   private var alternatives: [ReviewContent.Alternative] {
     let numbering = builder.numbering
     // Disable footnotes in this table, because the decision records cite the sources.

@@ -71,8 +71,8 @@ struct DesignDecisions {
     prose = Prose(sections.target.analysis)
   }
 
-  /// A proposal's choices, grouped by pattern; empty for an existing system, whose changes are
-  /// findings.
+  /// A proposal's design choices, grouped by pattern. The array is empty for an existing system,
+  /// because changes to such a system are reported as findings.
   var patterns: [[TargetDesign.Choice]] {
     target.choices.filter { choice in
       target.isProposal

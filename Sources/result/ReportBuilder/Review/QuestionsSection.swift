@@ -14,8 +14,8 @@ struct QuestionsSection {
 
   private var analysis: Analysis { builder.analysis }
 
-  /// The number of questions that every review lists and whose answer could reveal a high or
-  /// critical finding.
+  /// The number of top questions whose answer could reveal a high-severity or critical finding.
+  /// Only the questions that even the short review lists are counted.
   var seriousCount: Int {
     let listed = min(analysis.keyQuestionCount, Self.keyLimits.upperBound)
     return analysis.questions.prefix(listed).count { question in

@@ -49,7 +49,8 @@ extension ReviewBuilder {
       }
   }
 
-  /// Whether the plan or the spec's author makes a decision, as opposed to a default that nobody chose.
+  /// Whether the decision is deliberate: the plan or the spec's author chose the option, and it is
+  /// not merely a default.
   func isRealChoice(_ group: DecisionGroup) -> Bool {
     guard group.current == group.choice else {
       return group.changes(in: analysis) || !numbering.findings(fixedWith: group).isEmpty
@@ -88,7 +89,8 @@ extension ReviewBuilder {
   }
 
   private var openQuestions: [(topic: String, subject: String)] {
-    // List every store, so that its record is not deprecated once the spec declares the store.
+    // List every store, so that the decision record for a proposed store is not marked as
+    // deprecated after the user adds that store to the spec.
     let stores = analysis.description.stores.names.map { (DesignDecisions.storeTopic, $0) }
     // Also keep the records of decisions that the target leaves open.
     let open = report.applicableDecisions.map { ($0.topic.id, $0.subject.name) }

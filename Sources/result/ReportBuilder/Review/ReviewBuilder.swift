@@ -22,7 +22,7 @@ final class ReviewBuilder {
 
   var analysis: Analysis { report.analysis }
 
-  /// The number of decisions that the review asks for.
+  /// The number of decisions that the review asks the team to make.
   var proposalCount: Int { report.isProposal ? key.count : numbering.proposals.count }
 
   /// The maximum number of rows of one kind. The JSON report has all of them.

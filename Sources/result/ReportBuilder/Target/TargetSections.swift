@@ -8,7 +8,7 @@ import SystemGraph
 import TextFormatting
 import Verification
 
-/// The texts about a target design that all formats share, as Markdown.
+/// The Markdown texts that describe a target design. All output formats share them.
 package struct TargetSections: Sendable {
   package private(set) var target: TargetDesign
   /// The name of the spec that the target was designed from.
@@ -19,7 +19,7 @@ package struct TargetSections: Sendable {
   private let blueprintShortfalls: [String]
   /// The decisions of a proposal.
   let approach: Once<ApproachText>
-  /// The numbered steps of the plan that the target follows; empty if it follows none.
+  /// The plan's steps as a numbered list; empty if the target design is not based on the plan.
   package let plan: Once<String>
 
   package init?(_ report: Report) {
@@ -229,8 +229,9 @@ package struct TargetSections: Sendable {
       : "The design rests on \(Phrasing.joined(Array(phrases))), and its architecture needs no change"
   }
 
-  /// Whether the target is a proposal or an unchanged greenfield spec, such as a saved proposal.
-  /// The report lists unmet and at-risk requirements for both.
+  /// Whether the target design is for a system that is not built yet. It is then either a proposal
+  /// or an unchanged greenfield spec, such as a saved proposal. In both cases, the report lists the
+  /// unmet and at-risk requirements.
   private var isUnbuilt: Bool {
     target.isProposal
       || analysis.description.system.value.stage?.value == .greenfield && !target.isChanged

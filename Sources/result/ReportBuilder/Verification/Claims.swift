@@ -20,7 +20,8 @@ package struct Claims {
     }
   }
 
-  /// A sentence for each search bound (concurrent runs and faults), with the properties that hold.
+  /// Sentences that name the properties that hold. There is one sentence for each search bound,
+  /// which is a number of concurrent runs and a number of faults.
   var sentences: [String] {
     passed.groups { $0.bound.text }.map { checks in
       let clauses = checks.groups(by: \.property).map { alike in
