@@ -19,7 +19,8 @@ package struct ReportResult: Sendable {
     /// Output for programs, with no limit on the number of steps and without the text of patches.
     case data
 
-    /// Returns `count`, or the general row limit for a full report.
+    /// Returns the maximum number of rows to show: `rowLimit` in a full report, and otherwise
+    /// `count`.
     package func limit(_ count: Int) -> Int { self == .full ? rowLimit : count }
 
     /// Lists up to `count` names, or four times as many in a full report.

@@ -88,7 +88,7 @@ package struct ReportedApproach: Sendable {
   }
 }
 
-/// What the plan changes about the approach.
+/// The design decisions that the plan changes, and those that it keeps.
 package struct ReportedRecommendation: Sendable {
   /// A row of the table of decisions.
   package struct Change: Sendable {
@@ -112,8 +112,8 @@ package struct ReportedRecommendation: Sendable {
   package let changes: [Change]
   /// The decisions that no step changes.
   package let kept: [ReportedApproach.Decision]
-  /// Whether each decision in `kept` gets a paragraph. A short report with serious problems omits
-  /// them.
+  /// Whether the report has a paragraph for each decision in `kept`. A short report omits these
+  /// paragraphs if the system has serious problems.
   package let explainsDecisions: Bool
   /// Each operation's mechanisms and guarantees; `nil` if the plan changes an existing system.
   package let operations: OperationTable?
@@ -165,7 +165,7 @@ package struct ReportedTarget: Sendable {
   package var blueprints: [String] = []
   /// One instruction for each new store.
   package var storeSteps: [String] = []
-  /// The stages of a migration, and what the user must find out first.
+  /// The stages of a migration. `migrationQuestion` says what the user must find out before it.
   package var migration: [String] = []
   package var migrationQuestion: String?
   package var skillGaps: [String] = []
@@ -193,7 +193,7 @@ package struct ReportedTradeOffs: Sendable {
   package init() {}
 }
 
-/// What is left to the user once the steps are done.
+/// The work that remains for the user after all of the report's steps are done.
 package struct ReportedFollowUp: Sendable {
   /// The requirements that are still not verified after the plan.
   package struct Unverified: Sendable {

@@ -52,7 +52,8 @@ package struct ReportedEvidence: Sendable {
     package let answered: [Double?]
     package let interval: Int64
     package let fault: ClosedRange<Int64>
-    /// The period in which accepted requests are later lost, and the fraction lost in that period.
+    /// The period in which requests are acknowledged but later lost. `lostShare` is the fraction of
+    /// that period's requests that are lost.
     package let lostSpan: ClosedRange<Int64>?
     package let lostShare: Double
 

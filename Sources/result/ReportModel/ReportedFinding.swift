@@ -50,7 +50,8 @@ package struct ReportedFinding: Sendable {
     package let problem: String
     package let fix: String
     package var evidence: String?
-    /// The edits of the spec that `fix` does not mention.
+    /// The spec edits of the fix, except the product settings, which the text in `fix` already
+    /// names.
     package var edits: [String] = []
     package var cost: String?
     /// Notes from checking the fix, and instructions for verifying a presumed finding.

@@ -4,7 +4,7 @@ package struct ReportedPlan: Sendable {
   package let steps: [ReportedStep]
   /// Whether the steps leave out explanations and alternatives, because there are many.
   package var isBrief = false
-  /// The number of causes that get no step at this level of detail.
+  /// The number of steps that the report omits at this level of detail.
   package var omittedCount = 0
   /// The names of the omitted causes, if all of them are minor.
   package var omittedMinor: String?

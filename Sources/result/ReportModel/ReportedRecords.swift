@@ -43,8 +43,8 @@ package struct ReportedRecords {
 
   /// The decisions. Those with `isKey` are in the order in which their records are numbered.
   package let choices: [Choice]
-  /// The decision topics that still apply to each subject, decided or not. An existing record for
-  /// one of these pairs is not marked as deprecated.
+  /// The pairs of decision topic and subject that still apply, whether or not the decision has been
+  /// made. An existing decision record for such a pair is not marked as deprecated.
   package let questions: [(topic: String, subject: String)]
 
   package init(choices: [Choice], questions: [(topic: String, subject: String)]) {

@@ -48,7 +48,7 @@ package struct ReportedStep: Sendable {
 
   // MARK: The fix
 
-  /// The numbers of the steps that must come first, and their problems.
+  /// The numbers of the steps that must come first. `earlierProblems` names the problems they fix.
   package var after: [Int] = []
   package var earlierProblems: String?
   /// What to do, in order. All of it is required.
@@ -58,8 +58,8 @@ package struct ReportedStep: Sendable {
   package var edits: [String] = []
   /// The edits as a diff.
   package var patch: String?
-  /// Notes on the earlier patches that this one needs, the requirements that it worsens, and any
-  /// unchecked fixes.
+  /// Notes on this step's patch: which earlier patches it needs, which requirement results it
+  /// worsens, and which of its fixes were not checked.
   package var checkNote: String?
   /// The configuration, SQL or API call for the product in use.
   package var snippets: [Snippet] = []
@@ -152,8 +152,9 @@ extension ReportedStep {
   package struct Consequences: Sendable {
     /// The first sentence of the most severe consequence.
     package let worst: String?
-    /// Whether the worst consequence matters more than its cause. This holds if it is more severe,
-    /// or equally severe while the cause is only an illegal state transition.
+    /// Whether the worst consequence matters more than its cause. It does if it is more severe than
+    /// the cause, or if the two are equally severe and the cause is only an illegal state
+    /// transition.
     package let outweighsCause: Bool
     /// The names of the other consequences.
     package let others: String?

@@ -1,7 +1,7 @@
 import Knowledge
 import Markup
 
-/// Where each component runs today and in the target. Its names are plain text.
+/// Where each component runs today and in the target design. All names are plain text.
 package struct TopologyLayout: Sendable {
   package struct Item: Sendable {
     package let name: String

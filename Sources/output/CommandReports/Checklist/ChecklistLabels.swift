@@ -19,7 +19,7 @@ enum ChecklistLabels {
     }
   }
 
-  /// Returns the answer to a checklist item according to the spec or its proposal.
+  /// Returns the label for the answer that the spec, or the proposed design, gives to an item.
   static func shown(_ item: PreparedItem, _ plan: ChecklistPlan?) -> String {
     let hasSteps = plan?.lines(for: item).contains { !$0.isCaveat } == true
     return answer(item.answer ?? (hasSteps ? .partly : nil), plan)

@@ -66,7 +66,7 @@ package struct ChecklistPlan {
     }
   }
 
-  /// The lines for an item as list entries.
+  /// Formats the design's steps and caveats for a checklist item as list entries.
   func entries(for item: PreparedItem) -> [String] {
     lines(for: item).map { "\($0.isCaveat ? "limit" : "to build") (\($0.source)): \($0.text)" }
   }

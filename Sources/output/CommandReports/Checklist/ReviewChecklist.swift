@@ -65,8 +65,8 @@ extension Review.Checklist {
       "The checklist has not been filled in. Run `dsdesign checklist` to answer its questions for this system and save the answers. Based on the \(plan == nil ? "spec" : "proposal") alone: \(parts.joined(separator: ", "))."
   }
 
-  /// The index of each finding's step, by rule and subject; empty for a proposal, which has only
-  /// build steps.
+  /// Maps each finding's rule ID and subject name to the index of the step that fixes it. The
+  /// result is empty for a proposal, whose steps build the system instead of fixing findings.
   private static func ids(_ report: Report) -> [String: Int] {
     let entries =
       report.isProposal

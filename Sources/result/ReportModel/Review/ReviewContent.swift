@@ -16,7 +16,7 @@ package struct ReviewContent: Sendable {
   package let size: String
   package let purpose: String?
   package let author: AuthorStatement
-  /// What must happen before the design is approved, apart from risks and the checklist.
+  /// The conditions for approving the design, other than those about risks and checklist items.
   package let conditions: [String]
   /// The open questions and unchecked parts that could change the verdict.
   package let caveats: String?
