@@ -16,8 +16,8 @@ public struct Scenario: Sendable {
 
 /// A simulation in which a fault causes a violation.
 public struct CounterexampleRun: Sendable {
-  /// The part of the system that is simulated, which is looked up by the name of the finding's
-  /// subject.
+  /// The kind of system element to simulate. The element itself is looked up by the name of the
+  /// finding's subject.
   public enum Part: String, Sendable, CaseIterable {
     /// A store, or the store that a failure detector monitors.
     case store

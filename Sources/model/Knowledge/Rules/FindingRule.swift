@@ -17,8 +17,8 @@ public final class FindingRule: KnowledgeEntry {
   public let location: SourceLocation
   /// Whether the model checker reports this rule's findings. If so, `when` is always false.
   package let isSearched: Bool
-  /// The requirements for which this rule reports a "not met" result if no other finding explains
-  /// it.
+  /// The requirements that this rule is the fallback for. If one of them is "not met" and no more
+  /// specific rule reports the cause, this rule reports the failure.
   package let reports: [RequirementKind]
   private let texts: Once<Texts>
   /// The kind of violation that a finding reports. Its texts override those of the rule.
@@ -77,8 +77,8 @@ public final class FindingRule: KnowledgeEntry {
   public var title: String { kind?.title ?? texts.value.title }
   /// The ID of a `FindingCategory`.
   public var category: String { kind?.category ?? texts.value.category }
-  /// The root cause that the fix removes, followed by other causes whose removal also fixes the
-  /// finding.
+  /// The root cause that the rule's fix removes, followed by any other causes. Removing one of the
+  /// others also resolves the finding.
   public var causes: [String] { texts.value.causes }
   /// Whether the rule reports a gap in the analysis rather than a problem in the design.
   package var isAnalysisGap: Bool { causes.contains("not-analyzed") }
@@ -109,10 +109,11 @@ public final class FindingRule: KnowledgeEntry {
   /// The IDs of older rules that this one replaces. Baselines and accepted risks may still use
   /// them.
   public var formerly: [String] { texts.value.formerly + aliases }
-  /// The categories whose findings suppress this rule's finding because they are more informative.
-  /// The suppressing finding must be reported on the same subject or on one of its dependencies.
-  /// Its rule must have no `unlessFound` categories of its own, and that rule's severity must be at
-  /// least medium or at least this rule's severity, whichever is lower.
+  /// The categories of more informative findings that suppress this rule's finding.
+  ///
+  /// A suppressing finding must be about the same subject or one of its dependencies. It must come
+  /// from a rule whose own `unlessFound` is empty, and whose severity is at least the lower of
+  /// medium and this rule's severity.
   public var unlessFound: [String] { texts.value.unlessFound }
   /// Overrides `FindingCategory.threatens` for this rule's findings.
   var threatens: [RequirementKind]? { texts.value.threatens }
@@ -185,8 +186,8 @@ public struct ConflictText: Sendable {
   public let relaxations: [Relaxation]
   /// The resolutions in `relaxations`, with their preconditions and costs.
   package let options: [RemedyOption]
-  /// `title` replaces the rule's title, and `because` replaces the finding's message. Conflicts
-  /// with the same title are presented as one choice.
+  /// The title to show for the conflict instead of the rule's title. Likewise, `because` replaces
+  /// the finding's message. Reports merge conflicts with the same title into one decision.
   package let title: TextTemplate?
   package let because: TextTemplate?
   /// The rules and categories whose findings about the same subject follow from the conflict.

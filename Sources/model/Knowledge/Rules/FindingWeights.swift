@@ -11,7 +11,8 @@ public struct FindingWeights: Sendable {
   package static let seriousStake = 4
   /// The weight added to a finding whose `pressing` condition holds.
   public var pressing = 0
-  /// The weight added to a finding that is based on a safeguard that the spec declares absent.
+  /// The weight added to a finding if it follows from the spec's own statement that a safeguard is
+  /// absent.
   package var conceded = 0
   /// The penalties for a finding that adds little information or is only presumed.
   public var less: [String: Int] = [:]

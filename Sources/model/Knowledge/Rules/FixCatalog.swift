@@ -8,7 +8,8 @@ package struct FixCatalog: Sendable {
   /// The edit templates, keyed by rule ID. Each renders as semicolon-separated edits of the form
   /// `path: value`.
   fileprivate var edits: [String: Once<TextTemplate>] = [:]
-  /// The texts that replace a rule's advice, keyed by rule ID and then by `key: value`.
+  /// Fix descriptions to show instead of a rule's advice, keyed by rule ID and then by the spec
+  /// edit (`key: value`) that they describe.
   fileprivate var texts: [String: [String: Once<TextTemplate>]] = [:]
   /// The cost of each fix, keyed by rule ID, `key: value` or `key`.
   fileprivate var costs: [String: String] = [:]
@@ -30,12 +31,13 @@ extension KnowledgeBase {
     return keys.flatMap { key in texts.compactMap { $0[key] } }.first?.value
   }
 
-  /// The condition under which an element of this kind can be given a value, as in `guard: version`.
+  /// Returns the precondition for applying an edit, such as `guard: version`, to a spec element of
+  /// the given kind.
   package func precondition(of edit: String, on kind: SubjectKind) -> Program? {
     lazyFixes.reversed().lazy.compactMap { $0.value.needs[kind]?[edit] }.first?.value
   }
 
-  /// The remedies of all causes, with the user's own first.
+  /// The remedies for each root cause of findings. Those from the user's fixes files come first.
   package var causes: [CauseRemedies] { lazyFixes.reversed().flatMap(\.value.causes) }
 
   /// The decision summaries from all fixes files, with the user's own first.

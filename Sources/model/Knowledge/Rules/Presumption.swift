@@ -67,7 +67,7 @@ public struct Presumption: Sendable {
     inferred = (kind, requirement)
   }
 
-  /// Creates a presumption for a safeguard that only model-checker findings refer to.
+  /// Creates a presumption that a safeguard is missing, for use only in model-checker findings.
   package init(
     id: String, does: String, settledBy: String, question: String = "Already handled?",
     likelihood: Likelihood = .often

@@ -9,7 +9,7 @@ package struct DesignUse: Sendable {
     case retention
     case sideEffects = "side-effects"
     case protocols, recovery, workers, stores, copies, events, reads, servers, sizing, safeguards
-    /// The topics of this stage describe a protocol in words, and change nothing in the spec.
+    /// The phase whose topics only describe a protocol in prose, without changing the spec.
     case outlines
   }
 
@@ -39,8 +39,8 @@ package struct Recipe: Sendable {
   package var page: String?
   /// The pattern's name within a sentence, such as `a work queue`.
   package var phrase: String?
-  /// The difficulty that the option addresses, if it can be the hard part of a system. The first line
-  /// that applies is used.
+  /// The design problem that the option solves, if that problem can be a system's main difficulty.
+  /// The first line whose conditions hold is used.
   package var problem: [Line] = []
   /// Implementation instructions, with the calculation behind each timeout and size.
   package var build: [Line] = []
@@ -52,19 +52,20 @@ package struct Recipe: Sendable {
   package var fixes: [String] = []
   /// Instructions for applying the option to an existing operation.
   package var change: [Line] = []
-  /// An outline's assumptions (`premise`), the rules for all of its steps (`rules`), and the
-  /// decisions left to the user (`decide`).
+  /// The assumptions of a protocol outline (a prose description of the protocol). `rules` apply to
+  /// all of the protocol's steps, and `decide` lists the decisions left to the user.
   package var premise: [Line] = []
   package var rules: [Line] = []
   package var decide: [Line] = []
-  /// If the outline needs its own table, the suffix that is added to the subject's name to name it.
+  /// The name suffix of the table that the outlined protocol needs, if it needs one. The table is
+  /// named `SUBJECT-SUFFIX`.
   package var table: String?
-  /// The categories of the findings that describe the hazard which the outline addresses.
+  /// The finding categories for the hazard that the outlined protocol addresses.
   package var covers: [String] = []
   /// The keys of the requirements that an outline provides once it is implemented.
   package var provides: [String] = []
-  /// For an option in the approach, `parameters` describes its configuration on the spec's
-  /// topology, and `alternative` compares it with the main alternative.
+  /// Text that describes how the chosen option is configured on the spec's topology. `alternative`
+  /// compares the option with its main alternative.
   package var parameters: [Line] = []
   package var alternative: [Line] = []
   /// The acceptance criterion for the implementation, as a clause. The first line that applies is
