@@ -318,7 +318,8 @@ package final class StoreNode: ComponentNode, @unchecked Sendable {
   package func spans(_ place: Place) -> Bool {
     place.zone == nil && provided.has(.spansZones)
   }
-  /// Whether each location stands for replicas that the provider spreads over a region's zones.
+  /// Whether the provider hides the store's nodes and spreads them over a region's zones, so that
+  /// each location in the spec represents several replicas.
   package var isRegional: Bool { product?.hidesNodes == true && provided.has(.spansZones) }
 
   package var isSourceOfTruth: Bool { [.sourceOfTruth, .coordination, .blob].contains(role) }

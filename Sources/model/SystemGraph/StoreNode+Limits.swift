@@ -13,8 +13,9 @@ extension StoreNode {
     value.settings?.value.partitions ?? value.shards.map { ("shards", $0) }
   }
 
-  /// How long a worker can hold a delayed message before it is redelivered, in seconds; `nil` if
-  /// delayed messages stay on the broker or the deadline is unknown or infinite.
+  /// The time in seconds for which a worker can hold a prefetched, delayed message before the
+  /// broker redelivers it. It is `nil` if delayed messages stay on the broker until they are due,
+  /// or if the time is unknown or infinite.
   package func delayedMessageDeadline(for operation: OperationNode? = nil) -> Double? {
     guard product?.has(.prefetchesDelayed) == true,
       let seconds = limit(.processingDeadline, for: operation)?.worst, seconds.isFinite

@@ -1,7 +1,7 @@
 import Knowledge
 
-/// The default settings that are assumed because no version is specified and an older version has
-/// weaker guarantees.
+/// The default settings of an older product version that give weaker guarantees than the newest
+/// defaults. The analysis assumes them if the spec gives no version.
 package struct WeakerDefaults {
   package struct Setting {
     package let name: String

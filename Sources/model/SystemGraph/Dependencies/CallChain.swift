@@ -24,7 +24,7 @@ package struct CallChain {
 
   /// Applies `work` to each operation in `service` that `caller` waits for.
   ///
-  /// - Returns: The results, and whether they cover all the known work of the call.
+  /// - Returns: The results, and whether the visited operations account for all of the call's work.
   package mutating func follow<Found>(
     _ caller: OperationNode, to service: ServiceNode,
     _ work: (OperationNode, inout CallChain) -> Found

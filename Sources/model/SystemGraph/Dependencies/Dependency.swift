@@ -32,9 +32,9 @@ extension OperationNode {
 
   /// The dependencies that the operation can do without.
   ///
-  /// If the spec does not list them, a cache or derived store is optional if the operation can use
-  /// its source instead. A `fallback` also makes the called services, or a sole dependency,
-  /// optional.
+  /// If the spec does not list them, they are inferred. A cache or derived store is optional if the
+  /// operation can use the source of truth instead. If the operation has a `fallback`, the services
+  /// that it calls are optional too, as is its only dependency if it has just one.
   package var optionalComponents: [ComponentNode] {
     if value.optionalDependencies.isStated {
       let listed = value.optionalDependencies.values.map(\.text)

@@ -97,9 +97,9 @@ struct RequirementFlow {
     }
   }
 
-  /// The handlers that must meet the caller's requirements. If the handler is ambiguous, a
-  /// candidate qualifies only if every other candidate also uses all of its stores, services and
-  /// locks.
+  /// Returns the handlers of the call that must meet the caller's requirements. If several
+  /// operations could be the handler, a candidate is returned only if the stores, services and
+  /// locks that it uses are common to all candidates.
   private func recipients(of call: OperationPlan.Call, by caller: OperationNode) -> [OperationNode]
   {
     guard call.handlers.isAmbiguous else { return call.handlers.awaited }
@@ -135,8 +135,9 @@ struct RequirementFlow {
       (callee.plan.requirements[keyPath: field], inherited[keyPath: field]) = (new, new)
       isChanged = true
     }
-    /// Whether every caller of the service has this requirement. Only then does the callee inherit
-    /// a nonzero bound, which permits data loss or staleness that other callers might not accept.
+    /// Whether every caller of the service has this requirement. The callee inherits a nonzero
+    /// data-loss or staleness bound only in that case, because a caller without the requirement
+    /// might not accept any loss or staleness.
     func isBoundByAll<Value>(_ field: KeyPath<Requirements, Stated<Value>?>) -> Bool {
       service.callers.allSatisfy { demands(of: $0)[keyPath: field] != nil }
     }

@@ -21,8 +21,8 @@ package struct StoreShape: Hashable, Sendable {
     package var spansZones: Bool
   }
 
-  /// The kind of data that exists in only one instance of a store that is deployed per region or
-  /// zone.
+  /// For a store with one instance per region or zone, the kind of data that each instance holds
+  /// exclusively.
   package enum DataOwnership: Hashable, Sendable {
     /// No data is exclusive to an instance. The instance can be refilled, or the same items are
     /// written to every instance.
@@ -96,11 +96,12 @@ package struct StoreShape: Hashable, Sendable {
   package var cacheSeconds: Double?
   package var invalidation: Invalidation?
 
-  /// Extracts the shape of a store, which must have any per-request settings applied.
+  /// Extracts the properties that affect estimates from `store`. The caller must already have
+  /// applied any per-request settings to `store`.
   ///
   /// `access` is an operation's access pattern, and defaults to the store's own settings. `isHomed`
-  /// says that every requested item has a home region. `isOneInstance` restricts the shape to all
-  /// nodes of the store's smallest instance.
+  /// says that every requested item has a home region. `isOneInstance` includes only the store's
+  /// smallest instance, with all of that instance's nodes.
   package init(
     _ store: StoreNode, access: Access? = nil, electionSeconds: Double? = nil,
     isHomed: Bool = false, isOneInstance: Bool = false
@@ -186,8 +187,8 @@ package struct StoreShape: Hashable, Sendable {
     invalidation = value.cache?.invalidation?.value
   }
 
-  /// Returns the nodes. A large cluster is scaled down in every location, to bound the cost of the
-  /// estimates.
+  /// Returns the nodes of `replicas`. For a large cluster, the node count in each location is
+  /// reduced proportionally, so that estimates stay cheap to compute.
   private static func sample(of replicas: [Replica]) -> [StoreNodes.Node] {
     let limit = 256
     var counts: [StoreNodes.Node: Int] = [:]

@@ -1,7 +1,7 @@
 import SystemModel
 
-/// A store in which some nodes are down or unreachable. It alone decides whether the store serves a
-/// request and whether it loses data.
+/// A store in which some nodes are down or unreachable. This type is the only code that decides
+/// whether such a store serves a request and whether it loses data.
 package struct StoreUnderFailure {
   /// The extent of a failure. `zone` includes single nodes.
   package enum Extent { case zone, region, power, other }
@@ -178,8 +178,8 @@ package struct StoreUnderFailure {
     }
   }
 
-  /// Returns a predicate that tests whether a leader can reach as many nodes as a write is striped
-  /// across, including the leader itself.
+  /// Returns a predicate that tests whether a leader can reach enough nodes for a striped write: at
+  /// least `needed`, counting the leader itself.
   private func isSpread(_ nodes: StoreInstances.Nodes, over needed: Int)
     -> (_ leader: Int) -> Bool
   {
@@ -306,8 +306,8 @@ package struct StoreUnderFailure {
   }
 
   /// Returns the outcome of a write that waits for one designated standby, and so blocks while that
-  /// standby is down. The spec does not identify the standby, so it may be any that the leader
-  /// cannot reach.
+  /// standby is down. The spec does not say which standby is designated, so any replica that the
+  /// leader cannot reach is assumed to be that standby.
   private func withoutStandby(_ instance: StoreInstances.Instance, _ leaders: [Int])
     -> StoreOutcome
   {

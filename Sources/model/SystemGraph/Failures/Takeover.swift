@@ -1,7 +1,7 @@
 import Knowledge
 import SystemModel
 
-/// What a request waits for after an instance of a service has failed.
+/// The delays that a request can experience after an instance of a service fails.
 extension ServiceNode {
   /// The number of instances at the lowest load; `nil` if the spec does not say.
   package var minimumInstances: Int? { value.instanceRange?.min }

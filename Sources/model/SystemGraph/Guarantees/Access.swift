@@ -60,7 +60,7 @@ package struct Access: Hashable, Sendable {
     package var method: Access.Method
     package var quorum: Quorum
     package var partitionBehavior: PartitionBehavior
-    /// Whether `method` is only the typical read method, because neither the spec nor the product
+    /// Whether `method` is assumed to be the typical one, because neither the spec nor the product
     /// defines which replica serves reads.
     package var isAssumed: Bool
     /// Whether the read is sent to a single replica that need not be the leader, regardless of the
@@ -284,8 +284,8 @@ extension OperationNode {
       isConditional: plan.writeGuard == .compareAndSet)
   }
 
-  /// The read target in one store. `reads_from` covers all of an operation's reads, but not every
-  /// store has that kind of replica.
+  /// Returns the kind of replica that the operation reads from in `store`. The spec gives one
+  /// `reads_from` value for all of an operation's reads, but a store may lack that kind of replica.
   private func readTarget(in store: StoreNode) -> ReadTarget? {
     switch value.readsFrom?.value {
     case .cache where !store.isCache && plan.reads.contains { $0.cache.value != nil }:

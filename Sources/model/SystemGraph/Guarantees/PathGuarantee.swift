@@ -41,8 +41,9 @@ package enum PathGuarantee {
     return session(operation).map { common.join(ModelSet($0)) } ?? common
   }
 
-  /// Returns whether the operation reads all data that clients write from its only copy. Content
-  /// that no operation writes cannot hide a client's own write, even if it is read from a cache.
+  /// Returns whether each client-written item that the operation reads has only one copy, and is
+  /// read from that copy. Static content is ignored even if it is cached, because no operation
+  /// writes it and so it cannot violate read-your-writes.
   private static func readsWritesFromOnlyCopy(_ operation: OperationNode) -> Bool {
     let changing = operation.reads.filter {
       !$0.writers.isEmpty || $0.value.dataClass?.value != .content
@@ -117,7 +118,8 @@ package enum PathGuarantee {
       common = common.join(inRegion)
     }
     if sets.count == 2, sets[1].implies(.regular) {
-      // If writes are visible to all later reads, the reads' session guarantees still hold.
+      // If every write is visible to all later reads, the session guarantees of the store's reads
+      // also hold for an operation that both reads and writes.
       let kept = [ConsistencyModel.readYourWrites, .monotonicReads].filter(sets[0].implies)
       common = common.join(ModelSet(kept))
     }
@@ -311,8 +313,9 @@ package enum PathGuarantee {
       || writer.reads.contains { $0.stores.contains(where: \.isSourceOfTruth) }
   }
 
-  /// The guarantees that the write method adds to the store's plain writes. A conditional write
-  /// acts on the latest version of an item, and mergeable data converges.
+  /// Returns the guarantees that conditional writes or conflict resolution add to the store's plain
+  /// writes. A conditional write acts on the latest version of an item, and mergeable data
+  /// converges.
   private static func writing(
     _ written: [DataNode], _ store: StoreNode, _ operation: OperationNode
   ) -> [ConsistencyModel] {

@@ -12,8 +12,7 @@ enum TransactionIsolation {
     let hasLevels = store.product?.levelSetting != nil
     let isWriting = operation.writtenStores.contains { $0 === store }
     var given = withoutLevels(store, operation)
-    // The operation's view of the store is already configured with the isolation level that the
-    // operation requests.
+    // `operation.models` already reflects the isolation level that the operation requests.
     if hasLevels {
       given =
         (isWriting ? nil : operation.models(.readerIsolation, of: store))
@@ -52,8 +51,9 @@ enum TransactionIsolation {
       return usual.implies(.strictSerializable) && isAlwaysGiven ? usual : model
     }
     if usual.isEmpty { return asked.implies(.readCommitted) ? ModelSet([.readCommitted]) : usual }
-    // If the store has no interactive transactions, assume that a writer that requests less than
-    // serializable reads outside its transaction, and so gets only the requested level.
+    // If the store has no interactive transactions and a writing operation requests a level below
+    // serializable, assume that its reads happen outside the transaction. The operation then gets
+    // only the requested level.
     let readsBefore =
       operation.flag(.oneRequestTransactions, of: store) == true && !operation.writes.isEmpty
       && !asked.implies(.serializable)

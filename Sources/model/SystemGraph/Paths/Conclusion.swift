@@ -21,19 +21,20 @@ package struct Conclusion: Sendable {
   /// A qualifier that is used to rank designs and to link a conclusion to findings.
   package enum Caveat: Sendable {
     case unenforcedLag, needsOperator
-    /// The requirement is not met if a value that the spec omits takes its default.
+    /// The requirement would not be met with the default that is assumed for a value missing from
+    /// the spec.
     case assumedShortfall
     /// A capacity limit on the operation's path is exceeded.
     case overloaded
     /// The shortfall is within the error of an estimate.
     case rough
-    /// A store can lose a write, which the findings about `data_loss` explain.
+    /// A store can lose a write. The findings about `data_loss` give the details.
     case lostWrite
     /// The requirement holds except for the writes that `data_loss` allows a failover to lose.
     case acceptedLoss
-    /// A failover does not fence the old leader, which a finding about the store explains.
+    /// A failover does not fence the old leader. A finding about the store gives the details.
     case unfenced
-    /// A setting is unsafe or unknown, which a finding about that setting explains.
+    /// A setting is unsafe or unknown. A finding about that setting gives the details.
     case setting
     /// The requirement was not checked, because it is inferred from the data and not stated in the
     /// spec. A finding can still put it at risk.

@@ -1,8 +1,9 @@
 import SystemModel
 
-/// Computes `DataNode.age` from the delays between each write and its derived copies.
+/// Computes the staleness of derived data (`DataNode.age`) from the propagation delays of writes.
 ///
-/// A change takes its fastest lossless path, and the slowest change determines a copy's age.
+/// Each writer's changes reach a copy by the fastest path that cannot lose them. The copy's age is
+/// the longest of these delays over all writers.
 package struct CopyAges {
   private let graph: Graph
   private var visited: Set<ObjectIdentifier> = []
@@ -12,7 +13,8 @@ package struct CopyAges {
 
   /// A path on which changes reach a copy.
   private struct Feed {
-    /// The source's writer whose changes this feed carries, or `nil` for all writers.
+    /// The operation whose writes to the source item travel on this path, or `nil` if the path
+    /// carries the writes of all operations.
     let origin: OperationNode?
     let age: DataAge
   }
@@ -124,8 +126,8 @@ package struct CopyAges {
       let dropped = workers.filter { !$0.consumes.isEmpty }.map(\.abandonment)
       let carried = upstream + hops + DataAge(obstacle: worst(route.map(\.loss), dropped))
       guard let origin = start.operation else {
-        // Ignore a route that starts at an event, unless the spec describes no publisher for that
-        // event.
+        // A route that starts at an event counts only if the spec has no publisher for that event.
+        // Otherwise, the longer routes that start at the publishers cover it.
         return graph.flow.edges(into: start).isEmpty ? Feed(origin: nil, age: carried) : nil
       }
       if origin.value.every != nil || origin.value.polls != nil, origin.consumes.isEmpty {
@@ -184,8 +186,9 @@ extension OperationNode {
 }
 
 extension DataNode {
-  /// The requests that write this derived item directly, although background work overwrites it
-  /// from its source. The same value then has two competing owners.
+  /// Returns the request handlers that write this derived item directly, even though background
+  /// work also overwrites the item from its source. The two kinds of write then compete for the
+  /// same value.
   package func rivalOwners(in graph: Graph) -> [OperationNode] {
     guard age.isDeferred, !isOnlyCached, value.escrow?.value != true,
       ![.merge, .application].contains(value.conflict?.value),

@@ -112,8 +112,9 @@ extension OperationNode {
       .max { $0.1.seconds < $1.1.seconds }
   }
 
-  /// The reads that the operation's staleness bound applies to. If it reads several lagging copies,
-  /// a copy can be exempt because its refresh job states its own bound.
+  /// The reads that the operation's staleness bound applies to. A read of a lagging copy is
+  /// excluded if the copy's refresh jobs state their own staleness bounds that cover its lag. If
+  /// that would exclude every lagging copy, all reads are included.
   private var boundedReads: [OperationPlan.ItemAccess] {
     let all = plan.reads
     let shared = all.filter { read in

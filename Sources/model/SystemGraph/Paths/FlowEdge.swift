@@ -2,8 +2,8 @@ import Knowledge
 import SystemModel
 import TextFormatting
 
-/// An edge of the data flow graph. Its properties switch without a `default`, so that a new case
-/// does not compile until each of them handles it.
+/// An edge of the data flow graph. The `switch` statements in its properties have no `default`, so
+/// that adding a case is a compile error until every property handles the case.
 package indirect enum FlowEdge: Sendable {
   case commit(OperationNode, OperationPlan.ItemAccess)
   /// A read from the leader, a replica or a cache.

@@ -44,8 +44,8 @@ extension OperationNode {
   package var batchWait: Wait? { Wait(value.batch?.value.wait, "batch.wait", of: self) }
   package var interval: Wait? { Wait(value.every, "every", of: self) }
 
-  /// How long work waits to be batched after the client has its response; `nil` if the client waits
-  /// too.
+  /// The batching delay that passes after the client has received its response; `nil` if the
+  /// response is sent only after the batch is processed.
   package var deferral: Wait? {
     isRequest && value.ack?.value != .beforeProcessing ? nil : batchWait
   }

@@ -128,8 +128,9 @@ struct CopySelection: Sendable {
 }
 
 extension OperationNode {
-  /// Whether the item is the in-memory state of a log that only this operation's process appends to.
-  /// Such state is current and is rebuilt by replay, so the log alone decides the guarantees.
+  /// Whether the item is in-memory state derived from a log that only this operation's process
+  /// appends to. Such state is always up to date and can be rebuilt by replaying the log, so the
+  /// guarantees depend only on the log.
   package func replays(_ item: DataNode) -> Bool {
     value.guardKind?.value == .singleWriter && !item.stores.isEmpty
       && item.stores.allSatisfy(\.isInProcess) && !item.value.derivedFrom.isEmpty

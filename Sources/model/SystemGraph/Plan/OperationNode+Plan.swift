@@ -28,7 +28,8 @@ extension OperationNode {
     return unique(awaited.compactMap(\.store))
   }
 
-  /// The store in which each run acquires its lock. An elected leader already has its lease.
+  /// The store in which each run of the operation acquires its lock. It is `nil` for leader
+  /// election, because the leader already holds its lease when a run starts.
   package var acquiredLockStore: StoreNode? {
     plan.lock.stated?.value.value.purpose?.value == .mutualExclusion ? neededLockStore : nil
   }

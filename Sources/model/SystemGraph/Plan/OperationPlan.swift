@@ -41,7 +41,8 @@ package struct OperationPlan: Sendable {
     package var isDetailed = false
     var conditionSpan: SourceSpan?
 
-    /// The stores without caches and projections, or all stores if none is a source of truth.
+    /// The accessed stores, excluding caches and projections. If no store is a source of truth,
+    /// none is excluded.
     package var authoritativeStores: [StoreNode] {
       stores.contains(where: \.isSourceOfTruth)
         ? stores.filter { $0.role != .cache && !$0.isProjection } : stores
@@ -69,8 +70,9 @@ package struct OperationPlan: Sendable {
     package var cache: StoreNode?
     /// The fraction of requests that skip the call. It overrides the hit ratio of `cache`.
     package var hitRatio: Stated<Percentage>?
-    /// The downstream operation that a retried call would apply twice. It is `assumed` if the call
-    /// may have another handler, or passes through an operation that may deduplicate it.
+    /// The downstream operation whose effect a retry of this call would duplicate. The value is
+    /// `.assumed` if a different operation might handle the call, or if an intermediate operation
+    /// might deduplicate the retry.
     package var nonIdempotentOperation = Resolved<OperationNode>.unknown
 
     package var mayHaveSideEffect: Bool { hasSideEffect.value != false }
@@ -154,10 +156,10 @@ package struct OperationPlan: Sendable {
   /// The steps that run only after an error. Steps that run after the saga's compensations come
   /// last.
   package internal(set) var errorSteps: [Step] = []
-  /// The reads and calls that fill a cache after a miss, and that the operation does not list.
+  /// The implicit reads and calls that fill a cache after a miss. The spec does not list them.
   package internal(set) var cacheFills: (reads: [ItemAccess], calls: [Call]) = ([], [])
-  /// The number of parallel reads. The operation's `fan_out` is taken to count reads only if it
-  /// cannot describe a service call.
+  /// The number of parallel reads. It comes from the operation's `fan_out`, but only if the
+  /// operation calls no service, because `fan_out` could otherwise count calls.
   package internal(set) var readFanOut = Resolved<Int>.unknown
   /// The guard of the operation as a whole, which is no stronger than that of its weakest step.
   package internal(set) var guardKind = Resolved<GuardKind>.unknown

@@ -368,9 +368,9 @@ package struct PlanResolver: Sendable {
     for job in graph.operations where !job.value.repairs.isEmpty {
       let waits = [job.period, job.value.polls?.value.olderThan].compactMap { $0?.value.inSeconds }
       for repaired in job.value.repairs.values.compactMap(graph.operation) {
-        // The repair must also meet the deadlines of the consumers that wait for a lost event.
-        // Outbox events are exempt: they commit with their write, and so do not exist before the
-        // repair.
+        // A lost event delays its consumers until the repair, so the repair must also meet their
+        // deadlines. Outbox events are not counted: they commit with their write, and so do not
+        // exist before the repair.
         let events = repaired.publishes.filter { $0.entry.value.via?.value != .outbox }.map(\.event)
         let waiting = unique(repaired.publishes.compactMap(\.store).flatMap(\.messaging)).filter {
           $0.consumes.contains { events.contains($0.event) }
@@ -401,8 +401,8 @@ package struct PlanResolver: Sendable {
       let jobs = background.filter { if case .message = $0.plan.trigger { false } else { true } }
       for holder in [jobs, background].first(where: { !$0.isEmpty }) ?? candidates {
         holder.plan.lock = .assumed(lock)
-        // Treat the lock as required only for the sole writer of a store that it protects. If there
-        // are several writers, any of them might work without the lock.
+        // Assume that the operation needs the lock only if it is the sole writer of a store that
+        // the lock protects. If there are several writers, any of them might run without the lock.
         holder.plan.needsLock =
           lock.value.purpose?.value == .mutualExclusion
           && writers.contains { $0.count == 1 && $0[0] === holder }
@@ -428,8 +428,8 @@ extension OperationNode {
       && calls.allSatisfy { $0.isReadOnly.value == true }
   }
 
-  /// Returns the strictest RPO of the written items. The system's RPO applies to the items that have
-  /// none, and to published events.
+  /// Returns the strictest RPO among the items that the operation writes. The system-wide RPO
+  /// (`shared`) applies to items without their own RPO, and to published events.
   fileprivate func dataLossOfItems(orElse shared: Stated<DataLoss>?) -> Stated<DataLoss>? {
     let own = writes.compactMap(\.value.dataLoss).map {
       Stated($0.value.limit, at: $0.span, key: $0.keySpan)

@@ -65,8 +65,9 @@ extension DataNode {
     }
   }
 
-  /// The stores whose replicas or backups take the item, a derived copy or an event about it out of
-  /// the regions that write it. If rows have home regions, each must stay in its home region.
+  /// Returns the stores that keep the item's content outside the regions that write it, in replicas
+  /// or backups. Content includes derived copies and events about the item. If rows have home
+  /// regions, moving a row out of its own home region also counts.
   package func storesOutsideRegion(in graph: Graph) -> [StoreNode] {
     let homes = homeRegions
     guard !homes.isEmpty else { return [] }
@@ -101,8 +102,9 @@ extension FlowEdge {
 }
 
 extension OperationNode {
-  /// Whether the written item can get its content only from the one item that this operation reads.
-  /// Counters are not exports, and `resident: false` declares that the item holds no resident data.
+  /// Whether the write is an export, meaning that the written item's content can come only from the
+  /// single item that this operation reads. Counter updates are not exports. Neither are writes to
+  /// an item with `resident: false`, which declares that it holds no data subject to residency.
   fileprivate func exports(_ write: OperationPlan.ItemAccess) -> Bool {
     let target = write.item
     guard reads.count == 1, reads[0] !== target, calls.isEmpty, consumes.isEmpty else {

@@ -16,14 +16,14 @@ package struct LatencyFloor {
     return floor
   }
 
-  /// Returns the time for the round trips from the least favorably located client region to the
-  /// most favorably located service instance, and from there to the service's stores and
-  /// dependencies.
+  /// Returns a lower bound on the operation's latency for its worst-placed client region. The bound
+  /// covers the round trips from the clients to the best-placed service instance, and from there to
+  /// the service's stores and dependencies.
   ///
-  /// The lock, the steps and the calls of a step are sequential, and a call includes the work of its
-  /// handler. Accesses outside any step are assumed to run concurrently with each other and with the
-  /// steps. Processing, queueing and disk time are excluded, so no implementation with the same
-  /// placement can meet a lower target.
+  /// Lock acquisition, the steps and the calls within a step are sequential, and a call includes
+  /// the work of its handler. Accesses outside any step are assumed to run concurrently with each
+  /// other and with the steps. Processing, queueing and disk time are excluded, so no
+  /// implementation with the same placement can be faster.
   ///
   /// - Returns: `nil` if a distance along the path is unknown.
   package func floor(of operation: OperationNode) -> Duration? {
@@ -46,7 +46,8 @@ package struct LatencyFloor {
       callees(of: operation))
   }
 
-  /// For each called service, the locations at which it can run, and its handler's time there.
+  /// For each called service, the locations where it can run, each with the minimum time to handle
+  /// the call at that location.
   private typealias Callees = [ObjectIdentifier: [(place: Place, work: Duration)]]
 
   private func callees(of operation: OperationNode) -> Callees {

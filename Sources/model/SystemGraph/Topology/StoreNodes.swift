@@ -28,8 +28,8 @@ package struct StoreNodes: Sendable {
     package var copies: Int?
     /// The number of replicas that a quorum is drawn from, if each region forms its own quorum.
     package var copiesInRegion: Int?
-    /// The number of nodes that a write is striped across. That many must be up, but any nodes will
-    /// do.
+    /// The number of nodes that a write is striped across. A write needs that many nodes to be up,
+    /// regardless of which ones.
     package var placedOver: Int?
     /// The region that holds all voting replicas of an item, if there is one.
     package var home: String?
