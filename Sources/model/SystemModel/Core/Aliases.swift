@@ -22,8 +22,8 @@ enum Aliases {
       where: words.contains)
   }
 
-  /// Returns the key for which `text` is an alias. Sections that declare names have no aliases,
-  /// because they are looked up verbatim.
+  /// Returns the key for which `text` is an alias. The keys of sections that declare names, such as
+  /// `stores`, have no aliases, because those keys are looked up verbatim.
   static func key(sameAs text: String, among keys: [String]) -> String? {
     let word = kebabCased(text)
     let joined = word.contains("-") ? [word.replacing("-", with: "_")] : []
@@ -46,7 +46,7 @@ enum Aliases {
     valueAliases.filter { $0.value.contains(where: words.contains) }.keys.sorted()
   }
 
-  /// The keys and values that people often mean by a word.
+  /// Returns the spec keys and values that a user who writes `text` is likely to mean.
   static func synonyms(of text: String) -> [String] {
     let word = kebabCased(text)
     return near[word] ?? near[String(word.dropLast(word.hasSuffix("s") ? 1 : 0))] ?? []

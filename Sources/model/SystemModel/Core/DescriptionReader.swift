@@ -17,7 +17,7 @@ public struct DescriptionReader: Sendable {
   /// The span of `key`; `nil` for a list item and for the root.
   private(set) var keySpan: SourceSpan?
 
-  /// The key of the percentiles that are being read, such as `latency`.
+  /// While a map of percentiles is being read, the key that contains the map, such as `latency`.
   var percentilesKey: String?
 
   var zoneAliases = ZoneAliases()

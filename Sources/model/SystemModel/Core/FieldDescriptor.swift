@@ -15,8 +15,8 @@ public struct FieldDescriptor: Sendable {
   public let bounds: Bounds
   /// Whether the field is derived from the record and has no key in the file.
   public let isDerived: Bool
-  /// The requirements whose results the field can change. Empty for a key that only groups other
-  /// keys.
+  /// The requirements for which this field's value can change the outcome of the analysis. Empty
+  /// for a key that only groups other keys.
   package let affects: [RequirementKind]
 }
 

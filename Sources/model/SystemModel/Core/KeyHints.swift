@@ -81,7 +81,8 @@ struct KeyHints {
     return Hint(help: "did you mean `\(home.field.key)`? \(home.field.doc)", meant: home)
   }
 
-  /// Suggests moving the key to one of `homes`, preferring those in the same section of the spec.
+  /// Suggests moving the unknown key to one of the places where it is valid (`homes`), preferring
+  /// those in the same section of the spec.
   private func moved(_ homes: [FieldPlace]) -> Hint? {
     let section = RecordPlace.all.first { $0.record == record }?.path.first?.key
     let near = homes.filter { $0.place.path.first?.key == section }
@@ -123,8 +124,8 @@ struct KeyHints {
     return fits(home) && !trial.diagnostics.contains { $0.severity == .error }
   }
 
-  /// Whether the key may describe a requirement or a component, so that turning it into an ignored
-  /// note would hide it from the analysis.
+  /// Whether the unknown key might describe a requirement or a component. If so, the help does not
+  /// suggest an `x-` prefix, which would hide the key from the analysis.
   var mayMatter: Bool {
     let isAboutDesign =
       record == Requirements.self || record == Topology.self || record == Constraints.self

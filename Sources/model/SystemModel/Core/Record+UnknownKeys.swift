@@ -84,7 +84,8 @@ extension Syntax {
     }
   }
 
-  /// A map with the required fields, or else with the first one.
+  /// Returns a sample YAML map with the required fields, or with the first field if none is
+  /// required.
   private static func sample(of fields: [FieldDescriptor]) -> String {
     let required = fields.filter(\.isRequired)
     let shown = required.isEmpty ? Array(fields.prefix(1)) : required

@@ -56,7 +56,7 @@ package struct SpecEdit: Hashable, Sendable {
     return value.map { "\(path): \($0)" } ?? "remove \(path)"
   }
 
-  /// Whether the result of both edits depends on their order.
+  /// Whether the result of applying this edit and `other` depends on which is applied first.
   package func conflicts(with other: SpecEdit) -> Bool {
     change != other.change && zip(keys, other.keys).allSatisfy(==)
   }

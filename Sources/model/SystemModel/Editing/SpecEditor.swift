@@ -64,7 +64,8 @@ package struct SpecEditor: Sendable {
     return result
   }
 
-  /// Adds an empty section above another one, so that its entries do not go to the end of the file.
+  /// Inserts the empty section `key` above the section `other`, so that entries added to the new
+  /// section later do not end up at the end of the file.
   package mutating func addSection(_ key: String, above other: String) {
     guard documents.allSatisfy({ $0?.root[anyCase: key] == nil }),
       let index = document(for: [other])
@@ -81,7 +82,8 @@ package struct SpecEditor: Sendable {
     }
   }
 
-  /// The file that declares an entry, or else one that has its section.
+  /// Returns the index of the file that declares the entry at `keys`. If no file does, prefers a
+  /// file that contains the entry's section.
   private func document(for keys: [String]) -> Int? {
     let ranks = documents.map { document -> Int in
       guard let section = document?.root[anyCase: keys[0]] else { return document == nil ? 0 : 1 }

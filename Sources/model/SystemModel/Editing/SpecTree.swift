@@ -26,7 +26,7 @@ package struct SpecTree: Hashable, Sendable {
     fileprivate var value: YAMLValue { .map(names.map { .init($0, self[$0]) }) }
   }
 
-  /// The sections that a design adds to, in the order in which they are written.
+  /// The spec sections to which a generated design adds entries, in output order.
   private static let sectionKeys = ["services", "stores", "data", "operations", "changes"]
   /// The limit on spec bytes × number of edits for editing in place, because each edit reparses the
   /// spec.

@@ -1,4 +1,4 @@
-/// The unrelated endpoints that one service stands for, such as the receivers of webhooks.
+/// The independent endpoints that a spec models as a single service, such as webhook receivers.
 package struct Destinations: Record {
   package var count: Stated<Int> = .missing(1)
   package var concurrency: Stated<Bound>?

@@ -118,7 +118,7 @@ package enum AcknowledgmentTime: String, Vocabulary {
   case afterProcessing = "after-processing"
 }
 
-/// How long a job keeps further jobs for the same entity out of the queue.
+/// How long the queue drops new jobs for an entity that already has a job.
 package enum JobUniqueness: String, Vocabulary {
   case untilStart = "until-start"
   case untilDone = "until-done"

@@ -11,8 +11,8 @@ package struct Instances: Sendable {
 
   package var isAutoscaled: Bool { max == nil || min != max }
 
-  /// The number of instances at peak load. This is the maximum or, if there is none, a minimum
-  /// greater than one. A minimum of one gives no information about the peak.
+  /// The number of instances at peak load. It is `max` if that is set, and otherwise `min` if that
+  /// exceeds one. A minimum of one gives no information about the peak.
   var atPeak: Stated<Int>? {
     (max ?? min.flatMap { $0 > 1 ? $0 : nil }).map { Stated($0, at: span, key: keySpan) }
   }

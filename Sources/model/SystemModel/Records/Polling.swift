@@ -38,7 +38,8 @@ package enum PollingCursor: String, Vocabulary {
   case commitOrder = "commit-order"
 }
 
-/// The source that triggers a scheduled operation.
+/// What starts the runs of a scheduled job: one instance, every instance, several schedulers or a
+/// continuous loop.
 package enum ScheduleScope: String, Vocabulary {
   case oneInstance = "one-instance"
   case everyInstance = "every-instance"

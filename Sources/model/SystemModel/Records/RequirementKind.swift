@@ -1,4 +1,5 @@
-/// A requirement, invariant or constraint that gets its own result. The raw value is its key.
+/// A kind of requirement, invariant or constraint that is checked and reported separately. The raw
+/// value is its key in the spec.
 package enum RequirementKind: String, Sendable, CaseIterable {
   case consistency, staleness, ordering, atomicity, survive, latency, availability, deadline
   case exactlyOnce = "exactly_once"

@@ -1,7 +1,8 @@
 import Diagnostics
 
-/// A reference to one step's call or to a whole operation's success. It names the trigger of a
-/// webhook (`caused_by`) or the call that a lookup checks (`confirms`).
+/// A reference either to the call that one step makes or to the successful completion of an
+/// operation. In `caused_by`, it names what triggers a webhook. In `confirms`, it names the call
+/// whose outcome a status lookup queries.
 package struct CallReference: Hashable, Sendable {
   package let operation: Int
   /// The index in the operation's `steps`.
