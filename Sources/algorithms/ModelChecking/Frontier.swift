@@ -17,7 +17,7 @@ package struct Frontier: ~Copyable {
   private(set) var cost = 0
   private(set) var isFull = false
 
-  /// A transition that costs more than `cost`.
+  /// A transition whose successor has a higher path cost than the current `cost`, and so must wait.
   private struct Deferred {
     let origin: UInt64
     let depth: Int32
@@ -28,15 +28,18 @@ package struct Frontier: ~Copyable {
   /// The deferred transitions, indexed by cost.
   private var deferred: [[Deferred]] = []
   private var deferredCount = 0
-  /// Their successors. Many transitions share one, so each is stored once.
+  /// The successor states of the deferred transitions. Many transitions lead to the same state, so
+  /// each state is stored once.
   private var successors: StateTable
-  /// The transitions of the current cost that are not yet in the table, with the deepest first.
+  /// The deferred transitions at the current path cost whose successors have yet to be inserted
+  /// into `table`, deepest first.
   private var seeds: [Deferred] = []
   private var seedCount = 0
 
-  /// The transitions so far, if the system has a goal.
+  /// The transitions explored so far, or `nil` if the system has no goal that must stay reachable.
   private var graph: ProgressGraph?
-  /// The origins of the forbidden transitions, in the order in which they were found.
+  /// The transitions added with `isForbidden`, in order of discovery. Each is encoded as
+  /// `source state index << 32 | action`.
   private(set) var forbidden: [UInt64] = []
 
   init(wordsPerState: Int, stateLimit: Int, keepsEdges: Bool) {
@@ -98,7 +101,8 @@ package struct Frontier: ~Copyable {
     let successor =
       successors.count < stateLimit
       ? successors.insert(scratch, origin: 0) : successors.index(of: scratch)
-    // The deferred states would fill the table too, but the search can still find a violation first.
+    // If `successors` is full, drop the transition without setting `isFull`. The stored successors
+    // will fill `table` later anyway, and the search can still find a violation before then.
     guard let successor else { return }
     while deferred.count <= level { deferred.append([]) }
     deferred[level].append(
@@ -152,7 +156,8 @@ package struct Frontier: ~Copyable {
     path(to: Int(origin >> 32)) + [UInt32(truncatingIfNeeded: origin)]
   }
 
-  /// See `ProgressGraph.fatalEdges`. A state that was not fully expanded might reach the goal.
+  /// Returns the transitions that make the goal unreachable; see `ProgressGraph.fatalEdges`. A
+  /// state that was not fully expanded counts as a goal state, because it might lead to one.
   func fatalEdges(isGoal: (UnsafePointer<UInt64>) -> Bool) -> [UInt64]? {
     guard let graph else { return [] }
     var goals = [Bool](repeating: true, count: count)

@@ -1,4 +1,4 @@
-/// The transitions of a search, from which it finds those after which the goal is unreachable.
+/// The graph of explored transitions, used to find the transitions that make the goal unreachable.
 struct ProgressGraph {
   private struct Edge {
     let origin: UInt64
@@ -19,8 +19,9 @@ struct ProgressGraph {
     entering[target] = Int32(edges.count - 1)
   }
 
-  /// Returns the origins of the edges from a state that can reach the goal to one that cannot,
-  /// ordered by their source. Returns `nil` if even the initial state cannot reach it.
+  /// Returns the edges that lead from a state that can reach the goal to a state that cannot. Each
+  /// is encoded as `source state index << 32 | action`, and the result is sorted. Returns `nil` if
+  /// even the initial state cannot reach the goal.
   ///
   /// - Parameter goals: For each state, whether it counts as the goal.
   func fatalEdges(goals: [Bool]) -> [UInt64]? {

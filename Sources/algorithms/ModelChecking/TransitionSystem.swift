@@ -16,7 +16,8 @@ package protocol TransitionSystem {
   /// Adds every successor of the state, always in the same order.
   func expand(_ state: UnsafePointer<UInt64>, into frontier: inout Frontier)
 
-  /// Whether a goal must remain reachable from every state, without optional transitions.
+  /// Whether the search checks that every state can reach a goal state without relying on
+  /// transitions that were added as optional.
   var hasGoal: Bool { get }
 
   func isGoal(_ state: UnsafePointer<UInt64>) -> Bool
@@ -40,8 +41,9 @@ package struct SearchResult: Equatable, Sendable {
   package let verdict: Verdict
   /// The number of distinct states that the search reached.
   package let states: Int
-  /// For each class, the best path whose last transition is forbidden or makes the goal
-  /// unreachable. An empty path means that the goal is unreachable from the start.
+  /// For each `violationClass`, the best path that ends in a violating transition: one that is
+  /// forbidden or makes the goal unreachable. An empty path means that the goal is unreachable from
+  /// the initial state.
   package var violations: [[UInt32]] = []
 }
 

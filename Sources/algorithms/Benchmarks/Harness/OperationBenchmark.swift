@@ -4,9 +4,9 @@ package struct OperationBenchmark: Sendable {
   package let name: String
   /// The number of operations per iteration. Times are reported per operation.
   package let operations: Int
-  /// Builds a fresh state, which is not timed. The harness calls this in every round, because
-  /// memory layout and hash seeds affect timings randomly, and a single state would have the same
-  /// bias for the whole run.
+  /// Builds a fresh benchmark state, outside the timed section. The harness calls this in every
+  /// round, because memory layout and hash seeds affect timings randomly, and reusing one state
+  /// would bias all rounds in the same way.
   let begin: @Sendable () -> any BenchmarkRound
 
   /// Creates a benchmark whose operation does not change the size of its state.

@@ -139,8 +139,9 @@ package struct OperationHarness {
     return clock() - start
   }
 
-  /// The memory used by one state. Builds many states to amortize allocator overhead, and repeats
-  /// the measurement because freed blocks in the allocator's cache count as allocated.
+  /// The heap bytes used by one node's state. Averages over many states to amortize allocator
+  /// overhead. Takes the median of several measurements, because freed blocks in the allocator's
+  /// cache count as allocated and can distort a single measurement.
   private func memory(_ states: (Int) -> AnyObject) -> Int? {
     guard let first = used(1, states), let bytes = first.max() else { return nil }
     let count = min(256, (1 << 16) / max(1, bytes))

@@ -80,7 +80,8 @@ package struct OperationResult: Sendable, Hashable {
     interval = medians.medianInterval()
   }
 
-  /// The larger distance from the median to an end of the interval, as a fraction of the median.
+  /// The distance from the median to the farther end of its confidence interval, as a fraction of
+  /// the median.
   package var uncertainty: Double {
     guard let interval, median > 0 else { return 0 }
     return max(interval.high - median, median - interval.low) / median

@@ -91,7 +91,8 @@ package struct ProtocolBenchmarks: Sendable {
   func sizes(of kind: ProtocolKind) -> [Int] {
     let wanted = plan.described[kind].map { [$0.deployment.nodes.count] } ?? plan.sizes
     let supported = wanted.filter { plain(kind, $0).validationError == nil }
-    // For a lock, skip the minimum size, because fencing has no effect with only one holder.
+    // For a lock protocol, skip the minimum group size. It has only one lock holder, so fencing
+    // would have no effect.
     let contended = supported.filter { kind.family != .lock || $0 > kind.minNodes }
     return plan.runsEverySize ? supported : Array(contended.prefix(1))
   }
@@ -153,7 +154,7 @@ package struct ProtocolBenchmarks: Sendable {
     var run = run
     run.seed = plan.seed &+ UInt64(number)
     run.load.perSecond = 10
-    // Data loss depends on the writes in flight, so raise the rate before the crash.
+    // Raise the request rate just before the crash, because only writes in flight can be lost.
     run.load.perSecondBeforeFault = 100
     run.load.duration = Self.outageDuration + 15 * Self.second
     // Vary the crash time, so that each run crashes at a different point in the heartbeat and lease

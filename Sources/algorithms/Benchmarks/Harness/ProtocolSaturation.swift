@@ -1,7 +1,7 @@
 import ReferenceAlgorithms
 
 extension ProtocolBenchmarks {
-  /// The protocol is saturated once throughput grows by less than this factor.
+  /// A protocol counts as saturated once adding clients raises throughput by less than this factor.
   static let noticeableGain = 1.05
   /// The search stops at this many operations per second. Above this rate, the clients are the
   /// bottleneck.

@@ -5,7 +5,8 @@ package struct Repeatability: Sendable, Hashable {
   package struct UncertainBenchmark: Sendable, Hashable {
     /// The benchmark's name, such as `vector-clock merge at 100 nodes`.
     package var name: String
-    /// The extent of the confidence interval, as a fraction of the median.
+    /// The distance from the median to the farther end of its confidence interval, as a fraction of
+    /// the median.
     package var uncertainty: Double
   }
 

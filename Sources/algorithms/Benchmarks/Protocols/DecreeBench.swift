@@ -2,8 +2,8 @@ import Quantities
 import ReferenceAlgorithms
 import Simulation
 
-/// A node that runs a separate instance of single-decree Paxos for each write. The number of a
-/// write is both its decree and its value.
+/// A node that runs a separate instance of single-decree Paxos for each write. A write's ID serves
+/// as both the instance's decree number and the proposed value.
 struct PaxosDecrees: Process {
   typealias Message = (decree: Int, message: SingleDecreePaxos.Message)
   typealias Timer = Int

@@ -91,8 +91,9 @@ struct MetricsCollector {
     }
   }
 
-  /// The cutoff time for measuring operations during a fault. Operations invoked after this time
-  /// had less than a client's deadline in which to complete.
+  /// The latest invocation time at which an operation counts toward the metrics during a fault. For
+  /// a long fault that ends within the run, this is one client deadline before the fault ends, so
+  /// that every counted operation has its full deadline in which to complete.
   private var lastMeasured: VirtualTime {
     guard let span else { return 0 }
     let isLong = span.upperBound - span.lowerBound > 2 * run.load.deadline

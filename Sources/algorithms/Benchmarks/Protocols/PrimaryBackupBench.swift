@@ -43,10 +43,11 @@ struct PrimaryBackupBench: ClientBench {
     settings.promotesAnyReachable = run.kind == .asynchronous || run.settings.promotesAnyReachable
     settings.timeout = run.settings.failoverTimeout
     settings.heartbeat = min(run.settings.heartbeat, settings.timeout / 3)
-    // Subtract one heartbeat interval, because the first standby starts an election one interval
-    // after the timeout.
+    // The first standby starts an election one heartbeat interval after its timeout. Subtract that
+    // interval, so that the election starts at the configured failover timeout.
     if failover == .election { settings.timeout -= settings.heartbeat }
-    // Model a manager that stops the old primary as a lease that lasts the whole failover timeout.
+    // In `stopped` mode, the failover manager stops the old primary. Model this by giving the
+    // primary a lease that lasts for the whole failover timeout.
     settings.leaseTerm =
       run.settings.failover == .stopped ? settings.timeout : settings.timeout / 5 * 4
     if run.kind == .asynchronous { settings.lag = max(0, run.settings.lag) }

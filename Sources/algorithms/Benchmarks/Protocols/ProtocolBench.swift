@@ -64,7 +64,8 @@ extension ClientBench {
         ?? .open(perSecond: run.load.perSecond),
       timeout: retries ? responseTimeout : run.load.deadline, retries: retries,
       retryDelay: 50_000_000, nodes: Array(nodes), deadline: run.load.deadline)
-    // Model the block interval by batching requests, except in Tendermint, which implements it.
+    // Model the block interval by making clients batch their requests. Tendermint does not need
+    // this, because it implements the interval itself.
     if run.kind != .tendermint { clients.batchInterval = run.settings.blockInterval }
     if let first = run.faults.map(\.at).min(), run.load.perSecondBeforeFault > 0 {
       let at = run.load.warmUp + first
@@ -85,9 +86,9 @@ extension ClientBench {
     return run.deployment.nodes.indices.filter { !isPermanent || result.simulator.isUp($0) }
   }
 
-  /// Returns the replicas to search for committed writes: the survivors, if one of them is the
-  /// leader. Otherwise failed nodes count too, because survivors may hold entries that they have
-  /// not applied yet.
+  /// Returns the replicas to search for committed writes. If a surviving replica is the leader,
+  /// only the survivors are returned. Otherwise failed replicas are included too, because the
+  /// survivors might hold committed entries that they have not applied yet.
   func replicasToCheck(in result: RunResult<W>) -> [W.P] {
     let left = survivors(of: result)
     let hasLeader = leader(in: result.simulator).map(left.contains) ?? false
@@ -140,7 +141,8 @@ extension ClientBench {
       } else if case .nodeLoss(let targets) = fault.what {
         schedule.entries.append(.init(at: at, lasting: fault.lasting, .crash(targets)))
       } else if fault.what == .leaderCrash, run.kind.family == .publication {
-        // Only the service crashes. Its store completes the commits that it has received.
+        // Keep unsynced writes, because only the publishing service crashes. Its store stays up and
+        // completes the commits that it has received.
         schedule.entries.append(
           .init(at: at, lasting: fault.lasting, .crash([.node(0)], unsynced: .kept)))
       } else if schedule.entries.isEmpty, run.kind.beginsWithFirstNode {

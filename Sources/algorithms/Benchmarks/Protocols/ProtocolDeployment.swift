@@ -23,8 +23,9 @@ package struct ProtocolDeployment: Sendable, Hashable {
       self.loss = loss
     }
 
-    /// The 90th percentile of the jitter, or the next higher percentile that is specified. A sender
-    /// that waits less would retry while the response is in flight.
+    /// The 90th percentile of the jitter, or the next higher percentile that is specified. A
+    /// timeout that allows for less jitter would trigger retries while responses are still in
+    /// flight.
     var typicalJitter: Nanoseconds {
       switch jitter {
       case .exponential(let mean): Nanoseconds(mean * 2.3e6)

@@ -18,7 +18,7 @@ package enum ProtocolKind: String, Sendable, Hashable, CaseIterable {
   case tendermint
   /// The first node is the primary. It acknowledges writes before its standbys have them.
   case asynchronous = "primary-backup-async"
-  /// A primary that waits for its standbys until a timeout.
+  /// The primary waits for its standbys to acknowledge each write, but only up to a timeout.
   case semiSynchronous = "primary-backup-semi-sync"
   /// A primary that waits for its standbys indefinitely.
   case synchronous = "primary-backup-sync"
@@ -80,15 +80,15 @@ package enum ProtocolKind: String, Sendable, Hashable, CaseIterable {
     }
   }
 
-  /// Whether the first node is the leader (or there is none) until a fault occurs, so that no
-  /// simulation is needed to find the leader.
+  /// Whether the protocol is leaderless or has the first node as leader until a fault occurs. In
+  /// both cases, no simulation is needed to find the node that a leader fault should hit.
   var beginsWithFirstNode: Bool {
     family != .lock && ![.raft, .multiPaxos, .flexiblePaxos, .pbft, .hotStuff].contains(self)
   }
 
   package var isByzantine: Bool { [.pbft, .hotStuff, .tendermint].contains(self) }
 
-  /// Whether any node serves writes, so that one node's failure stops only its own clients.
+  /// Whether every node accepts writes, so that a node's failure affects only that node's clients.
   package var isLeaderless: Bool {
     [.leaderlessQuorum, .multiLeader, .singleDecreePaxos].contains(self)
   }

@@ -10,8 +10,8 @@ package struct ProtocolMetrics: Sendable, Hashable {
     package var latency: LatencyHistogram
     /// Operations before the first fault, or all operations if there is no fault.
     package var before: OperationCounts
-    /// Operations during the faults. A response after the faults end does not count as a success.
-    /// Operations invoked so late that the fault could end before they time out are excluded.
+    /// Operations invoked during the faults. A response that arrives after the faults end counts as
+    /// a failure. For a long fault, operations whose deadline falls after its end are excluded.
     package var during: OperationCounts
     /// Operations after the last fault has ended.
     package var after: OperationCounts
@@ -111,7 +111,7 @@ package struct ProtocolMetrics: Sendable, Hashable {
   /// The longest time without a response to any client, from the first fault on; `nil` without
   /// faults.
   package var unavailable: Nanoseconds?
-  /// For a failure detector, the detection time of each other member.
+  /// For a failure detector, the time that each surviving member took to detect the failure.
   package var detectionTimes: [Nanoseconds]
   package var violations: [ViolationCount]
   /// The width of a bucket of the timeline.

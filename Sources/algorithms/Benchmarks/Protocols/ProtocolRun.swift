@@ -166,11 +166,12 @@ package struct ProtocolLoad: Sendable, Hashable {
   package var settling: Nanoseconds
   /// How long a client waits before it gives up.
   package var deadline: Nanoseconds
-  /// The rate per site just before the first fault, if higher than `perSecond`. A fault affects
-  /// only the operations in flight, so the rest of the run does not need the real rate.
+  /// The request rate per site just before the first fault, if higher than `perSecond`. A fault
+  /// affects only the operations in flight, so only this period needs the system's real rate.
   package var perSecondBeforeFault: Double = 0
-  /// How long `perSecondBeforeFault` applies before the first fault. It must be several times the
-  /// period in which a fault can affect an operation, such as the replication lag.
+  /// How long `perSecondBeforeFault` applies before the first fault. This must be several times as
+  /// long as an operation is vulnerable to the fault, for example several times the replication
+  /// lag.
   package var lead: Nanoseconds = 500_000_000
   /// If set, each site has one closed-loop client with this think time instead of random arrivals.
   package var thinking: Nanoseconds?
@@ -209,7 +210,7 @@ package struct ProtocolFault: Sendable, Hashable {
     case leaderCrash
     /// The leader is lost, along with its disk and its unsent writes.
     case leaderLoss
-    /// The nodes are lost with their disks. Their clients continue.
+    /// The given nodes fail and lose their disks. Their clients keep sending requests.
     case nodeLoss([Fault.Target])
     case leaderPause
     /// Isolates the leader from the other nodes, but not from the clients at its site.

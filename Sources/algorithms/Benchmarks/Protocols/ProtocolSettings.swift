@@ -13,8 +13,8 @@ package struct ProtocolSettings: Sendable, Hashable {
   package var preVote = true
   /// The number of standbys that a write waits for; at least 1.
   package var standbysAwaited = 1
-  /// The number of standbys that a semi-synchronous write waits for even after a timeout. If writes
-  /// wait for all standbys, they form an in-sync replica set.
+  /// The number of standbys that a semi-synchronous write waits for even after a timeout. A
+  /// positive value models an in-sync replica set if writes normally wait for all standbys.
   package var minStandbys = 0
   /// Whether the manager, not the primary, decides which standbys leave the in-sync replica set.
   package var managerControlsISR = false
@@ -25,7 +25,8 @@ package struct ProtocolSettings: Sendable, Hashable {
   /// How long a primary can be silent before it is replaced.
   package var failoverTimeout: Nanoseconds = 30_000_000_000
   package var failover = Failover.fenced
-  /// Whether a failover proceeds even if an unreachable replica may have acknowledged writes.
+  /// Whether a failover proceeds even if an unreachable replica might hold acknowledged writes that
+  /// the reachable replicas lack.
   package var promotesAnyReachable = false
   /// Whether the only standby accepts writes on its own once it has been promoted.
   package var successorRunsAlone = false
@@ -110,9 +111,9 @@ package struct ProtocolSettings: Sendable, Hashable {
   package var interval: Nanoseconds = 1_000_000_000
   /// The number of consecutive missed heartbeats that triggers a suspicion.
   package var missed = 3
-  /// How long a gossiped heartbeat counter may stall, or a SWIM member may stay suspected. If
-  /// `nil`, gossip waits `missed` intervals plus the time to reach every member, and SWIM uses
-  /// three `suspicionPeriods`.
+  /// How long a member's gossiped heartbeat counter can stall, or a SWIM member can stay suspected,
+  /// before the member is considered failed. If `nil`, gossip waits `missed` intervals plus the
+  /// time to reach every member, and SWIM sets `suspicionPeriods` to 3.
   package var gossipTimeout: Nanoseconds?
   /// The φ threshold.
   package var phi = 8.0

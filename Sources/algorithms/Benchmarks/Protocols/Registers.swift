@@ -65,9 +65,9 @@ extension RunResult where W.Call == RegisterRequest, W.Answer == RegisterResult 
   ///
   /// - Parameters:
   ///   - surviving: The values of a key at the end of the run.
-  ///   - kept: All surviving values, if the protocol keeps every write. Any other acknowledged
-  ///     write is then lost. If this is `nil`, a write is lost only if no later write can have
-  ///     replaced it.
+  ///   - kept: All surviving values, for a protocol that keeps every write. An acknowledged write
+  ///     that is not in `kept` counts as lost. If `kept` is `nil`, a missing write counts as lost
+  ///     only if no later write could have replaced it.
   ///   - overwritten: Additional writes that are known to be lost.
   ///   - since: A read is stale only if it misses a write invoked at or after this time.
   func violations(

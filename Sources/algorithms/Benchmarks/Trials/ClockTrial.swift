@@ -88,10 +88,11 @@ package struct ClockTrial: Sendable {
     }
   }
 
-  /// The share of dependent pairs in which a replica shows the second write without the first.
+  /// The fraction of causally dependent write pairs for which a replica exposes the second write
+  /// before it has the first.
   ///
-  /// The replica shows a write on arrival, unless its timestamp reveals a missing dependency. A
-  /// scalar timestamp cannot reveal one.
+  /// The replica exposes a write on arrival, unless the write's timestamp reveals a missing
+  /// dependency. A scalar timestamp cannot reveal missing dependencies.
   ///
   /// - Parameter lag: The mean of each write's exponentially distributed replication delay.
   package func missedDependencies(_ kind: ClockKind, lag: Nanoseconds) -> SampleMean {

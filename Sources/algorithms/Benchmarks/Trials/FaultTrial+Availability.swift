@@ -34,7 +34,7 @@ extension FaultTrial {
 
   package struct Partition: Sendable {
     package var refused: SampleMean
-    /// The number of acknowledged writes that are overwritten from the other side of the partition.
+    /// The number of acknowledged writes overwritten by writes from the partition's other side.
     package var overwritten: SampleMean
     package var timeline: RequestTimeline
   }
@@ -69,7 +69,8 @@ extension FaultTrial {
       var run = run
       let period = max(run.settings.heartbeat, run.settings.blockInterval)
       run.faults = [.init(at: recovery / 6 + run.phase(within: period), fault)]
-      // Raise the rate at the crash, because the outage is timed from the first request after it.
+      // The outage is timed from the first request after the crash. Raise the request rate at the
+      // crash, so that this request comes promptly.
       (run.load.lead, run.load.perSecondBeforeFault) = (
         0, 50 / Double(run.deployment.clients.count)
       )
@@ -91,8 +92,9 @@ extension FaultTrial {
     // Replicate less often to save simulator events. No message can cross the partition anyway.
     run.settings.replicationInterval = max(run.settings.replicationInterval, lasting / 30)
     run.faults = [.init(at: lasting / 4, lasting: lasting, .fault(.partition(sides)))]
-    // Scale the key count with the request count, so that each key gets as many writes as in
-    // reality. If conflicts are then too rare to count, use fewer keys and scale the result down.
+    // Scale the key count with the request count, so that each key gets as many writes as in the
+    // real system. If conflicts would then be too rare to measure, use fewer keys to get more
+    // conflicts, and scale the measured count down by the same factor.
     let keys = max(1, min(1e15, Double(run.load.keys) * simulated / max(real, 1e-9)))
     let used = run.load.hottestShare > 0 ? keys : min(keys, 4 * simulated)
     run.load.keys = Int(used.rounded())

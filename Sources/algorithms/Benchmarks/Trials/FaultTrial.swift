@@ -36,8 +36,9 @@ package struct FaultTrial: Sendable {
 
   /// Counts the acknowledged writes that are lost when the nodes in `target` fail permanently.
   ///
-  /// An asynchronous protocol always lags by `lag`. In any other protocol, the nodes are
-  /// partitioned for `lag` before they fail. `recovery` is the time that an election can take.
+  /// With an asynchronous protocol, `lag` is the replication lag throughout the run. With any other
+  /// protocol, the nodes are partitioned for `lag` before they fail. `recovery` is the time that an
+  /// election can take.
   package func lostWrites(with target: Fault.Target, lag: Nanoseconds, recovery: Nanoseconds)
     -> SampleMean
   {
@@ -99,9 +100,9 @@ package struct FaultTrial: Sendable {
     ).scaled(by: rate * Double(work.duration) / 1e9)
   }
 
-  /// The run with a separate key for each write, so that no write overwrites or blocks another.
-  /// With a leader, only the nearest clients remain, because distance adds latency but no data
-  /// loss.
+  /// A copy of the run with a separate key for each write, so that no write overwrites or blocks
+  /// another. If the protocol has a leader, only the client site nearest to the leader is kept,
+  /// because a client's distance adds latency but no data loss.
   private var withDistinctKeys: ProtocolRun {
     var run = run
     (run.load.keys, run.load.hottestShare) = (.max, 0)

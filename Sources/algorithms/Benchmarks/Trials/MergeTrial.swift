@@ -52,7 +52,7 @@ package struct MergeTrial: Sendable {
     var random = SeededGenerator(seed: seed)
     var trial = self
     trial.delay = max(0.1, overlap)
-    // A register's merge takes constant time, so its runs can be longer.
+    // Simulate more updates per run for a register, because its merge takes constant time.
     let count = kind == .register ? 300 : 20
     let shares = (0..<runs).map { _ in
       var now = 0.0
@@ -65,7 +65,8 @@ package struct MergeTrial: Sendable {
     return SampleMean(of: shares).scaled(by: overlap / trial.delay)
   }
 
-  /// The initial value of a bounded counter. Each update subtracts one, so only half can succeed.
+  /// The initial value of a bounded counter: about half the number of updates. Each update
+  /// subtracts one, so only half of the updates can succeed.
   private var stock: Int { updates / 2 / replicas * replicas }
 
   private func stamp(_ update: Int, _ replica: NodeID) -> WriteTimestamp {

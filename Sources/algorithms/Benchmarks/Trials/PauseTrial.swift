@@ -4,8 +4,9 @@ import Simulation
 
 /// Finds the shortest process pause that causes a failover or a stale write.
 ///
-/// Other nodes cannot distinguish a pause from a crash until it ends. The result is therefore their
-/// fastest reaction to a crash, wherever in the heartbeat or renewal cycle the pause starts.
+/// Until a pause ends, other nodes cannot distinguish it from a crash. The result is therefore
+/// their shortest reaction time to a crash, over all start times in the heartbeat or lease renewal
+/// cycle.
 package struct PauseTrial: Sendable {
   package struct Result: Sendable {
     /// The shortest pause that causes a stale write, in milliseconds; `nil` if no pause does.

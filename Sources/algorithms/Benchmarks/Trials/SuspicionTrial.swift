@@ -42,7 +42,8 @@ package struct SuspicionTrial: Sendable {
     let target = run(.heartbeat, settings).detection.value
     var tuned = settings
     (tuned.phiFit, tuned.acceptablePause) = (.akka, 0)
-    // Try lower thresholds too, because the usual 8 can be too slow even with no acceptable pause.
+    // Try lower φ thresholds too. With the usual threshold of 8, detection can be slower than the
+    // heartbeat detector's even if `acceptablePause` is zero.
     for threshold in [8, 2, 0.5, 0.1] {
       tuned.phi = threshold
       let spare = target - run(.phiAccrual, tuned).detection.value
@@ -75,8 +76,8 @@ package struct SuspicionTrial: Sendable {
     var mistakes = SampleMean(of: congested.map(\.mistakes))
     // If no false suspicion occurred in n heartbeats, use 3/n as the 95% bound (the rule of three).
     if mistakes.value == 0 { mistakes.margin = 3 / Double(congested.count) / Double(Self.measured) }
-    // Subtract half an interval: an average crash occurs midway between heartbeats, but the
-    // worst-case pause begins just before one is due.
+    // The detection time assumes a crash midway between heartbeats. The worst-case pause starts
+    // just before a heartbeat is due, so it is suspected half an interval sooner.
     let pause = max(0, healthy.detection - Double(Self.interval / 2))
     return Result(
       harmfulPause: SampleMean(pause * scale / 1e6),
