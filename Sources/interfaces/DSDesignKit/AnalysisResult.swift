@@ -15,7 +15,7 @@ import Verification
 public struct AnalysisResult: Sendable {
   /// Facts, requirements, decisions, estimates and findings.
   public let analysis: Analysis
-  /// All of the model checker's checks, each with its result and search bound.
+  /// The properties that the model checker examined, each with its result and search bound.
   package var verification: VerificationReport { analysis.verification }
   /// Problems in the spec that did not prevent the analysis.
   public let warnings: [Diagnostic]
@@ -27,9 +27,11 @@ public struct AnalysisResult: Sendable {
     reports = (stated, Once { stated.value.describingTarget() })
   }
 
-  /// The report on the spec as it is. Its fixes, plan and target are computed once for all outputs.
+  /// The report on the spec as written. Its fixes, repair plan and recommended design are computed
+  /// once and shared by all output formats.
   package var stated: Report { reports.stated.value }
-  /// The report to show the user. For a new system, it describes the proposal.
+  /// The report to show the user. For a spec with no architecture yet, it describes the proposed
+  /// design.
   package var presented: Report { reports.presented.value }
 
   /// The findings, with the most important first and the accepted risks last.
@@ -45,8 +47,8 @@ public struct AnalysisResult: Sendable {
       .markdown
   }
 
-  /// The edits that close one of `findings`, add no more severe finding and weaken no guarantee, or
-  /// `nil` if the finding needs a manual change.
+  /// Returns spec edits that resolve `finding`, one of `findings`, without weakening a guarantee or
+  /// introducing a more severe finding. Returns `nil` if the finding needs a manual change.
   ///
   /// - Complexity: Analyzes the edited spec on each call.
   public func fix(for finding: Finding) -> Fix? {
@@ -80,7 +82,8 @@ public struct AnalysisResult: Sendable {
     return try pieces(of: report, format, options: options, triage: triage)
   }
 
-  /// Renders a report that already has the target and the evidence that its format shows.
+  /// Renders `report`, which must already contain any recommended design and simulation evidence
+  /// that `format` shows.
   func pieces(of report: Report, _ format: ReportFormat, options: ReportOptions, triage: Triage)
     throws -> any Sequence<String>
   {
@@ -104,8 +107,8 @@ public struct AnalysisResult: Sendable {
     JSONReport(stated.describingTarget(replacesSpec: false).result()).value
   }
 
-  /// Returns the result as a recorded report. Designs are compared in this form, because either
-  /// design may be a saved JSON report.
+  /// Returns the result as if it had been read from a saved JSON report. Designs are compared in
+  /// this form, because either one can come from such a report.
   package func recorded() throws(DiagnosticError) -> RecordedReport {
     let described = stated.describingTarget(replacesSpec: false)
     let json = JSONReport(described.result(), withFixes: false).value

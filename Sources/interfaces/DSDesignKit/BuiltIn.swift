@@ -10,9 +10,9 @@ import Parallel
 
 /// The knowledge and templates embedded in the binary.
 package enum BuiltIn {
-  /// Returns the built-in knowledge files. By default, this uses the form that was parsed at build
-  /// time, because `rules test` has already validated the files. If `withExamples` is true, the
-  /// files are parsed and validated again.
+  /// Returns the built-in knowledge files. By default, they come pre-parsed from the build and skip
+  /// validation, which `rules test` has already done. If `withExamples` is true, the files are
+  /// parsed and validated again.
   package static func knowledge(withExamples: Bool = false) -> [KnowledgeSource] {
     EmbeddedFiles.below("knowledge").filter { !$0.path.hasPrefix(blueprintFolder) }.map { file in
       KnowledgeSource(
@@ -23,7 +23,7 @@ package enum BuiltIn {
 
   private static let blueprintFolder = "knowledge/blueprints/"
 
-  /// The files of the blueprints, with their paths below the folder of the blueprints.
+  /// The built-in blueprint files, each with its path relative to the blueprints folder.
   static let blueprints = EmbeddedFiles.below(String(blueprintFolder.dropLast())).map {
     (
       path: String($0.path.dropFirst(blueprintFolder.count)),

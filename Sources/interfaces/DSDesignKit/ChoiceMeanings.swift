@@ -4,8 +4,8 @@ import YAMLDocument
 /// Adds descriptions of the allowed values to errors about keys that take an enumerated value.
 /// Editors show the same descriptions.
 enum ChoiceMeanings {
-  /// Returns the diagnostics with an explanation of each suggested value. A diagnostic without a
-  /// suggestion explains all allowed values, unless the same list has already been explained.
+  /// Adds the meaning of the suggested value to each diagnostic that suggests one. Otherwise adds
+  /// the meanings of all allowed values, unless an earlier diagnostic already lists them.
   static func added(to diagnostics: [Diagnostic]) -> [Diagnostic] {
     guard diagnostics.contains(where: { $0.choices != nil }) else { return diagnostics }
     let hints = SourceFile(name: "editor.yaml", text: BuiltIn.template("schema/editor.yaml"))

@@ -14,9 +14,9 @@ public struct DesignComparison: Sendable {
   public struct Summary: Sendable {
     let design: ScoredDesign
 
-    /// The analysis of the design, which is that of the proposal if the spec has no architecture.
+    /// The analysis of the spec, or of the design proposed for it if it has no architecture.
     public var analysis: Analysis { design.analysis }
-    /// The defects and the findings of high severity.
+    /// The flaws that make the design unacceptable, followed by its other high-severity findings.
     public var problems: [String] { design.problems.map(MarkdownText.plain) }
     /// The requirements that the design misses, each with its reason.
     public var missed: [String] {
@@ -48,23 +48,23 @@ public struct DesignComparison: Sendable {
   public var preferred: Side? { scores.reported.preferred.flatMap(Side.init) }
   /// The preference and its reason, as plain text.
   public var verdict: String { MarkdownText.plain(scores.reported.options.verdict) }
-  /// What makes the comparison unequal, such as different requirements, as plain text.
+  /// Plain-text caveats about the comparison, for example that the designs' requirements differ.
   public var caveats: [String] { scores.reported.options.caveats.map(MarkdownText.plain) }
   /// The verdict, the table and the caveats, as `dsdesign diff` prints them.
   public var markdown: String { scores.reported.markdown() }
 }
 
 extension AnalysisResult {
-  /// Compares this design, as the old one, with another. If a spec has no architecture yet, its
-  /// proposal is compared instead.
+  /// Compares this design with `new`. This design is the `old` side of the result. If a spec has no
+  /// architecture yet, the design proposed for it is compared instead.
   ///
-  /// - Throws: If such a spec has no proposal.
+  /// - Throws: If a spec has no architecture, and none can be proposed.
   /// - Complexity: Runs several analyses for each proposal.
   public func compare(with new: AnalysisResult) throws(DiagnosticError) -> DesignComparison {
     DesignComparison(scores: ScoreComparison(from: try scored(), to: try new.scored()))
   }
 
-  /// The design to compare: the spec itself, or its proposal if it has no architecture.
+  /// The design to compare: the spec itself, or a proposed design if the spec has no architecture.
   ///
   /// - Throws: If the spec has no architecture, and none can be proposed.
   func scored() throws(DiagnosticError) -> ScoredDesign {

@@ -6,14 +6,14 @@ import Markup
 import ReportBuilder
 import ReportDiff
 
-/// The design that a spec should become, with the reasons for it as plain text.
+/// The recommended (target) design for a spec, with its rationale as plain text.
 public struct DesignResult: Sendable {
   package let target: TargetDesign
   package let sections: TargetSections
   package var notes: DesignNotes
 
-  /// If products were required or excluded, the comparison of the unconstrained design, as the old
-  /// one, with this design. It is `nil` if either design is impossible or the request is unmet.
+  /// If products were required or excluded, compares the design without those constraints (`old`)
+  /// with this design (`new`). It is `nil` if either design is impossible or a constraint is unmet.
   public var comparison: DesignComparison? { notes.comparison.map(DesignComparison.init) }
   /// Why the design does not use a required product, or still uses an excluded one.
   public var unmetRequests: [String] { notes.unmet.map { MarkdownText.plain($0.markdown) } }
@@ -21,11 +21,11 @@ public struct DesignResult: Sendable {
   public var files: [SourceFile] { target.files }
   /// The analysis of the target spec.
   public var analysis: Analysis { target.analysis }
-  /// Whether the target differs from the original spec.
+  /// Whether the recommended design differs from the original spec.
   public var isChanged: Bool { target.isChanged }
   /// The design in a sentence or two.
   public var summary: String { MarkdownText.plain(sections.summary) }
-  /// Each choice, with its subject and what to build.
+  /// One line for each design decision: the part of the system that it concerns, and what to build.
   public var choices: [String] {
     (sections.storeSteps
       + target.choices.filter { !$0.steps.isEmpty }.map {
@@ -41,12 +41,13 @@ public struct DesignResult: Sendable {
   public var revisit: [String] { sections.revisit.map(MarkdownText.plain) }
   /// Why no design is possible. The array is empty if there is a design.
   public var obstacles: [String] { target.obstacles.map(MarkdownText.plain) }
-  /// The target's findings of medium or higher severity.
+  /// The findings of medium or higher severity that remain in the recommended design.
   public var openFindings: [Finding] { target.openFindings }
 }
 
 extension AnalysisResult {
-  /// Builds the target design: it completes the spec, and applies the checked fixes of its findings.
+  /// Builds the recommended design by completing the spec and applying the validated fixes for its
+  /// findings.
   ///
   /// - Throws: If the spec is too large.
   /// - Complexity: Runs several analyses on each call.

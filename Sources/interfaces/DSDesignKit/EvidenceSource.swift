@@ -15,7 +15,8 @@ package struct EvidenceSource {
 
   package init(_ analysis: Analysis) { report = Report(analysis) }
 
-  /// The evidence source for a built-in sample spec, to which every compared decision applies.
+  /// The evidence source for a built-in sample spec, which involves every design decision whose
+  /// options can be compared by simulation.
   package static func sample(seed: UInt64) throws -> EvidenceSource {
     let file = SourceFile(name: "sample.yaml", text: BuiltIn.template("bench/sample.yaml"))
     return EvidenceSource(
@@ -25,7 +26,8 @@ package struct EvidenceSource {
   /// The analysis of the user's spec.
   package var analysis: Analysis { report.analysis }
 
-  /// The analysis on which the comparisons run: that of the proposal, if the system is new.
+  /// The analysis that the simulations use: that of the proposed design if the spec has no
+  /// architecture yet, and otherwise that of the spec.
   package var simulated: Analysis {
     Designer.needsProposal(analysis) ? report.recommendations.analysis : analysis
   }
@@ -42,7 +44,7 @@ package struct EvidenceSource {
       withDetails: withDetails, all: all)
   }
 
-  /// A planner for single comparisons.
+  /// Returns a planner that compares the options of one design decision at a time.
   package func planner(depth: EvidenceDepth) -> ComparisonPlanner {
     ComparisonPlanner(report.recommendations, depth: depth)
   }

@@ -3,7 +3,8 @@ import Knowledge
 import SystemModel
 import YAMLDocument
 
-/// Detects that an unknown key is a misplaced product setting. The parser has no catalog to do so.
+/// Recognizes unknown spec keys that are really misplaced product settings. The parser cannot do
+/// this, because it has no access to the product catalog.
 struct MisplacedSettings {
   let spec: SystemDescription
   let knowledge: KnowledgeBase

@@ -81,8 +81,8 @@ public struct ProjectConfiguration: Sendable {
 
   /// Returns the result with a warning added for each `ignore` entry that matches no finding.
   ///
-  /// The check applies only to the configuration's own spec. If several specs share a
-  /// configuration, one spec need not use every entry.
+  /// The check applies only to the spec that the configuration lists, or else to the default spec
+  /// in its folder. Other specs can share the configuration without needing every entry.
   package func addingUnusedIgnores(to result: AnalysisResult) -> AnalysisResult {
     let analysis = result.analysis
     guard !ignoreEntries.isEmpty, let main = analysis.facts.file.files.first, isOwnSpec(main.name)

@@ -4,10 +4,11 @@ import ReportBuilder
 import ReportModel
 
 extension RecordedReport {
-  /// The report of an earlier scan, with each finding under the name that its subject has now.
+  /// Returns this earlier scan report with its findings updated to the current resource names.
   ///
-  /// A name gains or loses its location when a resource with the same name appears or disappears.
-  /// Such a finding is recognized by its rule, its plain name and its file.
+  /// A scan appends a location to a resource's name only if another resource has the same name, so
+  /// a name can change between scans. A finding on a renamed resource is matched by its rule, its
+  /// file, and the resource name without the location.
   package func renamed(toMatch findings: [Finding]) -> RecordedReport {
     guard document["scan"] != nil, case .object(var report) = document else { return self }
     let recorded = Set(self.findings.map(\.fingerprint))

@@ -15,7 +15,7 @@ package struct ScanResult: Sendable {
 
   package var summary: ScanSummary { model.summary }
 
-  /// What the scan did not check, although it may hold a production store.
+  /// The files and resources that the scan did not check, but that might define a production store.
   package var gaps: [CoverageGap] {
     summary.gaps.map { CoverageGap(file: $0.path, line: $0.line, item: $0.item, reason: $0.reason) }
   }

@@ -16,7 +16,7 @@ extension Session {
   }
 
   /// Compares two designs, each of which is a spec or a saved JSON report. If an input has no
-  /// architecture yet, its proposal is compared instead.
+  /// architecture yet, the design proposed for it is compared instead.
   ///
   /// - Returns: The comparison, and the warnings for the new spec only.
   package func diff(
@@ -40,10 +40,10 @@ extension Session {
     return (diff, result.warnings)
   }
 
-  /// The design that each input stands for, or `nil` if the input is compared as it is written.
+  /// The design to compare for each input, or `nil` if the input is compared as written.
   ///
-  /// If one input should have a proposal and lacks it, neither gets one. The comparison would
-  /// otherwise show every guarantee of the other as gained or lost.
+  /// If one input needs a proposed design and has none, both are compared as written. Otherwise,
+  /// every guarantee in the other input's design would appear as gained or lost.
   private func designs(of inputs: [Input]) -> (designs: [ScoredDesign?], obstacles: [String]) {
     var designs: [ScoredDesign?] = []
     var obstacles: [String] = []
@@ -89,7 +89,7 @@ extension Session {
     let files = (target?["kind"]?.text == "proposal" ? target?["files"]?.items ?? [] : []).map {
       SourceFile(name: $0["name"]?.text ?? "", text: $0["text"]?.text ?? "")
     }
-    // A report stays usable if its proposal is missing or no longer valid.
+    // Ignore errors here: a saved report is usable even if its proposed spec is missing or invalid.
     return .report(report, proposal: try? analyze(files, options: options, withChecklist: false))
   }
 }

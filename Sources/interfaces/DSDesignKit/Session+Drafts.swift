@@ -8,7 +8,8 @@ import YAMLDocument
 extension Session {
   /// The maximum size of a draft, in bytes. A larger file is assumed to be generated.
   package static let draftLimit = 100_000
-  /// The most problems, and the most lines of the rewritten spec, that fit on one screen.
+  /// The maximum number of problems, and of rewritten spec lines, to show so that a draft's summary
+  /// fits on one screen.
   private static let (problemLimit, lineLimit) = (3, 12)
 
   /// Converts a draft to a spec; `nil` if the file is not a draft that describes operations.

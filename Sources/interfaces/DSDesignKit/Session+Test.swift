@@ -10,7 +10,7 @@ public struct ProtocolTestOptions: Sendable {
   public var seed: UInt64 = 1
   /// The number of random schedules; 0 runs only the scripted ones. By default, a protocol with long schedules gets fewer.
   public var schedules: Int?
-  /// The most faults in one schedule.
+  /// The maximum number of faults to inject in one schedule.
   public var faults = 2
   /// Whether to test the protocol again without each of its safeguards.
   public var mutates = false
@@ -28,7 +28,8 @@ public struct ProtocolTestOptions: Sendable {
 public struct ProtocolTestResult: Sendable {
   package let report: TestReport
 
-  /// Whether no invariant was violated, and everything under `sometimes` happened.
+  /// Whether no invariant was violated, and each of the protocol's `sometimes` assertions held at
+  /// least once.
   public var passes: Bool { report.passes }
 
   /// The names of the violated invariants.
@@ -86,8 +87,9 @@ extension ProtocolTestResult {
 extension Session {
   /// Runs a protocol's SQL under races and faults, on temporary PostgreSQL servers.
   ///
-  /// The servers are gone when the call returns, and also if the process is killed.
-  /// - Throws: Every error in the file, the first in its SQL, or the reason why no server could start.
+  /// The servers are removed before the call returns, or when the process is killed.
+  /// - Throws: All errors in the protocol file, the first error in its SQL, or the reason why no
+  ///   server could start.
   public func test(_ source: SourceFile, options: ProtocolTestOptions = .init())
     throws(DiagnosticError) -> ProtocolTestResult
   {
@@ -119,10 +121,11 @@ extension Session {
 extension Session {
   /// Returns the protocols of a spec's blueprints, as files for ``test(_:options:)``.
   ///
-  /// Each blueprint use has a protocol. If one use triggers another, a joint protocol runs both.
-  /// - Parameter use: The name of the only use to include, or of a joint protocol, as in
+  /// Each entry in the spec's `uses` section has a protocol. If one entry triggers another, a joint
+  /// protocol runs both.
+  /// - Parameter use: The name of the only `uses` entry to include, or of a joint protocol, as in
   ///   `orders+receipts`.
-  /// - Throws: Every error in the spec, or that it has no such use.
+  /// - Throws: All errors in the spec, or an error if the spec has no such `uses` entry.
   public func protocols(of sources: [SourceFile], use: String? = nil) throws(DiagnosticError)
     -> [SourceFile]
   {
@@ -180,8 +183,8 @@ extension [ProtocolTestResult] {
 }
 
 extension SourceFile {
-  /// Whether the file is a spec or a part of one, as opposed to a protocol.
-  /// - Throws: The syntax errors, if they leave that unknown.
+  /// Whether the file is a spec or part of a spec, as opposed to a protocol file.
+  /// - Throws: The file's syntax errors, if they prevent it from being classified.
   package func isSpec() throws(DiagnosticError) -> Bool {
     let (root, problems) = YAMLComposer.compose(self)
     guard let root else { throw DiagnosticError(problems) }

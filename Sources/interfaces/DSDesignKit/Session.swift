@@ -47,8 +47,8 @@ public struct Session: Sendable {
     _ sources: [SourceFile], options: AnalysisOptions, withChecklist: Bool
   ) throws(DiagnosticError) -> AnalysisResult {
     BuiltIn.prefetchKnowledge()
-    // The knowledge base loads in the background and builds the record schemas in declaration
-    // order, so this thread starts with the schemas that are declared last.
+    // The background load of the knowledge base builds the record schemas in declaration order.
+    // Build the last ones on this thread, so that the two threads work on different schemas.
     _ = (Operation.fields, DataItem.fields)
     let file = try joined(sources)
     let (spec, warnings) = try read(file)
@@ -146,8 +146,8 @@ public struct Session: Sendable {
       let wanted = files.filter {
         $0.productName.map(products.contains) ?? (withChecklist && $0.isChecklist)
       }
-      // A deferred product can be based on a product that is loaded now, so the deferred list
-      // includes every product.
+      // Include every product in the list for on-demand loading, because a product that loads later
+      // can be based on one that loads now.
       let all = files.filter { $0.productName != nil }
       loaded = KnowledgeBase.load(
         [BuiltIn.coreKnowledge, KnowledgeFiles(wanted, schema: schema), own],

@@ -29,7 +29,8 @@ enum EditableFiles {
     try Files.checkWritable(path)
     var (rest, head) = (pieces.makeIterator(), "")
     while head.utf8.count < signatureLimit, let piece = rest.next() { head += piece }
-    // Recognize earlier output by its prefix up to "dsdesign", which is constant in each format.
+    // Recognize a file that this tool wrote by its prefix. In each format, the text up to and
+    // including the first "dsdesign" is always the same.
     let start = head.utf8.prefix(signatureLimit)
     let signature = start.firstRange(of: "dsdesign".utf8).map { start[..<$0.upperBound] }
     try backUp(path) { old in signature.map { old.starts(with: $0) } ?? old.elementsEqual(head.utf8)

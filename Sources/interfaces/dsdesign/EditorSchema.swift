@@ -7,7 +7,8 @@ import YAMLDocument
 import DSDesignKit
 
 /// The spec's JSON Schema plus editor hints: a description of each enum value, the known products
-/// and their settings, the questions of the blueprints, and snippets. Only the questions add constraints.
+/// and their settings, the parameters of each blueprint, and snippets. Only the blueprint
+/// parameters add validation constraints.
 ///
 /// `markdownDescription`, `enumDescriptions` and `defaultSnippets` are YAML language server
 /// keywords, which validators ignore.

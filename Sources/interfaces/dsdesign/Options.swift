@@ -25,8 +25,8 @@ struct CommonOptions: ParsableArguments {
 
   /// The files of a spec, and the nearest configuration file.
   ///
-  /// - Parameter path: A file or a folder. The default path selects the configured spec, unless a
-  ///   file exists at that path and is not part of that spec.
+  /// - Parameter path: A file or a folder. If this is the default path, the spec listed in the
+  ///   configuration is read instead, unless the default file exists and is not in that list.
   func spec(_ path: String) throws(DiagnosticError) -> ([SourceFile], ProjectConfiguration) {
     let configuration = try ProjectConfiguration.nearest(to: path)
     let isDefault =

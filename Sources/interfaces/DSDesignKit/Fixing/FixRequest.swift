@@ -12,8 +12,8 @@ import ReportBuilder
 public enum FixRequest: Sendable {
   /// The fixes that only change product settings.
   case settings
-  /// The fixes that change settings or that the model checker found, except those for
-  /// unconfirmed findings.
+  /// Fixes that change product settings, and fixes that the model checker found. Fixes for
+  /// unconfirmed findings are excluded.
   case all
   /// The fixes of these findings, each written as `RULE` or `RULE@SUBJECT`.
   case named([String])
@@ -34,8 +34,8 @@ public enum FixRequest: Sendable {
   func isNaming(_ finding: Finding) -> Bool { names.contains { $0.matches(finding) } }
 }
 
-/// The name of a finding, written as `RULE` or `RULE@SUBJECT`. `SUBJECT` is the subject's name, or
-/// its path as in a fingerprint.
+/// The name of a finding, written as `RULE` or `RULE@SUBJECT`. `SUBJECT` identifies the spec entry
+/// that the finding is about, either by name or by the path used in the finding's fingerprint.
 struct FindingName {
   let text: String
   let rule: String

@@ -48,7 +48,7 @@ extension Session {
 /// Applies fixes in rounds, because one fix can close, reveal or change another. Each round applies
 /// fixes that are independent of each other.
 private struct Fixer {
-  /// The limit on the size of the spec times the number of rounds.
+  /// No new round starts once the spec's size in bytes, summed over all rounds, reaches this limit.
   private static let workLimit = 240_000
 
   let session: Session
@@ -104,8 +104,8 @@ private struct Fixer {
       // Try the report's patches first, since a related finding's patch may close a requested one.
       let shown = presenter.all().filter { $0.findings.contains(where: request.isNaming) }
         .flatMap(\.changes).flatMap(\.fixes).compactMap { patch in
-          // Keep only patches that passed alone, unlike conflict options and those that need
-          // another step.
+          // Keep only patches that passed their check in isolation. This excludes patches that
+          // depend on another step, and the options for resolving a conflict.
           report.checkedFix(for: patch.fix.finding).flatMap { $0.failure == nil ? $0 : nil }
         }
       passed = open.compactMap { finding, _ in

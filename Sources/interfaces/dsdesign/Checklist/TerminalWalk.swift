@@ -78,7 +78,8 @@ struct TerminalWalk {
     return event == .enter
   }
 
-  /// Lets the user assign the last item before the program exits, if it is only partly covered.
+  /// If the last checklist item was answered "partly", lets the user add a note, an owner or a due
+  /// date before the program exits.
   private mutating func followUpOnLastItem() {
     while let position = answered,
       session.walk.state.entries[position].answer == .partly
@@ -176,7 +177,8 @@ struct TerminalWalk {
     _ prompt: String, _ text: String?, _ step: (String) -> Walkthrough.Step
   ) {
     switch LineEditor(prompt: prompt).edit(text ?? "", keys, &session.screen) {
-    // Discard the note if the user just typed "yes": y answered, e opened the note, and s went in.
+    // Discard the edit if the user typed the word "yes" instead of the key `y`. In that case `y`
+    // answered the item, `e` opened the note editor, and `s` was appended to the note.
     case .entered((text ?? "") + "s") where answered != nil && session.walk.current?.answer == .yes:
       answered = nil
     case .entered(let new): if new != text ?? "" { take(step(new)) }

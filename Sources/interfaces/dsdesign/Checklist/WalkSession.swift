@@ -12,7 +12,8 @@ struct WalkSession {
   let store: AnswersStore
   let analysis: Analysis
   let plan: ChecklistPlan?
-  /// The arguments that name the spec and its answers in a command.
+  /// The command-line arguments that identify the spec and its answers file, for printing the next
+  /// command to run.
   let arguments: String
   var screen = Screen()
 

@@ -99,7 +99,8 @@ struct ChecklistCommand: ParsableCommand {
     let options = AnalysisOptions(today: today)
     let result = try common.analyze(file, options: options, withChecklist: true)
     let given = result.analysis
-    // A system without an architecture has no failures to ask about, so walk its target design.
+    // A spec without an architecture has no failure modes to ask about, so run the checklist on the
+    // design proposed for it.
     let proposal = Designer.needsProposal(given) ? result.presented : nil
     let (analysis, plan) = (
       proposal?.target?.analysis ?? given, proposal.flatMap(ChecklistPlan.init)

@@ -106,7 +106,8 @@ struct DesignCommand: ParsableCommand {
       throw DiagnosticError(
         "the spec has \(files.count) files", help: "pass '-o DIRECTORY' to write them")
     }
-    // The files keep their paths below the directory that they share.
+    // In the output directory, keep each file's path relative to the files' common parent
+    // directory.
     let parts = files.map { $0.name.split(separator: "/").filter { $0 != "." && $0 != ".." } }
     let shared = (0...).first { depth in
       parts.contains { $0.count <= depth + 1 || $0[depth] != parts[0][depth] }

@@ -63,7 +63,8 @@ struct FixCommand: ParsableCommand {
     if diff || isPiped {
       Terminal.printError((changed.isEmpty ? "" : "\n") + Terminal.formattedForTerminal(summary))
     } else {
-      // Print the summary before editing, since no later run could list the real changes to make.
+      // Print the summary first. It lists the changes to make in the real system, and a later run
+      // cannot list them again once the spec has been edited.
       Terminal.printMarkdown(summary)
       Terminal.flush()
       for file in changed { try EditableFiles.backUp(file.old.name) { _ in false } }

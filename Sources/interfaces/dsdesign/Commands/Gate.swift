@@ -44,7 +44,7 @@ struct Gate: ParsableArguments {
   )
   var openOnly = false
 
-  /// The most findings that are named on standard error.
+  /// The maximum number of findings to list on standard error.
   private static let shown = 20
 
   /// The lowest severity that fails the run; `nil` if no finding does.
@@ -116,7 +116,8 @@ struct Gate: ParsableArguments {
     Terminal.report(diagnostics)
   }
 
-  /// Names the findings that fail the run on standard error, because a proposal does not list them.
+  /// Lists on standard error the findings that fail the run, because a report that describes a
+  /// proposed design does not list them.
   func reportFailure(_ analysis: Analysis, _ triage: Triage) {
     guard !exitZero, !triage.isCompared, let threshold,
       case let failing = failing(analysis, triage),

@@ -4,7 +4,8 @@ import Diagnostics
 import SystemIO
 
 extension Initialize {
-  /// The spec of one environment in the `--from` paths. Prints what the spec leaves out.
+  /// Returns a spec for one of the environments in the deployment files that `--from` names. Prints
+  /// what the spec leaves out.
   func deploymentSpec() throws(DiagnosticError) -> String {
     let model = try Session().model(
       of: from, variables: try variables.parsed(),

@@ -87,7 +87,8 @@ struct Initialize: ParsableCommand {
     try write(starter.text)
   }
 
-  /// Whether a user is there to answer questions. Throws if the answers could not be saved.
+  /// Whether the command can ask questions interactively. Throws if the output file cannot be
+  /// written, because the user's answers could not be saved.
   func mayAsk() throws -> Bool {
     guard !noInput, let output, output != "-", Terminal.isTTY(0), Terminal.isTTY(2) else {
       return false
@@ -119,7 +120,7 @@ struct Initialize: ParsableCommand {
     }
   }
 
-  /// The first sentence of the comment that opens a starter.
+  /// The first sentence of the comment at the top of a starter spec.
   private static func firstSentence(of spec: String) -> String {
     let comment = spec.split(separator: "\n").prefix { $0.hasPrefix("#") }
       .map { $0.dropFirst(2) + " " }.joined()

@@ -38,8 +38,8 @@ struct ProductMeasurements {
     return matching.isEmpty ? all : matching
   }
 
-  /// Returns `documented`, or a string such as `measured (15.18, 3 attempts)` that gives the
-  /// version tested and the smallest number of attempts in any trial.
+  /// Returns the evidence for a fact's value: `documented`, or a string such as
+  /// `measured (15.18, 3 attempts)` with the version tested and the fewest attempts in any trial.
   func basis(of fact: String, _ value: String) -> String {
     let support = support(fact, value)
     guard let version = support.first?.setup.version,

@@ -82,8 +82,8 @@ struct ProductText {
     return lines
   }
 
-  /// Returns whether a setting is irrelevant to this configuration, because only inactive profiles
-  /// read it and changing its value would not change a guarantee.
+  /// Returns whether a setting is irrelevant to this configuration: only inactive profiles
+  /// (conditional sets of product facts) read it, and changing it would not change a guarantee.
   private func isIrrelevant(_ setting: ProductSetting) -> Bool {
     let name = setting.names[0]
     let product = evaluation.product
@@ -173,7 +173,8 @@ struct ProductText {
     }
   }
 
-  /// The profiles that determine the final value of at least one fact.
+  /// Lines that explain the product's facts. For each profile that sets a fact's final value, they
+  /// give the profile's condition, rationale and sources.
   private var reasons: [String] {
     let deciding = Set(evaluation.facts.compactMap(\.profile))
     return evaluation.profiles.indices.filter(deciding.contains).flatMap { index -> [String] in

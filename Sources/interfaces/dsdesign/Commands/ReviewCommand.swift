@@ -34,7 +34,7 @@ struct ReviewCommand: ParsableCommand {
   @Argument(help: "The specs of the alternatives that were considered.", completion: .specs)
   var alternatives: [String] = []
 
-  /// The most specs in one review. Each has a column in the table of options.
+  /// The maximum number of specs in one review. Each spec gets a column in the comparison table.
   private static let specLimit = 20
 
   enum Format: String, CaseIterable, ExpressibleByArgument { case markdown, html }

@@ -37,8 +37,8 @@ struct Scan: ParsableCommand {
   func run() throws {
     let paths = paths.isEmpty ? ["."] : paths
     let run = try report.start(inputs: paths)
-    // Protect a YAML output path from being overwritten. No report is YAML, so the file must be a
-    // spec or a manifest.
+    // Register a YAML output path as an input, so that it cannot be overwritten. No report format
+    // is YAML, so such a file must be a spec or a manifest.
     if let output = run.output, output.hasSuffix(".yaml") || output.hasSuffix(".yml") {
       InputFiles.register(path: output)
     }

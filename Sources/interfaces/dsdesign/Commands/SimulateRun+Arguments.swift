@@ -89,8 +89,9 @@ extension SimulateRun {
     return try subject(of: operation, kind, analysis)
   }
 
-  /// Returns the subject to simulate for an operation, based on the protocol's family. If no
-  /// protocol is given and the operation has several participants, its steps are simulated.
+  /// Returns which part of an operation to simulate: its steps, its event or its store, depending
+  /// on the protocol's family. If no protocol is given and the operation has several participants,
+  /// its steps are simulated.
   private func subject(
     of operation: String, _ kind: ProtocolKind?, _ analysis: Analysis
   ) throws -> RunSubject {

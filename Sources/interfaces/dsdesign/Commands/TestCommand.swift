@@ -132,7 +132,8 @@ struct TestCommand: ParsableCommand {
     return (sources, try common.session(ProjectConfiguration.nearest(to: path)))
   }
 
-  /// Prints the protocol of one use. A joint protocol is printed only if `--use` names it.
+  /// Prints the protocol of one `uses` entry. A protocol that combines several entries is printed
+  /// only if `--use` names it.
   private func print(_ protocols: [SourceFile], to destination: String?) throws {
     let single = protocols.filter { protocols.count == 1 || !$0.name.contains("+") }
     guard single.count == 1 else {

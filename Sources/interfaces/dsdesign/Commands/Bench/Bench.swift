@@ -179,7 +179,8 @@ struct Bench: ParsableCommand {
       return nil
     }
     let names = report.comparisons.flatMap(\.rows).compactMap(\.work?.benchmark)
-    // Measure no CPU times for JSON output, which must be reproducible. Saved timings still apply.
+    // JSON output must be reproducible, so do not measure CPU times for it. CPU times loaded from a
+    // file are still used.
     let algorithms = OperationBenchmarks.all.filter { names.contains($0.id) && !writesJSON }
     report = report.adding(saved ?? (algorithms.isEmpty ? nil : measure(algorithms, settings)))
     let file = source.analysis.facts.file.name

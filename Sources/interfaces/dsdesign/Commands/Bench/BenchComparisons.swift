@@ -5,7 +5,8 @@ import Knowledge
 import ReportBuilder
 import ReportModel
 
-/// The output of `bench --system`: the comparisons behind a spec's design.
+/// The output of `bench --system`: benchmarks that compare the options of a spec's design
+/// decisions.
 struct BenchComparisons {
   static let heading =
     "Benchmarks of the spec's decisions (virtual time on the spec's topology)"
