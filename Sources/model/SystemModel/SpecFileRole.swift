@@ -1,7 +1,7 @@
 import Diagnostics
 import YAMLDocument
 
-/// The role, if any, that a YAML file found in a folder plays in a spec.
+/// Whether a YAML file in a folder is a spec's main file, another file of the spec, or unrelated.
 package enum SpecFileRole {
   /// The file has a `system` key.
   case main

@@ -134,7 +134,8 @@ extension SystemDescription {
     }
   }
 
-  /// Warns about an empty operation that is named after a key, because it has probably lost its indentation.
+  /// Warns about an empty operation whose name is one of an operation's keys, such as `reads`. The
+  /// author probably meant the key and did not indent it.
   private static func checkIndentation(
     of root: YAMLNode, reportingTo reader: inout DescriptionReader
   ) {

@@ -66,8 +66,8 @@ enum BlockLine {
 
   // MARK: Code
 
-  /// Whether the line is indented by four spaces or more. After a paragraph, such a line continues
-  /// the paragraph instead.
+  /// Whether the line is indented code: a non-blank line indented by four spaces or more. Directly
+  /// after a paragraph, such a line continues the paragraph instead of starting a code block.
   static func isCode(_ line: Substring) -> Bool { indent(of: line) > 3 && !isBlank(line) }
 
   /// The opening fence of a code block.

@@ -1,7 +1,8 @@
 import Mustache
 
-/// Wraps any value for use in a template. This replaces Mustache's own reflection, which prints a
-/// struct's Swift description, and resolves a `nil` field in the enclosing scopes.
+/// Wraps any value for use in a template, bypassing Mustache's own reflection. That reflection
+/// would print a struct's Swift description, and would look up a `nil` field in the enclosing
+/// scopes.
 func reflected(_ value: Any) -> Any {
   let mirror = Mirror(reflecting: value)
   switch mirror.displayStyle {

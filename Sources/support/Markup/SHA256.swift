@@ -1,5 +1,5 @@
-/// SHA-256, for the hashes in a page's Content Security Policy that allow its one script and one
-/// style sheet.
+/// The SHA-256 hash function. An HTML report's Content Security Policy uses SHA-256 hashes to allow
+/// the page's only script and only style sheet.
 ///
 /// - Source: FIPS 180-4, §5 and §6.2.
 package struct SHA256 {

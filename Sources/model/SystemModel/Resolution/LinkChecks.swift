@@ -1,8 +1,8 @@
 import Diagnostics
 import YAMLDocument
 
-/// Validates the keys that link operations, locks and derived data, and the keys that depend on
-/// other keys.
+/// Validates the spec keys that refer to other operations, locks or source data. Also reports keys
+/// that have no effect because of another key's absence or value.
 struct LinkChecks {
   private let description: SystemDescription
   private let root: YAMLNode
@@ -123,7 +123,8 @@ struct LinkChecks {
         if waiting[next] == 0 { ready.append(next) }
       }
     }
-    // Every remaining entry links to another one, so following the links ends in a cycle.
+    // Each entry that the topological sort left over links to another such entry, so following the
+    // links must lead to a cycle.
     var (current, seen) = (waiting.firstIndex { $0 > 0 }, Set<Int>())
     while let index = current, let link = links[index].first(where: { waiting[$0.target] > 0 }) {
       guard seen.insert(index).inserted else { return (index, link) }

@@ -47,7 +47,7 @@ enum NotationPattern {
 
   private static let prefix = "[~<=≤≈ ]*"
   private static let space = "[ \u{A0}\u{202F}\u{2009}]"
-  /// The numbers that `InformalNumber` reads, and the space before a unit.
+  /// Matches a number in any form that `InformalNumber` parses, and any spaces before its unit.
   private static let number =
     "\(prefix)\\.?[0-9]+(([.,_']|\(space))[0-9]+)*([eE][0-9]+)?\(space)*"
 }

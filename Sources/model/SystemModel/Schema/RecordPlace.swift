@@ -57,6 +57,6 @@ extension Syntax {
     if case .either(let choices) = self { choices.flatMap(\.choices) } else { [self] }
   }
 
-  /// The first alternative of this syntax that contains records, or else the syntax itself.
+  /// The first of this syntax's alternatives that can contain a record; `self` if none can.
   fileprivate var ofRecords: Syntax { choices.first { !$0.records.isEmpty } ?? self }
 }

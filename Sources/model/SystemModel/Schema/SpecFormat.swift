@@ -36,7 +36,8 @@ package enum SpecFormat {
       ?? keys.first { Aliases.kebabCased($0) == Aliases.kebabCased(written) }
   }
 
-  /// Whether a value is valid and unambiguous at a path. Referenced names need not be declared.
+  /// Whether `value` can be read at `path` without an error or a warning. Does not check that the
+  /// names it refers to are declared.
   package static func accepts(_ value: YAMLValue, at path: [String]) -> Bool {
     let file = SourceFile(name: "", text: YAMLText.flow(["key": value]))
     guard let record = record(at: path.dropLast()),

@@ -1,7 +1,7 @@
 import YAMLDocument
 
-/// Adds the entries that blueprints generate to the tree temporarily, so that the designer can
-/// assign them stores and services. Only the designer's changes remain in the spec.
+/// Temporarily adds blueprint-generated entries to the spec tree, so that the design search can
+/// assign stores and services to them. Afterward, only the search's changes remain in the spec.
 extension SpecTree {
   /// The keys of generated entries that the designer reads or extends.
   private static let placementKeys = ["store", "stores", "service", "reads_from", "publishes"]
@@ -19,8 +19,8 @@ extension SpecTree {
     }
   }
 
-  /// Removes what `listEntries` added. A store or service that a blueprint's entries share is
-  /// written once, in its `uses` entry.
+  /// Removes what `listEntries` added. If a blueprint's generated entries share a store or service,
+  /// that name is written once, in the blueprint's `uses` entry.
   package mutating func removeEntries(of blueprints: SystemDescription.Blueprints) {
     for expansion in blueprints.expansions {
       for (section, key) in Self.commonKeys.sorted(by: { $0.key < $1.key }) {

@@ -1,13 +1,14 @@
 import Diagnostics
 import YAMLDocument
 
-/// Merges the entries that blueprints generate into a spec's YAML, with the source span of their
-/// `uses` entry.
+/// Merges blueprint-generated entries into a spec's YAML. Each generated entry gets the source span
+/// of the `uses` entry that produced it.
 ///
-/// A user's entry with the same name as a generated one adds to or overrides its keys.
+/// If the user declares an entry with the same name, its keys extend or override the generated
+/// ones.
 struct UseMerger {
-  /// The keys that a spec may set on a generated entry. Others would misdescribe the blueprint's
-  /// protocol.
+  /// The keys that a spec is allowed to set on a blueprint-generated entry, by section. With any
+  /// other key, the entry would no longer describe the blueprint's protocol.
   private static let refinements: [String: [String]] = [
     "operations": [
       "requirements", "from", "service", "follows", "reads", "writes", "publishes", "reads_from",

@@ -21,7 +21,7 @@ public struct Percentiles: Sendable {
     entries.first { $0.percent.percent.double == percent }?.duration
   }
 
-  /// The duration at the lowest specified percentile that is at least `percent`.
+  /// The duration at percentile `percent`, or else at the next higher percentile that is specified.
   public subscript(atLeast percent: Double) -> Stated<Duration>? {
     entries.first { $0.percent.percent.double >= percent }?.duration
   }

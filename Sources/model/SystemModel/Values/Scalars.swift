@@ -115,12 +115,14 @@ extension String: Statable {
 }
 
 extension YAMLNode {
-  /// An integer or an informal count: `10k`, `2 million`, `40B`, `1,000,000`. It may be quoted, because
-  /// a flow collection needs that for a comma.
+  /// The node's value as an integer or an informal count: `10k`, `2 million`, `40B`, `1,000,000`.
+  /// Quoted values are accepted, because a value with commas needs quotes in a YAML flow
+  /// collection.
   var wholeNumber: Int64? {
     if let plainInteger { return plainInteger }
     guard let typed = scalarText.flatMap(InformalNumber.init) else { return nil }
-    // In a size, `B` means bytes, so it is a multiplier only here.
+    // `B` means billion only in a count. In a size it means bytes, so it is handled separately
+    // here.
     if typed.rest == "B" { return Int64(InformalNumber.shifted(typed.number, by: 9)) }
     guard case (let number, "") = typed.multiplied else { return nil }
     return Int64(number)

@@ -19,7 +19,8 @@ package struct TerminalDocument {
   /// - Parameter width: The terminal width in columns.
   package static func text(of markdown: String, width: Int, isColoured: Bool) -> String {
     let source = markdown.split(separator: "\n", omittingEmptySubsequences: false).map(withoutTags)
-    // Split after the last footnote, so that any later text is printed after the footnotes.
+    // Footnotes are printed at the end of a document. Render any text that follows the last
+    // footnote as a second document, so that it stays below the footnotes.
     let end = source.lastIndex { BlockLine.note($0) != nil }.map { $0 + 1 } ?? source.count
     var writer = TerminalDocument(width: width, isColoured: isColoured)
     for part in [source[..<end], source[end...]] {
