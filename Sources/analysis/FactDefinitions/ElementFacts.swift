@@ -188,7 +188,7 @@ package enum ComponentFacts {
   }
 
   private static func circular(_ node: ComponentNode) -> [String] {
-    // A dependency closes a cycle only if it transitively needs this node.
+    // A dependency of `node` is circular only if it depends on `node` in turn, directly or not.
     let leading = Set(reach(from: node) { $0.neededBy + $0.recovers }.map(ObjectIdentifier.init))
     return unique(
       (node.recoversWith + node.dependsOn).filter {

@@ -22,7 +22,7 @@ package final class ModelViolation: Sendable {
   }
 
   package let key: FindingKey
-  /// The checks that the problem violates. The trace belongs to the first.
+  /// The checks that fail because of this violation. The trace is the first check's counterexample.
   package let checks: [Check.ID]
   package var property: String { checks[0].property.rawValue }
   package var subject: String { checks[0].subject }
@@ -81,7 +81,8 @@ package struct SearchFinding: Sendable {
 
   package let violation: ModelViolation
   package let report: Report
-  /// Whether the violation occurs regardless of any safeguards that the spec does not mention.
+  /// Whether the violation follows from what the spec states, so that no undeclared safeguard could
+  /// prevent it.
   package let isStated: Bool
   /// Whether the violation occurs without any fault.
   package let isPressing: Bool

@@ -9,7 +9,7 @@ package protocol SpecFacts: Sendable {
   var file: SourceFile { get }
   var graph: Graph { get }
 
-  /// The facts of the subject at a position in the spec.
+  /// The facts about the spec element, such as an operation or a store, of this kind and index.
   func record(_ kind: SubjectKind, at index: Int) -> Expressions.Record
 
   /// Returns each setting value that, on its own, makes a store provide the wanted value of `fact`.
@@ -23,7 +23,7 @@ package protocol SpecFacts: Sendable {
   /// value, if there is one, is known to hold.
   func canBuild(_ edit: SpecEdit, knowledge: KnowledgeBase) -> Bool
 
-  /// Returns the graph of an edited spec, with its plans but without any facts.
+  /// Returns the graph of an edited spec, with its operation plans but without any derived facts.
   func graph(of edited: SystemDescription) -> Graph
 
   /// Builds the facts of an edited spec. Pass `withRequirements: false` to skip the requirements

@@ -24,8 +24,8 @@ extension VerificationReport {
       }
       let own = describing.compactMap { unclaimed.removeValue(forKey: $0) }
       if !own.isEmpty { matches[violation.key, default: []] += own }
-      // Skip further consumers of an in-memory queue: one finding covers all, with the first one's
-      // trace.
+      // One finding covers all consumers of an in-memory queue, and shows the first consumer's
+      // trace. Skip the violations of the other consumers.
       if violation.kind == .lostInMemory, own.isEmpty, describing.contains(where: reported.contains)
       {
         return false
@@ -51,7 +51,8 @@ extension VerificationReport {
         let usesAdvice =
           key == cause.violations[0].key && cause.fix == nil && own[0].kind != .dualWrite
 
-        // Cap the severity of a presumed violation if a certain one needs the same fix anyway.
+        // Cap the severity of a violation that presumes a missing safeguard if a certain violation
+        // needs the same fix anyway.
         let isMoot = own[0].basis == .presumed && cause.violations[0].basis == .stated
         if !isGeneric || reports.isEmpty && key == cause.violations[0].key,
           let report = separateReport(
@@ -79,8 +80,8 @@ extension VerificationReport {
   }
 
   private func describingRules(of violation: PropertyViolation) -> [String] {
-    // For these kinds, ignore the rules of the trace's other kinds. A dual write, for example,
-    // needs its own fix, whatever else can interrupt the operation.
+    // A trace can match several kinds of violation. For the kinds below, use only the rules of the
+    // primary kind: a dual write, for example, needs its own fix, whatever else can go wrong.
     let isDistinct =
       [.dualWrite, .swallowedError, .staleLockHolder, .lostInMemory].contains(violation.kind)
       || violation.rootCauseWrite != nil
@@ -115,8 +116,8 @@ extension VerificationReport {
     return Set(results.filter(\.value).keys).subtracting(checks.flatMap(\.violations).map(\.key))
   }
 
-  /// Questions about state transitions that may be legal but undeclared, each with the rule that
-  /// would otherwise report it.
+  /// Questions for the user about undeclared state transitions that might be legal. Each comes with
+  /// the rule that would otherwise report the transition as a finding.
   package var questions: [(item: String, text: String, rule: FindingRule)] {
     violations.filter(\.isQuestion).compactMap { violation in
       checker.labels[violation.kind].map { rule in
@@ -222,8 +223,8 @@ extension VerificationReport {
 }
 
 extension Protection {
-  /// The protection's ID in `presumptions.yaml`, or its own ID if it has no entry there, and a
-  /// description of what it does.
+  /// The protection's ID and a description of what the protection does. The ID is that of its entry
+  /// in `presumptions.yaml`, if it has one.
   fileprivate var practice: (id: String, does: String) {
     switch self {
     case .idempotency: ("idempotency", "makes the operation idempotent")

@@ -102,7 +102,8 @@ package final class VerificationReport: Sendable {
   let checker: Checker
   package let knowledge: KnowledgeBase
   package let facts: any SpecFacts
-  /// The large searches that found no fix, for this spec or for its version before an edit.
+  /// The cost of each large fix search that failed, for this spec or for its version before an
+  /// edit.
   let failedSearches: Mutex<[FindingKey: SearchCost]>
   let isOfEditedSpec: Bool
 
@@ -133,8 +134,8 @@ package final class VerificationReport: Sendable {
     }
   }
 
-  /// The operations for which a check holds, ignoring the searches that involve `excluded`. The
-  /// result is empty if the remaining searches prove nothing.
+  /// The operations for which a check holds, ignoring the searches that involve an operation in
+  /// `excluded`. The result is empty if the remaining searches prove nothing.
   package func operations(passing check: Check, without excluded: Set<String> = []) -> [String] {
     let names = checker.design.operations
     let parts = check.parts.filter { !$0.operations.contains { excluded.contains(names[$0].name) } }
@@ -173,9 +174,9 @@ package final class VerificationReport: Sendable {
   /// writes.
   package var unmodeled: [String] { checker.design.unmodeled }
 
-  /// The violations: reported before unreported, then certain before presumed, then by weight. One
-  /// cause can break the invariants or convergence of several items, so those ties are broken by
-  /// item name, and the order of the spec does not decide which is reported.
+  /// The violations: reported before unreported, then certain before presumed, then by weight. Ties
+  /// among invariant or convergence violations are broken by item name. One cause can affect
+  /// several items, and their order in the spec must not decide which one is reported.
   package var violations: [PropertyViolation] {
     let all = checks.flatMap(\.violations)
     let starts = Dictionary(zip(all.map(\.check.property), all.indices), uniquingKeysWith: min)

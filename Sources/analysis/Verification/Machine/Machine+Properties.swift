@@ -45,8 +45,8 @@ extension Machine {
     for milestone in workflow?.milestones ?? [] {
       let state = Self.bytes(words)
       let status = state[statuses + milestone.cell]
-      // An absent row (state 0) satisfies a milestone only if it was deleted, not if it was never
-      // created.
+      // An absent row (state 0) counts as having reached a milestone state only if the row was
+      // deleted, not if it was never created.
       if milestone.states.has(status),
         status != 0 || state[Global.deleted] &>> milestone.cell & 1 != 0
       {
@@ -56,8 +56,8 @@ extension Machine {
     return missing
   }
 
-  /// Returns the action without its run's identity, so that the same move at the same instruction
-  /// counts as one violation.
+  /// Returns the action without the identity of its run, so that violations by different runs count
+  /// as one if they make the same move at the same instruction.
   func violationClass(of encoded: UInt32) -> UInt32 {
     var action = Action(encoded: encoded)
     action.job = jobs[action.job].program

@@ -5,8 +5,8 @@ extension Machine {
   ///
   /// - Parameter stale: The state that a lagging replica returned.
   func passesTests(_ context: Context, stale: UInt8? = nil) -> Bool {
-    // The row states written earlier in this commit, which its later tests must see. Each byte
-    // holds a cell's state plus 1, or 0 if it is unset.
+    // The row states that this commit has written so far, which its later state tests must see.
+    // Each row has one byte, which holds its new state plus 1, or 0 if it was not written.
     var uncommitted: UInt64 = 0
     var index: Int = 0
     while index < context.instruction.pointee.accessCount {
@@ -25,11 +25,11 @@ extension Machine {
       } else if access.otherwise != .skip {
         log?.rows.append(RowChange(cell: access.cell, old: status, new: status))
         // If another operation has overwritten the state that this run set, the run need not
-        // finish. A stale read is no evidence of that.
+        // finish. A stale read does not prove such an overwrite, so require the current state.
         if status != 0, status == context.state[statuses + access.cell], access.otherwise == .stop {
           context.begun.pointee &= ~access.superseded
         }
-        // The checked operation need not finish its work on a row that another one has deleted.
+        // The checked operation need not finish its work on a row that another operation deleted.
         if status == 0, property == .atomicity, context.job.pointee.delivery.isSubject,
           access.test == .present, access.change == .update,
           context.state[Global.deleted] &>> access.cell & 1 != 0
@@ -62,7 +62,8 @@ extension Machine {
     {
       return jump(to: job.pointee.compensation, context)
     }
-    // The row may never reach the required state, so any retry can be the last attempt.
+    // The row might never reach the required state, so the retries can run out. Treat this attempt
+    // as the last one.
     if retries, ![.never, .anyFailure].contains(job.pointee.delivery.exhaustion) {
       return raise([], context, isTransient: false, isLast: true)
     }

@@ -13,8 +13,9 @@ extension Machine {
       scratch.update(from: words, count: wordsPerState)
       guard apply(action, to: Self.bytes(scratch)) else { return }
       if action.move == .advance { hasAdvanced = true }
-      // Add the cost of `overtake` (a poll selects a row whose work is unfinished) even after a
-      // fault. Otherwise, the cheapest trace would blame an unrelated fault for the delay.
+      // Charge for an `overtake` move (a poll selects a row that is still being processed) even
+      // after a fault. If the move were free then, the cheapest counterexample would include an
+      // unrelated fault as the cause of the delay.
       let isLate = action.move == .overtake && state[Global.faults] != 0
       frontier.add(
         action: action.encoded, cost: isLate ? action.move.cost : action.cost,

@@ -27,8 +27,9 @@ final class Machine: TransitionSystem {
     let entityEffects: Int
     let lock: Int
 
-    /// The job's bit in `Global.owedEvents`. The program index serves as the bit, because the
-    /// checked operation's programs come first, one for each event that it consumes.
+    /// The job's bit in the mask of unhandled events, `Global.owedEvents`. The checked operation
+    /// has one program per consumed event, and those programs come first, so the program index also
+    /// identifies the event.
     var eventBit: UInt8 { 1 &<< program }
   }
 
@@ -50,11 +51,12 @@ final class Machine: TransitionSystem {
     /// `cursorHasPassed` records whether a poller's cursor has moved past that request's row.
     static var firstStamped: Int { 19 }
     static var cursorHasPassed: Int { 20 }
-    /// The requests that acted on an invariant check without seeing the other request's write.
+    /// The offset of a bit mask of the requests that acted on an invariant check without seeing the
+    /// concurrent request's write.
     static var intents: Int { 21 }
     /// The events that the checked operation has been sent but has not handled, as a bit mask.
     static var owedEvents: Int { 22 }
-    /// The cells whose row has been deleted.
+    /// The offset of a bit mask of the cells (modeled data items) whose row has been deleted.
     static var deleted: Int { 23 }
     /// The status lookups that would now report that their call took effect, as a bit mask.
     static var reached: Int { 24 }
@@ -72,7 +74,7 @@ final class Machine: TransitionSystem {
     /// In a workflow, whether the waiting message is a new one and not a duplicate.
     static var isSent: Int { 1 }
     static var isProcessed: Int { 2 }
-    /// The value of cell 0 that the triggering message carries.
+    /// The offset of the checked item's value (cell 0), as carried by the job's triggering message.
     static var payload: Int { 3 }
     /// One bit for each effect, which is set once it has been applied.
     static var effects: Int { 4 }
@@ -92,7 +94,8 @@ final class Machine: TransitionSystem {
     static var changed: Int { 5 }
     /// The run's job and slot, as `2 * job + slot + 1`.
     static var id: Int { 6 }
-    /// Whether the run's read of cell 0 is stale, so that writing it back would lose an update.
+    /// Whether the run's read of the checked item (cell 0) is stale, so that writing the value back
+    /// would lose an update.
     static var hasMissed: Int { 7 }
     /// Whether the run has done nothing yet that another run could observe.
     static var isFresh: Int { 8 }
@@ -101,7 +104,8 @@ final class Machine: TransitionSystem {
     /// The cells in which the run has inserted a second row. The model tracks only one row per
     /// cell.
     static var otherRows: Int { 10 }
-    /// The cells that the run has put into a state that a poll with `older_than` selects.
+    /// The offset of a bit mask of the rows that the run has put into a state that a poll selects
+    /// by age (`older_than`).
     static var claimed: Int { 11 }
     /// The `Outcome` that the run is handling. `failedStep` is the step that failed.
     static var outcome: Int { 12 }
@@ -121,7 +125,7 @@ final class Machine: TransitionSystem {
   /// The offset of the locks. Each lock stores its holder, its latest epoch, and the latest epoch
   /// in which a holder had an effect.
   let locks: Int
-  /// The offsets of each program's queue of intents and of its arrival flags.
+  /// The offsets of each program's queue of ordered deliveries and of its arrival flags.
   let queues: Int
   let arrivals: Int
   /// The offset of the timers. For each cell, they hold the unfinished request, if any, that put
@@ -149,8 +153,8 @@ final class Machine: TransitionSystem {
   var isForbidden = false
   /// The programs that have reached their end so far in the search, as a bit mask.
   var finished: UInt16 = 0
-  /// The legal changes of cell 0 that the search has seen without a fault. They are recorded only for
-  /// `legalTransition` with one run at a time.
+  /// The legal state transitions of the checked row (cell 0) that the search has seen without a
+  /// fault. They are recorded only when checking `legalTransition` with one run at a time.
   var transitions: Set<Transition> = []
 
   init(_ model: Model, log: OccurrenceLog? = nil) {

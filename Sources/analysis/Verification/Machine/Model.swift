@@ -40,7 +40,7 @@ enum Concern: Sendable {
   /// An event is discarded because it arrives before the row is in the state that its handler
   /// requires.
   case earlyEvent
-  /// An error step writes the same state as a successful run, so a retry skips the work.
+  /// An error handler writes the same row state as a successful run, so a retry skips the work.
   case failureMarkedDone
   /// A former holder releases the lock of its successor.
   case foreignRelease
@@ -56,7 +56,7 @@ struct Outcome: OptionSet, Hashable, Sendable {
   static var failed: Outcome { Outcome(rawValue: 4) }
   /// No attempt is left.
   static var exhausted: Outcome { Outcome(rawValue: 8) }
-  /// The operation has its own timeout steps, so its compensations are skipped.
+  /// The operation handles the timeout in `when: timeout` steps, so its compensations are skipped.
   static var keepsEffects: Outcome { Outcome(rawValue: 16) }
 }
 
@@ -68,7 +68,7 @@ struct Faults: OptionSet, Hashable, Sendable {
   static let lostResponse = Faults(rawValue: 2)
   /// A second delivery starts while the first is still running.
   static let overlap = Faults(rawValue: 4)
-  /// A call times out, or a step is rejected.
+  /// A call times out, or a step of the operation fails or is rejected.
   static let failedStep = Faults(rawValue: 8)
   static let leaseExpiry = Faults(rawValue: 16)
   static let all: Faults = [.crash, .lostResponse, .overlap, .failedStep, .leaseExpiry]
@@ -161,11 +161,11 @@ struct Delivery: Equatable, Sendable {
   var hasFaults = true
   /// Whether the sender of a webhook can give up before it is delivered.
   var mayBeLost = false
-  /// Whether the program is independent of the checked event. An event that arrives before this
-  /// program changes the row does not count as early.
+  /// Whether the program plays no part in causing the checked event. If so, the event does not
+  /// count as early merely because it arrives before this program changes the row.
   var isUnrelated = false
-  /// The cells that identify the entity. A run that inserts a second row in one of them works on
-  /// another entity, so its effects are not counted.
+  /// The cells (modeled data items) that identify the entity, such as an order. A run that inserts
+  /// a second row in one of them is working on another entity, so its effects are not counted.
   var identifying: UInt8 = 0
   /// The cells whose reads a later instruction depends on.
   var recalled = UInt8.max
@@ -227,19 +227,20 @@ struct Instruction: Equatable, Sendable {
   /// The value of an index field that refers to nothing.
   static var absent: UInt8 { .max }
 
-  /// The checked operation's effects that the instruction performs. `begins` holds the effects
-  /// after which the operation must finish (for `once-per-entity`, the effects that must not
-  /// repeat), and `reverts` holds the effects that the instruction undoes.
+  /// Bit masks of the checked operation's effects. `performs` holds those that the instruction
+  /// applies, and `reverts` those that it undoes. `begins` holds those that oblige the operation to
+  /// finish or, for `once-per-entity`, those that must not repeat.
   var performs: UInt64 = 0
   var begins: UInt64 = 0
   var reverts: UInt64 = 0
   /// The effects that remain applied after this instruction, but no longer require the checked
   /// operation to finish.
   var exempts: UInt64 = 0
-  /// For an instruction of an error step, the values of `step` whose failures it handles.
+  /// If the instruction is part of an error handler, the steps whose failures it handles, as a bit
+  /// mask indexed by `step`.
   var covers: UInt64 = 0
   /// The programs that the instruction sends a message to. `enables` holds the programs whose
-  /// outside work, such as a webhook, can arrive after the instruction.
+  /// external trigger, such as a webhook, can arrive once the instruction has run.
   var sends: UInt16 = 0
   var enables: UInt16 = 0
   /// The programs in `enables` whose work may never arrive.
@@ -264,7 +265,7 @@ struct Instruction: Equatable, Sendable {
   /// The cells that a `commit` updates by read-modify-write, appending this request to the
   /// `History` that the run read.
   var modified: UInt8 = 0
-  /// The cells that a `commit` overwrites with the run's view of cell 0.
+  /// The cells that a `commit` overwrites with the source item's value (cell 0), as the run saw it.
   var copied: UInt8 = 0
   var evicted: UInt8 = 0
   /// Whether a version check prevents a copied value from replacing a newer one.
@@ -279,8 +280,9 @@ struct Instruction: Equatable, Sendable {
   var isSkippedOnRestart = false
   /// Whether the commit relies on the run's earlier reads to preserve the invariant.
   var decides = false
-  /// Whether the instruction sends a message after checking a bounded amount, such as stock.
-  /// `takesApproved` says whether it consumes the amount in reliance on that earlier check.
+  /// Whether the instruction sends a message that approves a request after a check of a bounded
+  /// amount, such as stock. `takesApproved` is whether the instruction consumes the amount, relying
+  /// on such an earlier approval.
   var approves = false
   var takesApproved = false
   /// Whether `lockRows` models an uncommitted write, which also locks the key of an absent row.
@@ -316,20 +318,22 @@ struct Instruction: Equatable, Sendable {
   var retriesTimeout = false
   /// The position at which the run continues if it ignores an error here.
   var afterIgnoredError = absent
-  /// The failures after which an instruction of an error step runs.
+  /// If the instruction is part of an error handler, the kinds of failure that make it run.
   var handles: Outcome = []
-  /// The index of the instruction's step, if an error step depends on it.
+  /// The 1-based number of the operation step that contains the instruction. It is set only if an
+  /// error handler needs to know which step failed.
   var step: UInt8 = 0
   /// Whether the commit of an error step makes a retry treat the work as done.
   var marksDone = false
-  /// The status lookups that report their call as applied after this instruction. `withdraws` holds
-  /// the lookups whose call the instruction undoes.
+  /// A status lookup asks a service whether an earlier call took effect. `reaches` holds the
+  /// lookups that answer yes after this instruction, and `withdraws` those whose call it undoes.
   var reaches: UInt8 = 0
   var withdraws: UInt8 = 0
   var isLookup = false
   /// Whether no other run can tell when the instruction is executed.
   var isUnobservable = false
-  /// For a status lookup, its bit in `reaches`, or 0 if the call that it asks about is not modeled.
+  /// If the instruction asks a service whether an earlier call took effect, the bit of that lookup
+  /// in `reaches`. It is 0 if the earlier call is not modeled.
   var asks: UInt8 = 0
   /// Whether the process can crash just before this instruction. After a crash, it resumes at
   /// `recovery` if that is set.

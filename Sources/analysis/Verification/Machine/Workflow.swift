@@ -45,13 +45,13 @@ struct Workflow: Hashable, Sendable {
   var precondition: RowAccess?
   /// The state test that an event fails if it arrives too early.
   var awaited: RowAccess?
-  /// For `no-orphan`, the states of the owning row (cell 1) in which the owned row (cell 0) must
-  /// exist. `ownerTransient` holds the owner's transient states.
+  /// For the `no-orphan` check, the states of the owning row (cell 1) that require the owned row
+  /// (cell 0) to exist. `ownerTransient` holds the owner's transient states.
   var ownerNeeds: StateSet = []
   var ownerTransient: StateSet = []
   var concurrentRuns: Int
-  /// Whether messages can circulate indefinitely. If so, a third concurrent request (intent) is
-  /// reserved so that recovery jobs can still start.
+  /// Whether programs can keep triggering each other indefinitely. If so, the model allows a third
+  /// concurrent request, which is reserved so that recovery jobs can still start.
   var hasEndlessWork = false
   /// The cells that are read from a lagging replica. The machine stores each one's previous state,
   /// plus 1, as the cell's value.
@@ -71,8 +71,8 @@ struct RowAccess: Hashable, Sendable {
   var test = StateSet.any
   /// The checked operation's effects that this access performs unless it is skipped.
   var performs: UInt64 = 0
-  /// The checked operation's earlier state changes on this row. If the test fails, another
-  /// operation has overwritten them.
+  /// The checked operation's earlier state changes on this row, as a bit mask of effects. If this
+  /// access finds the row in an unexpected state, another operation has overwritten those changes.
   var superseded: UInt64 = 0
   /// The states in which a failed test means that the work has come too early.
   var early: StateSet = []
@@ -107,7 +107,8 @@ struct Arrival: Hashable, Sendable {
   var needsEnabling = false
   /// Whether work arrives only between runs and before any fault.
   var needsQuiescence = false
-  /// The deleted cells that this work may create again.
+  /// The cells (modeled data items) whose row the arriving work is allowed to recreate after a
+  /// delete.
   var recreates: UInt8 = 0
   /// The programs that always finish before the row is old enough for this poll (`older_than`).
   /// `mayOvertake` holds the programs that a pause can delay past that age.
@@ -128,7 +129,7 @@ struct Arrival: Hashable, Sendable {
   var comesAfter: UInt16 = 0
   /// Whether to record that this program has run, because another lists it in `comesAfter`.
   var isRecorded = false
-  /// The cells that the work refers to. A run that inserts a second row in one of them does not
-  /// enable the work.
+  /// The cells (modeled data items) whose row the arriving work refers to. A run that inserts a
+  /// second row in one of them concerns another entity, so it does not cause this work to arrive.
   var subjects: UInt8 = 0
 }

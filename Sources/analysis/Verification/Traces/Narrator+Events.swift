@@ -3,8 +3,8 @@ import TextFormatting
 
 /// Describes each occurrence as events of the trace.
 extension Narrator {
-  /// Returns whether the trace shows an occurrence. It omits row locks that no other run could
-  /// request, and responses that nothing depends on.
+  /// Returns whether to show an occurrence in the trace. The trace omits row locks that no other
+  /// run could request, and responses that nothing depends on.
   func isWorthTelling(_ occurrence: Occurrence) -> Bool {
     if case .transition = group.roles[occurrence.program] { return occurrence.kind == .committed }
     return switch occurrence.kind {

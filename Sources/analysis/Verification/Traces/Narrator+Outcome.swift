@@ -84,8 +84,8 @@ extension Narrator {
         let despite = witness.failure?.kind == .timedOut ? "" : ", although \(calls) succeeded"
         return sentence("\(subjectName) records \(recorded)\(despite)")
       }
-      // For a periodic job, blame an early return only if the job has an idempotency key or a state
-      // test. Otherwise, its next run is not a retry.
+      // Say that "the retry returns early" for a periodic job only if the job has an idempotency
+      // key or tests a row's state. Without either, the job's next run is not a retry.
       let explainsRetry = subjectOperation.map { !$0.isPeriodic || $0.testsState || $0.hasKey }
       let retry =
         witness.retryReturnsEarly && explainsRetry == true
@@ -290,7 +290,7 @@ extension Narrator {
       }
   }
 
-  /// Whether some request accepts the state in which the row is stuck, and sets another one.
+  /// Whether some client request can move the stuck row from its current state to another state.
   private var canBeMovedByRequest: Bool {
     let cell = group.cells[0]
     let stuck = witness.counterexample.cells[0]
