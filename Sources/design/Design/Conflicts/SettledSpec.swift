@@ -40,9 +40,10 @@ package struct SettledSpec: Sendable {
     if resolutions.isEmpty { return nil }
   }
 
-  /// The order in which to resolve a conflict, lowest first. Changes to a flow or the topology come
-  /// early, because they can avoid relaxing a requirement. Relaxations for clients in several
-  /// regions precede topology changes, because no new region can be near all those clients.
+  /// A conflict's position in the order of resolution, lowest first. Changes to an operation's
+  /// steps or to the topology come early, because they can make it unnecessary to relax a
+  /// requirement. But a requirement for clients in several regions is relaxed before the topology
+  /// changes, because no new region can be near all those clients.
   private func rank(_ finding: Finding) -> Int {
     if finding.choice?.recommendedOption.gives.isEmpty == true {
       return finding.subject.kind == .system ? 2 : 0
@@ -117,8 +118,8 @@ package struct SettledSpec: Sendable {
     }
   }
 
-  /// Changes a system-wide requirement once, if the edits would override it in every operation that
-  /// inherits it.
+  /// Replaces identical per-operation edits with one edit of the system-wide requirement, if they
+  /// cover every operation that inherits that requirement.
   private func hoisted(_ edits: [SpecEdit]) -> [SpecEdit] {
     let operations = analysis.description.operations
     return unique(
@@ -191,6 +192,6 @@ package struct SettledSpec: Sendable {
 }
 
 extension Finding {
-  /// Whether its conflict ends if the operation stops waiting for its callee.
+  /// Whether the finding's conflict disappears if the operation stops waiting for its callee.
   fileprivate var isAboutWaiting: Bool { rule.causes.contains("waits-for-callee") }
 }

@@ -91,8 +91,8 @@ package struct FixChecker: Sendable {
     return results
   }
 
-  /// Checks fixes that passed separately as one patch. A fix that fails after the earlier ones is
-  /// left out.
+  /// Checks whether fixes that each passed alone also pass when they are applied together. A fix
+  /// that fails on top of the earlier ones is left out.
   ///
   /// - Returns: Why each of those fixes fails, by the fingerprint of its finding.
   package func failures(of fixes: [CheckedFix])

@@ -13,8 +13,8 @@ package struct FixSelection {
       fix?.resolved.contains(finding.fingerprint) == true
     }
 
-    /// Whether this part makes another one unnecessary. One rule's advice does not replace that of
-    /// another, unless it includes the other's edits.
+    /// Whether this group's fix makes the fix of `other` unnecessary. A fix that comes from a
+    /// rule's advice does so only if it includes all the edits of the other fix.
     fileprivate func replaces(_ other: Part) -> Bool {
       guard let own = fix?.fix, other.findings.allSatisfy(resolves) else { return false }
       // A counterexample with a separate cause gets a separate step in the report.

@@ -8,7 +8,7 @@ import Verification
 
 /// A regression that an edit causes, such as a newly unmet requirement. It disqualifies a fix.
 struct FixSideEffect {
-  /// The path of the part that is affected; empty for the whole system.
+  /// The path of the affected spec element; empty for the whole system.
   let path: String
   let failure: CheckedFix.Failure
 
@@ -76,7 +76,8 @@ struct FixSideEffect {
     }
     let known = Set(old.findings(causedBy: "over-capacity").map(\.subject.name))
     return new.findings(causedBy: "over-capacity").map(\.subject).filter {
-      // A safeguard adds a little load, which must not block it on a store that needs more capacity anyway.
+      // If the store was already overloaded, tolerate up to twice its load, so that the small extra
+      // load of a safeguard does not disqualify the fix.
       !known.contains($0.name) || load(of: $0.name, in: new) > 2 * load(of: $0.name, in: old)
     }.map { store in
       FixSideEffect(

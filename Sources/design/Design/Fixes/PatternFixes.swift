@@ -43,8 +43,8 @@ extension FixChecker {
       let root = checked.fix.finding
       guard root.choice != nil || checked.failure?.isSideEffect != false else { return nil }
       guard root.resolution.edits.isEmpty else { return checked }
-      // A decision can take months, so urgent findings keep their patches unless the decision
-      // removes their subject.
+      // Acting on a decision can take months. Do not count urgent findings as resolved by it, so
+      // that they keep their own patches, unless the decision removes their subject from the spec.
       let removed = checked.fix.edits.filter { $0.change == .remove }.map(\.path)
       let urgent = patched.filter {
         !removed.contains($0.subject.path) && (root.choice == nil || $0.rule.severity >= .high)

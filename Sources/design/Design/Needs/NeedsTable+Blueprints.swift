@@ -2,7 +2,7 @@ import TextFormatting
 import SystemGraph
 import SystemModel
 
-/// The needs that blueprints answer.
+/// Determines whether and how blueprints meet the spec's requirements.
 extension NeedsTable {
   func answer(_ need: StatedNeed, of design: BlueprintDesign) -> Answer? {
     guard need.path[2] == "requirements" else { return answer(to: need.key, by: design) }

@@ -4,7 +4,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The needs of data items.
+/// Determines whether and how the design meets the requirements on data items.
 extension NeedsTable {
   func answer(_ need: StatedNeed, of item: DataNode) -> Answer? {
     switch need.key {

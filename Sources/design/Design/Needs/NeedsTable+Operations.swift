@@ -5,7 +5,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The needs of operations.
+/// Determines whether and how the design meets the requirements on operations.
 extension NeedsTable {
   func answer(_ need: StatedNeed, of operation: OperationNode) -> Answer? {
     switch need.key {
@@ -70,7 +70,8 @@ extension NeedsTable {
       return Answer(result.checked)
     }
     if result.conclusion.caveat == .needsOperator { return .yours(Answer(result.conclusion).how) }
-    // If the result has a finding, show the result instead of instructions on what to build.
+    // Show instructions on what to build only if no finding is attached to the requirement's
+    // result.
     return (result.finding == nil ? work : nil) ?? Answer(result.conclusion)
   }
 

@@ -138,12 +138,14 @@ struct NeedsTable {
     target.choices.first { $0.subject == subject && $0.topic == topic }
   }
 
-  /// An answer that points to the proposal's step for a subject and topic.
+  /// An answer that refers the user to the implementation step that the proposal gives for a
+  /// subject and decision topic.
   func step(for subject: String, topic: String) -> Answer? {
     choice(for: subject, topic: topic).map(Answer.init)
   }
 
-  /// An answer that points to the operation's outline, if that replaces all of its steps.
+  /// An answer that refers the user to the operation's protocol outline (a prose description);
+  /// `nil` unless the outline covers all of the operation's steps.
   func outline(of operation: OperationNode) -> Answer? {
     target.choices.first { $0.subject == operation.name && $0.outline?.isWhole == true }
       .map(Answer.init)

@@ -17,7 +17,7 @@ package struct ProposalVerdict: Sendable {
   package enum Status: String, Sendable {
     /// Every need is met, or the proposal says what to build to meet it.
     case complete
-    /// A protocol is only outlined, or a need is not designed.
+    /// A protocol is described only in prose, or the design does not address a requirement.
     case open
     /// The model checker left a check undecided.
     case incomplete
@@ -39,7 +39,7 @@ package struct ProposalVerdict: Sendable {
   /// The defects that no finding reports, as sentences.
   package let flaws: [String]
   package let undecidedChecks: Int
-  /// Whether the analysis of the target permits an all-clear.
+  /// Whether the analysis of the proposed design allows a report to approve it.
   private let isClear: Bool
   private let hasProducts: Bool
   private let dependsOnChoice: Bool

@@ -88,8 +88,9 @@ enum Assumptions {
       guard bytes >= usual.notable else { continue }
       let basis =
         "\(item.isBlob ? "objects" : "rows") of \(sizeText(each)) that accumulate for \(timeText(time))"
-      // Cap a size that rests on a guessed row size, so that a guess does not rule out one
-      // relational primary. Do not cap it if the excess is beyond the error of the guess.
+      // If the size rests on a guessed row size, cap it at what fits in one relational primary, so
+      // that a guess does not rule out that design. Do not cap a size that exceeds the primary's
+      // capacity by more than the guess could be wrong.
       let isCapped =
         item.value.itemSize == nil && !item.isBlob && bytes > room && bytes <= guessError * primary
       let planned = rounded(isCapped ? max(room, usual.notable) : bytes)

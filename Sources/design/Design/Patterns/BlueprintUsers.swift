@@ -14,8 +14,8 @@ enum BlueprintUsers {
 }
 
 extension TargetDesign {
-  /// The user's items that a blueprint use works on while another use or a user's operation can
-  /// change them. A use works on the items that it writes or that trigger it.
+  /// The user's data items that one blueprint instance works on and that another instance or a
+  /// user's operation can change. An instance works on the items that it writes or that trigger it.
   package var sharedSubjects: [(item: String, uses: [String], operations: [String])] {
     let built = blueprints.filter { $0.fit != .outline }
     return analysis.facts.graph.data.compactMap { item in

@@ -11,7 +11,8 @@ enum CallLimits {
   private static let capFactor = 10.0
   /// The minimum number of concurrent calls worth reporting.
   private static let notableCalls = 5.0
-  /// The minimum share of a callee's quota for draining a burst, whatever its other callers need.
+  /// The fraction of a callee's quota that is always available for draining a burst, however much
+  /// the other callers need.
   private static let leastShare = 0.1
 
   static let timeout: Rewrite = { name, sketch, workload in
@@ -55,7 +56,8 @@ enum CallLimits {
     return figures
   }
 
-  /// Figures for draining the largest burst with the quota that the other callers leave unused.
+  /// The numbers for the advice on draining the largest burst. The burst uses the part of the
+  /// callee's quota that the other callers leave unused.
   private static func burst(
     among callers: [OperationNode], of callee: ServiceNode, quota: Double, _ workload: Workload
   ) -> Figures {

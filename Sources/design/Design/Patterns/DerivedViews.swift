@@ -5,7 +5,7 @@ import YAMLDocument
 
 /// Patterns that answer a query from a precomputed view, such as a rollup or a search index.
 enum DerivedViews {
-  /// The rows that a rollup combines into one, and the size of an index relative to its data.
+  /// The number of rows that a rollup combines into one, and the ratio of index size to data size.
   private static let (reduction, indexShare) = (1000.0, 0.5)
   /// The memory of one member of a sorted set, in bytes.
   private static let memberSize = 100.0

@@ -21,7 +21,7 @@ struct Events {
   /// The handler duration, in seconds, above which a consumer extends its message's deadline.
   private static let longHandler = 10.0
 
-  /// Uses a table for the events that it can carry, and a broker for the others.
+  /// Routes each event through a polled database table if possible, and otherwise through a broker.
   static let inTables: Rewrite = { _, sketch, workload in
     Events(workload).route(usingTables: true, kinds: ["queue", "log"], &sketch)
   }
@@ -53,7 +53,9 @@ struct Events {
       * (stated ?? (senders[event] ?? []).reduce(0) { $0 + workload.rate(of: $1) })
   }
 
-  /// The store in which every sender of an event can insert it along with its writes.
+  /// The transactional store that every sender of an event writes, so that the event can be
+  /// inserted in the same transaction; `nil` if there is none, or if a sender also writes another
+  /// store that is not a blob store.
   private func table(for event: String, _ sketch: Sketch) -> StoreNode? {
     let sources = (senders[event] ?? []).map { $0.writtenStores.filter { $0.role != .blob } }
     guard let store = sources.first?.first,
@@ -94,7 +96,7 @@ struct Events {
     }
     let inTables = open.filter { routes[$0].flatMap(workload.graph.store)?.isSourceOfTruth == true }
     var rest = open.filter { routes[$0] == nil }
-    // If no event uses a table, this option duplicates the broker options.
+    // Reject the table option if no event uses a table, since it then equals a broker option.
     if usingTables, inTables.isEmpty { return nil }
     let brokered = rest
     // Route long jobs to a separate queue, because a log runs only one handler per partition.

@@ -7,7 +7,8 @@ import YAMLDocument
 enum Feeds {
   /// The messages per second that one gateway pushes, and the connections that it holds.
   private static let gatewayLimits = (pushes: 200_000.0, connections: 50_000.0)
-  /// A gateway tier has spare capacity for the loss of one zone in three, and an instance in each.
+  /// The spare capacity factor of a gateway tier, which covers the loss of one zone in three, and
+  /// the bounds on its instance count. The minimum is one instance per zone.
   private static let gateways = (headroom: 1.5, least: 3, most: 900)
   /// The bounds, in seconds, on how long a gateway batches messages into one frame. Timers are too
   /// imprecise for a shorter wait, and users notice a longer one.

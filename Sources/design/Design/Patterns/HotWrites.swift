@@ -6,7 +6,8 @@ import YAMLDocument
 
 /// Patterns for a row whose write rate exceeds the throughput of its lock.
 enum HotWrites {
-  /// The planned capacity of one row, in updates per second. The topic's condition uses the same.
+  /// The planned capacity of one row, in updates per second. The `is_hot` condition in
+  /// `knowledge/decisions/` uses the same number.
   static let rowLimit = 250.0
   /// The longest flush interval, in seconds. A longer one saves little more.
   private static let longestInterval = 30.0

@@ -5,7 +5,8 @@ import YAMLDocument
 
 /// Enforces an item's invariants in its store.
 enum Invariants {
-  /// Flags each of the item's invariants, which selects the option's text on how to enforce it.
+  /// Sets a flag for each of the item's invariants. Each flag enables the advice on how to enforce
+  /// that invariant.
   static let rewrite: Rewrite = { name, _, workload in
     guard let item = workload.graph.item(name) else { return nil }
     if item.home?.isLedger == true {

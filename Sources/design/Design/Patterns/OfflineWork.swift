@@ -6,7 +6,7 @@ import YAMLDocument
 
 /// Makes an operation work on a local copy at a device or site, and sync its changes later.
 enum OfflineWork {
-  /// The rate per second from which a site uploads its log entries in batches.
+  /// The rate, in runs per second, at or above which a site uploads its log entries in batches.
   private static let bulkRate = 1000.0
 
   static let rewrite: Rewrite = { name, sketch, workload in

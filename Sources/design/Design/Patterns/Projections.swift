@@ -71,7 +71,8 @@ enum Projections {
   static let refresh: Rewrite = { name, sketch, workload in
     guard let item = workload.graph.item(name), item.writers.isEmpty,
       let bound = item.readers.compactMap(\.stalenessBound).min(),
-      // Accept a tighter bound if no operation writes the sources, since they then emit no events.
+      // Accept a staleness bound below `refreshBound` if no operation writes the source items,
+      // because there are then no events from which to update the derived item.
       bound >= refreshBound
         || bound >= 2 * refreshInterval.shortest
           && item.value.derivedFrom.values.allSatisfy({

@@ -19,7 +19,7 @@ enum ReadPaths {
   private static let largeResponse = 100e3
   /// The maximum number of configuration entries of unknown size assumed to fit in `localLimit`.
   private static let localEntries = 100_000
-  /// The required models that REPEATABLE READ provides to a read-only transaction.
+  /// The consistency requirements that REPEATABLE READ satisfies for a read-only transaction.
   private static let snapshotModels: Set = [
     "snapshot-isolation", "strong-snapshot-isolation", "repeatable-read",
   ]
@@ -117,8 +117,8 @@ enum ReadPaths {
     }
     guard !remote.isEmpty || !readable.isEmpty else { return nil }
     for (store, placement) in readable where !placement.offering.has(.serverless) {
-      // Add one replica fewer if an existing one can serve reads. A managed service's standby
-      // cannot.
+      // Add one fewer read replica if an existing replica can serve reads. The standby of a managed
+      // service cannot serve them.
       let added = count - (!remote.isEmpty || placement.offering.copies == nil ? 1 : 0)
       let known = workload.graph.store(store)?.value.replicas.values.count ?? 0
       var replicas = sketch.stores[store]["replicas"]?.items ?? []

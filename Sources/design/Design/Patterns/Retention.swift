@@ -6,7 +6,7 @@ import YAMLDocument
 /// Keeps old rows cheaply, and removes them without deleting them one by one.
 enum Retention {
   private static let day = 86400.0
-  /// The time for which an item is assumed to have grown if it is kept forever.
+  /// The period of growth, in seconds, that is assumed when sizing an item that is kept forever.
   private static let horizon = 5 * 365 * day
   /// How long rows stay in hot storage, depending on whether any operation reads them. They also
   /// stay for `margin` beyond the idempotency window, so that a late retry finds its row.

@@ -4,7 +4,7 @@ import Knowledge
 
 /// The rewrites that a user's option can name although they no longer exist.
 package enum RetiredRewrites {
-  /// The outline that replaces each retired rewrite.
+  /// Maps each rewrite that no longer exists to the protocol outline that replaces it.
   private static let outlines = [
     "saga": "saga", "send-after-commit": "send-after-commit",
     "accept-and-queue": "send-after-commit",
@@ -31,7 +31,8 @@ package enum RetiredRewrites {
     }
   }
 
-  /// The outlines that the user's options choose for a subject.
+  /// The protocol outlines to use for a subject in place of the retired rewrites that user-defined
+  /// decision options name.
   static func outlines(for subject: Subject, in facts: FactBase, topics: [DecisionTopic])
     -> [String]
   {

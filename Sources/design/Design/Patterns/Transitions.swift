@@ -54,8 +54,9 @@ enum Transitions {
       ? nil : unguarded(name, &sketch, workload)
   }
 
-  /// Like `unguarded`, but only where a constraint is enough. A constraint cannot prevent a lost
-  /// update if the operation changes rows that another inserts, or replaces the only matching row.
+  /// Like `unguarded`, but applies only if a database constraint is enough. A constraint cannot
+  /// prevent a lost update if the operation updates rows that another operation inserts, or if it
+  /// replaces the only matching row.
   static let unguardedClaim: Rewrite = { name, sketch, workload in
     let stated = workload.input.analysis.facts.graph.operation(name)
     let isUpdate = stated?.writes.contains { item in

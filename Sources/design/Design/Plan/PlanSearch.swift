@@ -6,7 +6,7 @@ import Verification
 
 /// Builds a plan in rounds, so that later fixes see the earlier ones.
 package struct PlanSearch {
-  /// Checks the fixes that may be applied to some findings, and returns them by fingerprint.
+  /// Checks the permitted fixes of the given findings, and returns them by finding fingerprint.
   typealias Check = (FixChecker, [Finding]) -> [String: CheckedFix]
 
   private var plan: RepairPlan
@@ -33,7 +33,8 @@ package struct PlanSearch {
     for (index, step) in steps.enumerated() {
       for conflictFix in step.findings.compactMap({ conflictFixes[$0.fingerprint] })
       where !conflictFix.fix.finding.resolution.edits.isEmpty {
-        // Side effects do not disqualify an option. Its step lists them for the user to weigh.
+        // Side effects do not disqualify a conflict's recommended option, because the plan lists
+        // them for the user to weigh.
         if conflictFix.failure?.isSideEffect != false, search.admits(conflictFix, in: index) {
           search.conflictFixes.append((index, conflictFix))
         } else {
@@ -208,8 +209,8 @@ package struct PlanSearch {
     }
   }
 
-  /// Adds the conflicts' recommended options. The other patches were found without them, and so
-  /// hold whichever option the user chooses.
+  /// Adds the recommended option of each requirements conflict. The other patches were found
+  /// without these options, so they remain valid no matter which option the user chooses.
   private mutating func addConflictFixes() {
     var next = plan
     let open = conflictFixes.filter { !plan.open(in: $0.step).isEmpty }

@@ -7,7 +7,8 @@ import SystemModel
 /// The steps that repair a spec, their patches, and the analysis of the spec with exactly those patches.
 package struct RepairPlan: Sendable {
   package struct Step: Sendable {
-    /// The findings that need their own change, followed by those that the step's patches uncover.
+    /// The findings that this step fixes directly, followed by those that appear only after its
+    /// patches are applied.
     package internal(set) var findings: [Finding]
     /// The findings that are expected to disappear once `findings` are fixed.
     let consequences: [Finding]
@@ -79,7 +80,8 @@ package struct RepairPlan: Sendable {
     rejected[finding.fingerprint]?.failure == .notChecked && finding.choice == nil
   }
 
-  /// The index of the step that has each finding of the original or the patched spec, by its fingerprint.
+  /// Maps the fingerprint of each finding, in the original or the patched spec, to its step's
+  /// index.
   package func stepIndices() -> [String: Int] {
     Dictionary(
       steps.enumerated().flatMap { index, step in
@@ -170,7 +172,8 @@ package struct RepairPlan: Sendable {
     let listed = stepIndices()
     let known = Set(listed.keys).union(source.majorFindings.map(\.fingerprint))
     for finding in plan.result.majorFindings where !known.contains(finding.fingerprint) {
-      // A finding that explains an existing shortfall belongs to the step for that shortfall.
+      // If a new finding explains a requirement that was already unmet, add it to the step that
+      // addresses that requirement.
       let explained = plan.result.requirements.all.filter {
         $0.finding?.fingerprint == finding.fingerprint
       }

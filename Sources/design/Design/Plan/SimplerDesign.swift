@@ -21,7 +21,8 @@ package struct SimplerDesign: Sendable {
 
   /// The requests per second that one database serves with a hundredfold margin.
   private static let smallLoad = 50.0
-  /// A design is much simpler if it has fewer parts, and at most this share of the price.
+  /// A design counts as much simpler if it has fewer components and costs at most this fraction of
+  /// the current design's price.
   private static let share = 0.5
   /// The keys that describe today's deployment, and not what the system must do.
   private static let deploymentKeys = [
@@ -63,7 +64,8 @@ package struct SimplerDesign: Sendable {
     (self.design, self.reason, currentPrice, replaced) = (
       design, reason, cost.total, graph.stores.map(\.name)
     )
-    // Do not credit the simpler design with fixing races and retries, which any store needs.
+    // Do not count findings about races and retries as resolved by the simpler design, because they
+    // need a fix with any store.
     let kept = Set(design.analysis.findings.map(\.fingerprint))
     let isMerged = design.stores.count == 1
     closed = Set(

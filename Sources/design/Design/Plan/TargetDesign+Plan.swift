@@ -26,7 +26,8 @@ extension TargetDesign {
       )
     }
     guard !fixes.isEmpty, let editor = plan.editors(withChoices: false)?.last else { return }
-    // Comments shift line numbers, so analyze again, reusing the plan's model checks.
+    // The added YAML comments shift line numbers, so analyze the spec again to update its source
+    // locations. The plan's model checking results are reused.
     var next = self
     next.analysis = plan.unconditional
     next.choices += added

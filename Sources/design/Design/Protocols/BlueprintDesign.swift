@@ -6,7 +6,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// One use of a blueprint, on the database of a complete spec.
+/// One instance of a blueprint (a predefined protocol), with the database that holds its tables.
 package struct BlueprintDesign: Sendable {
   /// How well a blueprint's protocol suits a store, best first.
   package enum Fit: Int, Sendable {

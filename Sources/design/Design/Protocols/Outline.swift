@@ -47,10 +47,12 @@ package struct Outline: Sendable {
   package var claim = (wait: 0.0, lease: 0.0)
   /// Whether the outline describes all steps of its operation, rather than only their recovery.
   package var isWhole = false
-  /// The paths of the other subjects that the outline covers: a lock, or the rows of a job.
+  /// The paths of the other spec elements that the outline covers: the operation's lock, or the
+  /// items that a job writes.
   var parts: [String] = []
 
-  /// The option that outlines a subject, before its timers and texts are computed.
+  /// A decision option that supplies a subject's protocol outline, before the outline's timers and
+  /// texts are computed.
   private struct Match {
     let topic: DecisionTopic
     let option: DecisionOption
@@ -140,7 +142,7 @@ package struct Outline: Sendable {
     }
   }
 
-  /// The finding category that marks an outline as covering a whole operation.
+  /// An outline that addresses this finding category describes all the steps of its operation.
   private static let wholeHazard = "dual-write"
 
   private static func figures(of item: DataNode, in graph: Graph) -> Figures {
@@ -166,15 +168,16 @@ extension [TargetDesign.Choice] {
     first { $0.path == ["operations", operation] && $0.outline?.provides.contains(kind) == true }
   }
 
-  /// The outline that supersedes a requirement's result, because it replaces the analyzed steps.
+  /// The protocol outline to report instead of a requirement's result. The result no longer
+  /// applies, because the outline replaces the steps that were analyzed.
   func answering(_ result: RequirementResult, of operation: OperationNode) -> TargetDesign.Choice? {
     if let outline = providing(result.kind, for: operation.name) { return outline }
     guard result.kind.dependsOnProtocol, result.kind != .deadline, result.finding == nil else {
       return nil
     }
     let required = operation.plan.requirements
-    // An outline cannot excuse what no protocol provides: exactly-once calls without an idempotency
-    // key, or isolation across separate commits.
+    // Keep the analyzed result if no protocol could meet the requirement: exactly-once calls
+    // without an idempotency key, or isolation across separate commits.
     let isBeyondOutline =
       switch result.kind {
       case .exactlyOnce:
