@@ -9,10 +9,10 @@ import SystemModel
 /// Builds the target design of a spec: it searches for the best way to complete what the spec leaves
 /// open, and then applies the checked fixes of the remaining findings.
 package enum Designer {
-  /// The size of the largest spec that gets a target, in bytes.
+  /// The size of the largest spec for which a target design is built, in bytes.
   package static let sizeLimit = Analyzer.largeSpec
 
-  /// The name of a target spec that differs from its source.
+  /// The file name of the target design's spec, if that spec differs from the user's.
   package static let fileName = "target.yaml"
 
   /// The maximum number of candidates to model check. A further candidate is checked only if the
@@ -53,8 +53,8 @@ package enum Designer {
     -> TargetDesign?
   {
     guard needsProposal(analysis), let settled = SettledSpec(analysis) else { return nil }
-    // Resolve no conflict if a witness region or escrow already meets the stated requirements.
-    // That design is costly, so build it only if it can have either.
+    // Resolve no conflict if the `stated` design already meets the requirements by using a witness
+    // region or escrow. That design is slow to compute, so evaluate it only if it could use either.
     let onlyAddsPlaces = settled.keepsRequirements && !settled.analysis.usesEscrow
     let mayUseEscrow = analysis.facts.graph.data.contains { $0.isBounded || $0.isEscrowed }
     if onlyAddsPlaces || mayUseEscrow, let design = stated.value?.presented,
@@ -157,8 +157,8 @@ package enum Designer {
     input.schemes = approach.sketch.schemes.filter { input.spec.data[$0.key] != nil }
     var design = withoutOwnDefects(input)
     design.approachScore = approach.score
-    // Carry the choices other than stores over to the vendor-free design. Price may have decided
-    // them, and the reports with and without products must agree.
+    // Copy this design's choices, except those of stores, to the vendor-free design. Prices may
+    // have decided those choices, and the reports with and without products must agree.
     let paths = design.selection.filter { !$0.key.hasPrefix("store ") }
     design.lazyVendorFree = Once { [input = input.vendorFree, products = design.stores] in
       let selection = approach.sketch.selection.merging(paths) { own, _ in own }
@@ -195,8 +195,9 @@ package enum Designer {
     let simplest = search.simplest
     for index in unique(search.ranking.prefix(finalistLimit) + [simplest].compactMap(\.self)) {
       let candidate = search.candidates[index]
-      // Model checking only worsens a score, so skip candidates that cannot win. The one closest to
-      // the default stores is an exception, because fixing a setting can still make it win.
+      // Model checking can only worsen a score, so skip candidates that already cannot win. Still
+      // check the candidate whose stores are closest to the defaults, because fixing one of its
+      // settings can make it win.
       let isRepairable =
         index == simplest && !candidate.score.flaws.contains { $0.kind == .overloaded }
       guard
@@ -244,7 +245,8 @@ package enum Designer {
         )
       }
     }
-    // Estimate no growth limit with blueprints, whose own limits the capacity model does not know.
+    // Estimate no growth limit if the spec uses blueprints, because the capacity model does not
+    // know their limits.
     if input.spec.uses.isEmpty {
       design.lazyGrowth = Once { [winner] in GrowthLimit(of: winner, input) }
     }
@@ -262,8 +264,8 @@ extension Analysis {
 }
 
 extension TargetDesign {
-  /// The first choice that adds an element with a high-severity finding, or with a shortfall that
-  /// none of the user's operations has.
+  /// The first choice that adds a defective operation or item: one that has a high-severity
+  /// finding, or that misses a requirement which none of the user's operations misses.
   fileprivate var defectiveChoice: Choice? {
     let shortfalls = score.shortfalls.filter { $0.size > 0 }
     let theirs = shortfalls.filter { source.description.operations[$0.subject] != nil }.map(

@@ -23,7 +23,7 @@ package struct TargetDesign: Sendable {
   package internal(set) var choices: [Choice] = []
   /// The rejected designs, most relevant first.
   package internal(set) var alternatives: [Alternative] = []
-  /// The number of candidates, and whether the limit on them left alternatives untried.
+  /// The number of candidate designs, and whether the search limit left some alternatives untried.
   package internal(set) var searched = (count: 0, isExhausted: false)
   package internal(set) var skillGaps: [SkillGap] = []
   /// Whether the target includes the patches of the report's plan.
@@ -42,7 +42,7 @@ package struct TargetDesign: Sendable {
   package internal(set) var blueprints: [BlueprintDesign] = []
   /// Why no product implements the approach, as a sentence. If there is a reason, the stores are vendor-free.
   package internal(set) var noProductReason: String?
-  /// Whether the stores are reference algorithms, and not products.
+  /// Whether the stores are specified only by their replication algorithms, without products.
   package internal(set) var isVendorFree = false
   /// The replication scheme that the approach chose for each new store, if any.
   var schemes: [String: Scheme] = [:]

@@ -6,8 +6,8 @@ import SystemGraph
 import SystemModel
 
 extension Approach {
-  /// The maximum number of subjects to examine per topic, and the maximum number per option whose
-  /// configuration is reported.
+  /// The maximum number of subjects to examine per decision topic, and the maximum number of
+  /// subjects whose configuration is reported for each option.
   private static let (subjectLimit, detailLimit) = (500, 4)
   private static let aspects: [String: DesignTopic] = [
     "cap-stance": .partitions, "consistency-model": .consistency, Scheme.topic: .replication,
@@ -16,7 +16,8 @@ extension Approach {
     "failure-detection": .detection,
   ]
 
-  /// The aspect of an approach that a topic decides, such as clocks; `nil` if it decides none.
+  /// The area of the design, such as clocks, that a decision topic settles; `nil` if the topic is
+  /// not part of the approach.
   package static func aspect(of topic: DecisionTopic) -> DesignTopic? { aspects[topic.id] }
 
   /// Whether a choice of the designer is one of the approach's decisions.
@@ -35,7 +36,8 @@ extension Approach {
     var isSubstituted = false
   }
 
-  /// Derives the approach from an analysis. If that is of a proposal, pass the proposal too.
+  /// Derives the approach from an analysis. If the analyzed spec is a proposed design, also pass
+  /// that design as `proposal`.
   package init(_ analysis: Analysis, proposal: TargetDesign? = nil) {
     let own = analysis.operations.indices.prefix(Self.subjectLimit).filter {
       proposal?.isUsers(analysis.operations[$0].subject) != false
@@ -111,8 +113,8 @@ extension Approach {
     case .partition:
       return topic.options.firstIndex { $0.id == behavior?.stance?.rawValue.lowercased() }
     case .consistency where decision.current == nil:
-      // The spec names no consistency model. Use the topic's choice, which is the weakest model
-      // that the data needs, if the design provides it.
+      // The spec names no consistency model. Use the recommended one, which is the weakest model
+      // that the data needs, but only if the design provides it.
       let isMet = decision.subject.record["met"]?.isTrue == true
       return isMet ? decision.choice : nil
     default:

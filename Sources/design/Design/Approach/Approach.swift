@@ -26,7 +26,7 @@ package struct Approach: Sendable {
     package let parameters: [String]
     package let alternative: String?
     package let steps: [String]
-    /// The acceptance test for the steps, as a clause.
+    /// The acceptance test for the decision's implementation, as a clause.
     package let test: String?
     package let costs: [BoundText]
     /// The conditions under which to reconsider the decision.

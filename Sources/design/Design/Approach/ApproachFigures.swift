@@ -10,7 +10,7 @@ struct ApproachFigures {
   private let proposal: TargetDesign?
   private var graph: Graph { analysis.facts.graph }
 
-  /// The pause that a timeout must outlast if the spec reports none.
+  /// Describes the process pause that a timeout must outlast, for a spec that declares no pause.
   private static let usualPause = "a restart or a long garbage collection"
 
   init(_ analysis: Analysis, proposal: TargetDesign?) {
@@ -56,7 +56,8 @@ struct ApproachFigures {
     pause.flatMap { $0 < seconds ?? 0 ? timeText($0) : nil }
   }
 
-  /// The placeholder values that say how far stale reads can overspend an escrow share.
+  /// The figures for the warning that spending authorized by stale reads can exceed an escrow
+  /// share, keyed by their `$name` in the text.
   private func overspend(of item: DataNode) -> Figures {
     let readers = item.readers.filter { !$0.writes.contains(identical: item) }
     let rate = unique(item.writers).reduce(0) { $0 + analysis.budgets.rate(of: $1) }

@@ -11,7 +11,8 @@ package struct ProductExample: Sendable, Hashable {
 }
 
 extension DesignInput {
-  /// The permitted products that can implement a placement. Its own product, if any, comes first.
+  /// The permitted products that can implement a placement. If the placement already has a product,
+  /// that product comes first.
   func examples(of placement: Placement, carrying load: [LoadMeasure: Double]) -> [ProductExample] {
     let input = withProducts
     let (kinds, needs) = placement.demand
@@ -64,8 +65,8 @@ extension TargetDesign.NewStore {
       .prefix(Self.exampleLimit))
   }
 
-  /// Moves to the front the product that the search chose for the same data, since it suits the
-  /// load.
+  /// Puts first among the candidates the product that the design search chose for the same data,
+  /// because that product suits the load.
   mutating func prefer(_ products: [Self]) {
     let same = products.first {
       items.isEmpty ? $0.archetype == archetype : $0.items.contains(items[0])

@@ -2,7 +2,8 @@ import Knowledge
 import SystemGraph
 import SystemModel
 
-/// How a group of data is replicated: an option of the topic `replication`, in a layout.
+/// How a group of data items is replicated: an option of the `replication` decision topic, combined
+/// with a layout of the replicas across regions.
 struct Scheme: Sendable {
   let option: DecisionOption
   let layout: StoreLayout
@@ -38,8 +39,8 @@ extension DecisionOption {
 }
 
 extension DesignInput {
-  /// The placement that implements a replication option without a product; `nil` if the option does
-  /// not support the layout, or if the spec has too few regions for it.
+  /// A vendor-free store that implements a replication option in a layout; `nil` if the option does
+  /// not support the layout, or if the spec has too few regions for the layout.
   func reference(_ archetype: Archetype, _ option: DecisionOption, in layout: StoreLayout)
     -> Placement?
   {

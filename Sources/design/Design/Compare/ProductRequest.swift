@@ -86,7 +86,7 @@ package struct ProductRequest {
     return constrained
   }
 
-  /// What a design does about one product of the request.
+  /// How a design treats one product that the user requires or forbids.
   package enum Outcome: Sendable {
     case alreadyUsed(String)
     case alreadyAvoided(String)

@@ -13,7 +13,7 @@ package struct ScoreComparison: Sendable {
   package let new: ScoredDesign
   /// The noun phrases for the designs, such as `the old design`.
   package let titles: (old: String, new: String)
-  /// Whether both are targets of one spec, and so share its requirements.
+  /// Whether both designs were generated from the same spec, and so share its requirements.
   package let isSameSpec: Bool
 
   package init(
@@ -43,14 +43,15 @@ extension ScoredDesign {
   /// looser requirements or a smaller load can seem better without being so.
   package func differingDemands(from new: ScoredDesign) -> [String] {
     let old = self
-    // Compare both the user's spec and its proposal, so that a copy of the proposal also matches.
+    // Accept a value from either the user's spec or the design proposed for it, so that a saved
+    // copy of the proposal does not count as having different requirements.
     let before = old.demands
     let after = new.demands
     let oldNames = old.operationNames
     let newNames = new.operationNames
     let unshared = Set(oldNames).symmetricDifference(newNames)
-    // The operations that only `one` has. Against a proposal, a hand-written design's extra
-    // operations do not count, because they can be mechanisms such as an outbox relay.
+    // The operations that `one` has and `other` lacks. If `one` is hand-written and `other` is a
+    // proposal, none count, because they can be mechanisms such as an outbox relay.
     func missing(_ one: ScoredDesign, _ other: ScoredDesign) -> [String] {
       guard let source = one.source, one.isProposal || !other.isProposal else { return [] }
       // Ignore an operation with no rate or requirements, because it is an implementation detail.

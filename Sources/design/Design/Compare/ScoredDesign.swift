@@ -19,7 +19,8 @@ package struct ScoredDesign: Sendable {
   package let score: Score
   package let isProposal: Bool
   package let requirements: [Requirement]
-  /// Whether the design's blueprints meet each requirement that applies to them.
+  /// One row for each requirement that applies to the design's blueprints, saying whether it is
+  /// met.
   package let blueprintNeeds: [ProposalVerdict.Row]
 
   /// The design that a spec describes.

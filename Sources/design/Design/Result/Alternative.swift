@@ -18,8 +18,9 @@ package struct Alternative: Sendable {
   /// The most alternatives that a design keeps.
   private static let limit = 8
 
-  /// The best of the designs closest to the winner, for each kind of difference. Designs that meet
-  /// a requirement which the winner misses come first, then the simpler designs.
+  /// For each kind of difference from the winning design, the best of the candidates that differ
+  /// least. Those that meet a requirement which the winner misses come first. The rest are ordered
+  /// by how little they differ, with those cheaper than the winner first in a tie.
   ///
   /// - Parameter others: The other candidates, each with its score after model checking, if any.
   static func all(
@@ -48,8 +49,8 @@ package struct Alternative: Sendable {
           ? shown.rejectionReason(preferring: checked) : score.rejectionReason(preferring: against))
           ?? "",
         analysis: other.analysis)
-      // Keep a design that splits off items or breaks a constraint only if it meets a requirement
-      // that the winner misses.
+      // Keep a design that moves items to a separate store, or that breaks a constraint, only if it
+      // meets a requirement that the winner misses.
       let isPlain = other.sketch.broken.isEmpty && !difference.isSplit
       // A product can belong to two archetypes, which would list the same alternative twice.
       let isRepeat = best.contains {

@@ -23,7 +23,7 @@ extension TargetDesign {
     var summary: String?
     /// The difficulty that the choice addresses, as a sentence.
     package var problem: String?
-    /// What to build. A fix has its own text instead.
+    /// The instructions on what to build. If the choice is a fix, `fix` holds the text instead.
     package var recipe: [String] = []
     /// The option's configuration, as sentences for the description of the approach.
     var parameters: [String] = []
@@ -49,7 +49,8 @@ extension TargetDesign {
     package var isAboutFigures = false
 
     package var subject: String { path.last ?? "" }
-    /// Whether the change is needed only if a safeguard that the spec omits is really missing.
+    /// Whether the change is needed only if the real system lacks a safeguard on which the spec is
+    /// silent.
     package var isConditional: Bool { fix?.finding.isPresumed == true }
   }
 }

@@ -11,10 +11,11 @@ package struct Declined: Sendable {
   package let operation: String
   /// The items that no other operation uses.
   package let items: [String]
-  /// What the best design with the operation would take, as a clause.
+  /// The cost or cluster size of the best design that includes the operation, as a clause.
   package let reason: String
 
-  /// The key under which the target keeps what it leaves out. The analysis ignores it.
+  /// The YAML key under which the generated spec keeps the omitted entries. The analysis ignores
+  /// it.
   package static let key = "x-not-designed"
   /// The multiple of the budget above which a design is unreasonable.
   private static let budgetFactor = 3.0

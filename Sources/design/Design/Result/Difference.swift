@@ -65,7 +65,8 @@ struct Difference {
       English.lowercasingFirst($0.title)
         + ($0.path.count == 2 ? " for \(code($0.subject))" : "")
     }
-    // Items that a pattern adds or renames do not make an existing store worth a mention.
+    // Prefer to mention only the stores whose titles are new. The others differ only in the items
+    // that a pattern adds or renames.
     let new = stores.filter { store in !otherStores.contains { $0.title == store.title } }
     let products = (new.isEmpty ? stores : new).map { store in
       let isWhole = otherStores.filter { !$0.items.isEmpty }.map(\.items) == [store.items]

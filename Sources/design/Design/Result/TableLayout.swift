@@ -52,7 +52,8 @@ package struct TableLayout {
       item.home?.product?.family == .analytics
       ? reads.first { !$0.queryFields.isEmpty }?.queryFields : nil
     let partition = scanned ?? item.value.key.map { [$0.value] } ?? []
-    // A unique item's partition key is its whole primary key, unless a query lists several rows.
+    // If an item's values must be unique, use its partition key as the whole primary key, unless
+    // a query lists several rows.
     let isListed = reads.contains { $0.query.value != .key && !$0.queryFields.isEmpty }
     let isOwnKey =
       !partition.isEmpty && item.isUnique && item.value.states == nil && !isListed && !item.isLog

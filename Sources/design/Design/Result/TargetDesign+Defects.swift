@@ -63,7 +63,8 @@ extension TargetDesign {
           && operation.calls.isEmpty && operation.stores.isEmpty
       } && finding.rule.category == "check-then-act-race"
     }
-    // Whether the designer's data placement, and no requirements conflict, limits availability.
+    // Whether availability is limited by where the designer placed the data, rather than by a
+    // conflict between requirements.
     func isOwnPlacement(_ finding: Finding) -> Bool {
       finding.rule.category == "availability-infeasible" && finding.choice == nil
         && analysis.conflict(explaining: finding) == nil

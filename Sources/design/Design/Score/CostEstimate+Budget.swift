@@ -23,7 +23,7 @@ extension CostEstimate {
       .conclusion(in: facts)
   }
 
-  /// The result of the `budget`; `nil` if the spec has none.
+  /// Whether the estimated cost meets the `budget` constraint; `nil` if the spec has no budget.
   func conclusion(in facts: FactBase) -> Conclusion? {
     let spec = facts.graph.description
     guard let budget = spec.constraints?.value.budget?.value.dollars else { return nil }

@@ -14,11 +14,12 @@ package struct CostEstimate: Sendable {
     var charges: [Charge] = []
     /// Whether the price is that of comparable machines, because the product or site has none.
     package var isProxy = false
-    /// A stated amount for the work of operating the product. It is not part of the bill.
+    /// An allowance, in dollars per month, for the work of operating the product. It is not part of
+    /// the bill.
     var operating = 0.0
     /// The kinds of server that the team must know, including routers and coordinators.
     var parts = 1
-    /// Whether the product is new to the team, not the default engine, or from a further vendor.
+    /// Whether the product is new to the team, uses a non-default engine, or adds another vendor.
     var addsTechnology = false
     var needsOperator = false
     /// Why the product takes more work than the usual choice, as clauses.

@@ -5,7 +5,7 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The lines of a design's bill, and the work that each takes to operate.
+/// Computes the line items of a design's bill, and the effort of operating each one.
 struct Pricing {
   private let facts: FactBase
   private let knowledge: KnowledgeBase

@@ -25,7 +25,8 @@ package struct Score: Sendable {
   package let cost: CostEstimate
   /// The high-severity findings that are not flaws, including presumed findings.
   private(set) var concerns: [Finding]
-  /// The design's outlines. An outlined operation weighs as much as one of the `concerns`.
+  /// The protocols that the design describes only in prose. Each such operation is penalized as
+  /// much as one finding in `concerns`.
   package let outlines: [TargetDesign.Choice]
   /// The uses of blueprints whose database does not run PostgreSQL.
   private let portedBlueprints: [(use: String, fit: BlueprintDesign.Fit)]
@@ -61,8 +62,8 @@ package struct Score: Sendable {
       let over = analysis.budgets.budgets.first {
         $0.subject.record === finding.subject.record && $0.status == .over
       }
-      // A hot row that only replication latency overloads is not a flaw, or the score would favor
-      // less replication. The user should split the row instead.
+      // If a hot row is overloaded only because of replication latency, do not count it as a flaw,
+      // or the score would favor less replication. The user should split the row instead.
       let local = over?.utilizationWithLocalCommit
       let isHotRow =
         finding.subject.kind == .data
@@ -239,7 +240,7 @@ package struct Score: Sendable {
 /// The base-2 logarithm of a ratio above 1, rounded up. Penalties are this coarse so that noise in
 /// an estimate cannot outweigh cost.
 func doublings(_ ratio: Double) -> Int {
-  // This exceeds the doublings of any plausible load, and its sums cannot overflow.
+  // Stands in for infinity: it exceeds the log2 of any plausible ratio, yet is safe to sum.
   let unbounded = 64
   return ratio.isFinite ? max(1, Int(ratio.exponent) + 1) : unbounded
 }

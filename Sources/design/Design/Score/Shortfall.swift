@@ -32,8 +32,8 @@ package struct Shortfall: Sendable {
   /// The sizes for an unmet requirement and for a requirement at risk. One unmet requirement
   /// outweighs up to three at risk.
   private static let (notMet, atRisk) = (4, 1)
-  /// The availability from which a manual recovery misses the SLO. An operator takes more than the
-  /// 13 minutes that four nines allow in a quarter.
+  /// The lowest availability SLO that manual recovery cannot meet. Four nines allow 13 minutes of
+  /// downtime per quarter, and an operator takes longer than that.
   private static let availabilityWithoutOperator = 0.9999
 
   func isSame(as other: Shortfall) -> Bool {

@@ -22,7 +22,8 @@ struct StoreBill {
   private static let fullSize = (primary: 32.0, shard: 16.0)
   /// The memory of the smallest cache node, and that for each vCPU of a general-purpose machine, in GB.
   private static let memory = (smallest: 4.0, perCore: 4.0)
-  /// The bytes on a node for each of its vCPUs, because rows and indexes need memory for their cache.
+  /// The maximum bytes that a node stores per vCPU. The limit exists because rows and indexes need
+  /// memory for caching.
   private static let bytesPerCore = (rows: 320e9, searchIndex: 64e9, columns: 1250e9)
   /// Disks and memory are provisioned for this multiple of the data, for indexes and maintenance.
   private static let headroom = 1.5

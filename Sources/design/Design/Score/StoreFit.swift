@@ -4,8 +4,8 @@ import SystemGraph
 import SystemModel
 import TextFormatting
 
-/// The items of a new system that belong in memory or in a column store, as the topic `store-kind`
-/// decides from their own needs and load.
+/// Finds the items of a new system that belong in memory or in a column store. The `store-kind`
+/// decision topic decides this from each item's requirements and load.
 struct StoreFit {
   /// An item that a general database holds, although it belongs elsewhere.
   struct Misplacement: Sendable {

@@ -30,7 +30,7 @@ struct StoreProfile {
   private var peak = Traffic()
   /// The bytes of the objects that are old, or that no request reads.
   private(set) var coldBytes = 0.0
-  /// The bytes that a new system gains only after its first year.
+  /// The bytes of data that a new system accumulates only after its first year.
   private(set) var laterBytes = 0.0
   /// The fraction of time for which the store needs its peak node count.
   private let peakShare: Double
@@ -62,7 +62,7 @@ struct StoreProfile {
   private static let smallIndex = (bytes: 5e9, work: 0.25)
   /// A warehouse bills at least this many bytes for a query.
   private static let smallestScan = 10e6
-  /// The copies of each row that a cluster without shards keeps in each region.
+  /// The number of replicas of each row that an unsharded cluster keeps in each region.
   private static let copiesPerRegion = 3.0
   /// The fully loaded partitions per broker node. A broker's planning capacity is per partition.
   private static let partitionsPerBroker = 32.0
@@ -239,7 +239,8 @@ struct StoreProfile {
   /// The product's term for a mechanism, independent of the layout.
   func term(_ mechanism: String) -> String? { offering?.term(mechanism, in: "all") }
 
-  /// The reads of a store with one primary, as a multiple of what its readable nodes are planned for.
+  /// The read load of a single-primary store, as a multiple of the planned capacity of the nodes
+  /// that serve reads.
   var readLoad: (factor: Double, text: String)? {
     guard hasSinglePrimary, !store.isCache, store.value.testedLoad == nil,
       offering?.has(.serverless) != true,
@@ -261,7 +262,7 @@ struct StoreProfile {
     )
   }
 
-  /// The load of a log, as a multiple of what its partitions are planned for.
+  /// The load of a partitioned log, as a multiple of the planned capacity of its partitions.
   var partitionLoad: (factor: Double, text: String)? {
     guard archetype?.kind == .log, store.value.shards != nil, store.value.testedLoad == nil else {
       return nil

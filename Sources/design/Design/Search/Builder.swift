@@ -61,7 +61,8 @@ final class Builder: Sendable {
     _ subject: Subject, in stage: DesignUse.Stage, _ sketch: Sketch, _ workload: Workload
   ) -> Bool {
     let blueprints = input.spec.blueprints
-    // For a blueprint's entries, the designer chooses only the stores and where queries read from.
+    // If a blueprint generated the spec entry, the designer chooses only its stores and the source
+    // of its reads.
     if subject.kind != .store, let use = blueprints.owner(ofPath: subject.path) {
       let entry = use.entries["operations", subject.name]
       guard stage == .stores || stage == .reads && entry?["reads_from"] == nil else { return false }
@@ -128,8 +129,8 @@ final class Builder: Sendable {
 }
 
 extension Sketch {
-  /// Sets an option's keys on an entry, unless the entry already has the first key. Returns whether
-  /// anything changed.
+  /// Adds an option's YAML keys to the spec entry at `path`, unless the entry already has the first
+  /// of those keys. Returns whether anything changed.
   fileprivate mutating func fill(_ edits: YAMLValue, at path: [String]) -> Bool {
     let before = tree[path[0]][path[1]]
     for (index, edit) in edits.entries.enumerated() {

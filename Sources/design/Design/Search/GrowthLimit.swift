@@ -10,7 +10,8 @@ package struct GrowthLimit: Sendable {
   package private(set) var holdsAt = 1.0
   /// The smallest load multiple at which the design must change; `nil` if all those tried hold.
   package private(set) var breaksAt: Double?
-  /// The problem at `breaksAt`, as a sentence; `nil` if a better pattern merely becomes applicable.
+  /// What fails at the load multiple `breaksAt`, as a sentence; `nil` if nothing fails and the
+  /// design changes only because a better pattern becomes applicable.
   package private(set) var reason: String?
   /// The change to make at `breaksAt`, as a verb phrase; `nil` if no candidate scores as well as
   /// the current design.

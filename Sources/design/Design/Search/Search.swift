@@ -23,7 +23,8 @@ struct Search {
   private(set) var candidates: [Candidate] = []
   /// Why no design is possible.
   private(set) var obstacles: [String] = []
-  /// Whether the limit on analyses left alternatives to the best candidate untried.
+  /// Whether the search reached its maximum number of analyses before it had tried every variation
+  /// of the best candidate.
   private(set) var isExhausted = false
   private var tried: Set<Selection> = []
   private var trees: Set<SpecTree> = []
@@ -33,8 +34,8 @@ struct Search {
   static let analysisLimit = 72
   /// The number of top candidates whose variations are tried until a sound design is found.
   private static let beamWidth = 3
-  /// The most subsystems that are searched alone, and the limit on the analyses that combine
-  /// subsystems or stores.
+  /// The maximum number of subsystems to search separately, and the maximum number of analyses to
+  /// spend on combining subsystems or stores.
   private static let (subsystemLimit, combinationLimit) = (3, 16)
 
   /// Runs the search, starting from the candidate with the choices in `start`.
@@ -111,7 +112,8 @@ struct Search {
     evaluate(Array(neighbors(of: best, by: best.sketch.merges).prefix(budget)))
   }
 
-  /// Tries to repair the candidate closest to the default stores before it is ruled out.
+  /// Tries to repair the candidate whose stores are closest to the defaults, by varying its other
+  /// choices, before that candidate is ruled out.
   mutating func repairSimplest() {
     budget = Self.budget(for: input, within: Self.combinationLimit)
     var expanded: Set<Int> = []
@@ -145,7 +147,8 @@ struct Search {
 
   private func next(besides expanded: Set<Int>) -> Int? {
     let (ranking, isSound) = (ranking, best?.score.isSound == true)
-    // A vendor-free search keeps each topic's best option unless the analysis finds a problem.
+    // Without products, try no variations of the top-ranked options unless the design has a
+    // problem.
     let width = input.isVendorFree ? (isSound ? 0 : 1) : isSound ? 1 : Self.beamWidth
     return ranking.prefix(width).first { !expanded.contains($0) }
   }

@@ -25,7 +25,7 @@ struct Sketch: Sendable {
   var moves: [Variation] = []
   /// The moves that replace several stores with a new one.
   var merges: [Variation] = []
-  /// The constraints that the sketch ignores, to find out what they cost.
+  /// The user's constraints that this design deliberately breaks, to find out what they cost.
   var broken: [String] = []
   /// Why the sketch cannot be completed.
   var obstacles: [String] = []
@@ -101,7 +101,7 @@ struct Sketch: Sendable {
     return name
   }
 
-  /// Changes the keys of an operation and of each of its steps.
+  /// Applies `edit` to the YAML of an operation and of each of its steps.
   mutating func editParts(of operation: String, _ edit: (inout YAMLValue) -> Void) {
     var value = operations[operation]
     edit(&value)

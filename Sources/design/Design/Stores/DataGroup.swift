@@ -6,7 +6,7 @@ import SystemModel
 
 /// Data items that must share a store, because one transaction writes them or the spec says so.
 struct DataGroup {
-  /// The highest availability SLO that is planned for with one region.
+  /// The highest availability SLO for which a single region is considered enough.
   private static let regionalAvailability = 0.9999
   /// The shortest RTO, in seconds, and the highest availability SLO that leave time to restore a backup.
   private static let restoring = (recovery: 3600.0, availability: 0.995)
@@ -316,7 +316,8 @@ extension OperationNode {
     }
   }
 
-  /// Whether the operation loads batches of events, and totals that the store derives from them.
+  /// Whether the operation consumes events in batches, and writes only analytics or telemetry data,
+  /// such as the events and the totals that the store derives from them.
   fileprivate var isLoader: Bool {
     value.batch != nil && !consumes.isEmpty && writes.allSatisfy { $0.isOf(.analytics, .telemetry) }
   }

@@ -4,7 +4,7 @@ import SystemModel
 import TextFormatting
 import YAMLDocument
 
-/// The region of a quorum that votes, but serves no requests.
+/// A region that votes in a quorum, but serves no requests.
 struct WitnessRegion: Sendable {
   let region: String
   /// The cloud region, if the spec does not declare it.
@@ -30,7 +30,7 @@ struct Placement: Sendable {
   /// The kinds of store that suit its data, and the capabilities that the data needs.
   var demand: (kinds: [Archetype], needs: [String]) = ([], [])
 
-  /// The replication scheme if the approach chose it; `nil` if the kind of store implies it.
+  /// The replication scheme if it was chosen explicitly; `nil` if the kind of store implies it.
   var explainedScheme: Scheme? {
     scheme?.isImplied == false ? scheme : nil
   }
@@ -235,7 +235,8 @@ extension DesignInput {
     }
     let places = ProductLayout(placement.offering, placement.layout).replicas(
       in: placement.regions, witness: placement.witness?.region, tolerating: faults, zones: zones)
-    // A vendor-free store shows that all replicas accept writes only through their `leader` role.
+    // A vendor-free store has no product to imply that all replicas accept writes, so give each
+    // replica the `leader` role.
     return placement.offering.isVendorFree && placement.merges
       ? places.map { ["place": $0, "role": "leader"] } : places
   }

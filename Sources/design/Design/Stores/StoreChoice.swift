@@ -36,7 +36,8 @@ struct StoreChoice {
     ]
   }
 
-  /// The declared stores whose product has no layout in the catalog for their data and cloud.
+  /// The declared stores for whose product the catalog has no deployment layout that suits the
+  /// store's data and cloud.
   static func storesWithoutLayout(in tree: SpecTree, _ workload: Workload) -> [StoreNode] {
     let choice = StoreChoice(workload, tree)
     return zip(choice.groups, choice.eligible).filter { $1.isEmpty }.compactMap(\.0.store).filter {
@@ -292,8 +293,8 @@ struct StoreChoice {
     let members = Dictionary(grouping: groups.indices) { values[$0] }
     for value in unique(values) {
       let store = addStore(value, for: members[value]!, to: &sketch)
-      // Try no alternatives to a store that the spec declares without data, as it is meant for this
-      // data.
+      // If the spec declares a store but assigns it no data, the user meant it for these groups, so
+      // try no alternatives to it.
       if value == "@\(store)", input.analysis.facts.graph.store(store)?.data.isEmpty == true {
         continue
       }
@@ -410,7 +411,8 @@ struct StoreChoice {
     }
   }
 
-  /// Offers each store that could hold the groups together with the other data of their operations.
+  /// Adds a search move for each general-purpose store that could hold both the groups in `members`
+  /// and other groups that the same operations use.
   private func offerMerges(of members: [Int], store: String, to sketch: inout Sketch) {
     let users = members.flatMap { groups[$0].users }
     let related = groups.indices.filter { index in

@@ -14,7 +14,7 @@ struct DesignInput: Sendable {
   private(set) var openStores: [String] = []
   /// The items whose store the design chooses or completes.
   private(set) var openItems: Set<String> = []
-  /// The declared operations that are built already. They get only the fixes of their findings.
+  /// The operations that are already implemented. The designer changes them only to fix findings.
   private(set) var builtOperations: Set<String> = []
   /// The regions that can hold servers and data.
   private(set) var regions: [String] = []
@@ -23,9 +23,11 @@ struct DesignInput: Sendable {
   /// The cloud whose services the design may use.
   private(set) var cloud: String?
 
-  /// The options that may not be used for a subject, because what they added failed the analysis.
+  /// The `[option ID, subject]` pairs that the designer must not use, because the operations or
+  /// items that the option added failed the analysis.
   var withheld: Set<[String]> = []
-  /// Whether the stores are reference algorithms, from which the approach is chosen.
+  /// Whether stores are specified only by their replication algorithms, without products. The
+  /// designer chooses the approach in this mode.
   private(set) var isVendorFree = false
   /// The scheme that the approach gives each item, which its product must implement.
   var schemes: [String: Scheme] = [:]
@@ -93,7 +95,8 @@ struct DesignInput: Sendable {
     }
     self.tree = tree
     self.tree.listEntries(of: spec.blueprints)
-    // Mark the target as greenfield, so that it still counts as new once it has stores.
+    // Mark the generated spec as greenfield, so that it still counts as a new system once it has
+    // stores.
     if graph.isUnbuilt { self.tree.rest.fill(["system": ["stage": "greenfield"]]) }
     for name in spec.assumedRemoteClients.sorted() {
       self.tree["operations"][name]["from"] = graph.operation(name).map { .texts($0.clientRegions) }

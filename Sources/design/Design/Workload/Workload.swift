@@ -152,7 +152,8 @@ extension BudgetSheet {
 }
 
 extension OperationNode {
-  /// The items per second at which a burst meets its deadline; `nil` unless both are declared.
+  /// The items per second needed to process a burst within its deadline; `nil` unless the spec
+  /// declares both the burst and the deadline.
   var burstRate: Double? {
     guard let burst = value.burst?.value,
       let deadline = plan.requirements.deadline?.value.inSeconds, deadline > 0

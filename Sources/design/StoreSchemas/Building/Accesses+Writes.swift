@@ -162,7 +162,8 @@ extension Accesses {
       // Do not reject a write that follows a call, because it must record the outcome however late.
       operation.calls.isEmpty || operation.lacksProtocol
     else { return [] }
-    // For the initial state, count from the insert, so that re-entering it does not reset expiry.
+    // In the initial state, measure the row's age from its creation, so that returning to that
+    // state does not postpone the expiry.
     let start: Column = states == rows.table.states.prefix(1).map(\.self) ? .createdAt : .statusAt
     return [Condition(start, .greater, .time(-lifetime.inSeconds))]
   }
