@@ -10,7 +10,8 @@ package struct DesignNotes: Sendable {
   private let sections: TargetSections
   package var unmet: [ProductRequest.Outcome] = []
   package var alreadyMet: [ProductRequest.Outcome] = []
-  /// Whether no design is available for comparison when the user's product constraints are ignored.
+  /// Whether there is no unconstrained design to compare with, that is, no design that was made
+  /// without the user's product constraints.
   package var lacksBaseline = false
   package var comparison: ScoreComparison?
 
@@ -18,7 +19,7 @@ package struct DesignNotes: Sendable {
 
   package init(_ sections: TargetSections) { self.sections = sections }
 
-  /// What a user must know before using the target.
+  /// A summary of the target design, with the caveats that a user must know before using it.
   package var markdown: String {
     let open = (target.verdict?.findings ?? []).prefix(10).map {
       "Open (\($0.rule.severity.rawValue)): \($0.label.phrase)"
@@ -43,8 +44,8 @@ package struct DesignNotes: Sendable {
     (unmet.map { $0.markdown + "\n" } + answer).joined(separator: "\n")
   }
 
-  /// The comparison of the designs with and without the product constraints, and notes on why they
-  /// are the same or cannot be compared.
+  /// A comparison of the designs with and without the user's product constraints. Notes explain why
+  /// the two designs are the same, or why they cannot be compared.
   private var answer: [String] {
     let remarks =
       lacksBaseline

@@ -15,7 +15,7 @@ package struct FixSummary {
     package let resolved: [String]
     /// The findings that appear only after the fix is applied.
     package let uncovered: [String]
-    /// The paths of the values that the fix changes through a YAML anchor.
+    /// The spec paths of the changed values that a YAML anchor shares among several places.
     package let shared: [String]
 
     package init(
@@ -118,7 +118,7 @@ package struct FixSummary {
       "\(MarkdownText.code(finding.shortName)): \(skipped.reason?.sentence ?? "It has no automatic fix.")\(advice)"
   }
 
-  /// Returns one line for each distinct fix, which names the first finding that has that fix.
+  /// Returns one line per distinct fix. Each line names the first finding with that fix.
   private func lines(_ fixes: [SpecFix]) -> [String] {
     fixes.uniqued(on: \.edits).map {
       "\(MarkdownText.code($0.finding.shortName)): \(MarkdownText.sentence($0.finding.rule.title))"

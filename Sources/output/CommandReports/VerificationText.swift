@@ -13,7 +13,8 @@ package struct VerificationText {
   private let causes: [VerificationReport.Cause]
   private let width: Int
 
-  /// The maximum number of causes that are shown with a trace. Any others appear only in the table.
+  /// The maximum number of root causes of violations that are shown with a trace. The remaining
+  /// violations appear only in the table of checks.
   private static let traceLimit = 50
 
   package init(_ report: VerificationReport, causes: [VerificationReport.Cause], width: Int = 100) {

@@ -11,8 +11,8 @@ struct FindingsSection {
   let result: ReportResult
   let isForPage: Bool
 
-  /// The minimum and maximum number of findings that the short review shows with their evidence and
-  /// complete fix.
+  /// Bounds on the number of findings that the short review shows in detail, with their evidence
+  /// and complete fix.
   private static let detailLimits = 3...12
 
   var findings: Review.Findings {

@@ -8,7 +8,8 @@ extension Review {
     package struct Item: Sendable {
       package let name: String
       package let isChosen: Bool
-      /// The author's description; `nil` if it has none, or all options have the same one.
+      /// The author's description of this option; `nil` if there is none, or if all options have
+      /// the same description.
       package let description: String?
       /// The advantages, the disadvantages and the author's reasons, each with its label.
       package let points: [Line]
@@ -20,7 +21,8 @@ extension Review {
     /// The table of differences and its caveats, as Markdown blocks.
     package let table: String
     package let items: [Item]
-    /// The benchmark of a decision on which the options differ, as Markdown blocks.
+    /// The benchmark results for a design decision that the options make differently, as Markdown
+    /// blocks.
     package let benchmark: String?
     /// The author's choice, and whether the comparison supports it, as Markdown blocks.
     package let outcome: String

@@ -4,7 +4,8 @@ import Markup
 import ReportModel
 import TextFormatting
 
-/// The report's steps with their numbers, followed by the checklist's gaps.
+/// The review's implementation plan: the report's numbered steps, followed by one step for each
+/// checklist item that needs work.
 struct PlanSection {
   let result: ReportResult
   let gaps: [Review.Checklist.Gap]

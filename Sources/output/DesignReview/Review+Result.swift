@@ -14,7 +14,8 @@ extension Review {
     func view(isForReview: Bool) -> TemplateParts {
       document.isForReview = isForReview
       var view = document.view
-      // Use the review's `figure` template variable, whose chart placeholders include the report's.
+      // Inherit the `figure` template variable from the review, because the review's version has
+      // all of the report's chart placeholders as well as its own.
       view.inherit("figure")
       return view
     }
@@ -84,7 +85,7 @@ extension Review {
       steps: (target.storeSteps + more.instructions + migration).map(Line.init))
   }
 
-  /// Returns the template variables under `target`.
+  /// Returns the variables that templates read from the review's `target` property.
   private static func view(_ target: ReportedTarget, _ more: ReviewContent.Target) -> TemplateParts
   {
     var view: TemplateParts = ["summary": target.summary]

@@ -19,7 +19,7 @@ package struct Review: Sendable {
   package let file: String
   /// The size of the system: `5 operations, 4 stores and 2 regions`.
   package let counts: String
-  /// The date that accepted risks were checked against; `nil` if none was given.
+  /// The date used to check whether accepted risks have expired; `nil` if none was given.
   package let date: String?
   /// The problem statement, non-goals and rationale from the spec; `nil` if it has none.
   package let author: AuthorStatement?
@@ -30,13 +30,14 @@ package struct Review: Sendable {
   package let context: ReviewContent.Context
   /// The target design; `nil` if the spec is too large for one.
   package let design: TargetSummary?
-  /// Whether the spec has no architecture, so that the review is of its proposal.
+  /// Whether the review covers a generated design, because the spec has no architecture of its own.
   package let isProposal: Bool
-  /// The main recommendation for an existing system, and the outcome of its plan.
+  /// The main recommendation for an existing system, and the expected result of following the
+  /// implementation plan.
   package let recommendation: String?
   /// The values for the partials that describe the target design.
   package let target: TemplateValue?
-  /// The values for the partials with the report's sections.
+  /// The template values for the partials that render the report's sections.
   package let report: TemplateValue
   /// The values for the partials of a proposal; `nil` unless `isProposal`.
   package let proposal: TemplateValue?
@@ -48,7 +49,8 @@ package struct Review: Sendable {
   package let topology: Diagram
   /// Whether there is a deployment to draw.
   package let hasTopology: Bool
-  /// A table of the components that the target changes; `nil` if there are none.
+  /// A table of the components that differ between the current design and the target design; `nil`
+  /// if there are none.
   package let topologyChanges: String?
   /// The reads, writes, calls and events of each operation.
   package let dataFlow: Diagram
@@ -59,7 +61,7 @@ package struct Review: Sendable {
   package let decisions: ReviewContent.Decisions
   /// The comparisons behind the design, as several Markdown blocks; `nil` if there are none.
   package let benchmarks: String?
-  /// The benchmarks that support a design decision. All do, so this equals `benchmarks`.
+  /// The same value as `benchmarks`, because every benchmark supports a design decision.
   package let mainBenchmark: String?
   package let furtherBenchmarks: String? = nil
   package let failureModes: ReviewContent.FailureModes
@@ -85,7 +87,8 @@ package struct Review: Sendable {
     package let relaxed: [Line]
     /// The rejected stores, and the conditions for revisiting the design.
     package let choices: [Line]
-    /// The new stores, what else to build for a proposal, and the stages of a migration.
+    /// The steps to implement the design: setting up new stores, building the other components of a
+    /// proposed system, and migrating in stages.
     package let steps: [Line]
   }
 
@@ -140,7 +143,8 @@ extension Review {
     package let caveats: String?
     /// The purpose of the system; `nil` if the spec gives none.
     package let purpose: String?
-    /// A table of the requirements and their results; `nil` for a proposal, which has its own.
+    /// A table of the requirements and their results; `nil` for a proposal, whose own sections
+    /// contain that table.
     package let requirements: String?
     /// The top risks, most important first.
     package let risks: [Line]
@@ -187,7 +191,7 @@ extension Review {
       package let question: String
       /// The team's answer, or a dash.
       package let answer: String
-      /// The answer according to the spec, with the findings that support it.
+      /// The answer that is inferred from the spec, with the findings that support it.
       package let shown: String
       /// The owner and due date, or a dash.
       package let owner: String
@@ -237,7 +241,7 @@ extension Review {
       package let settings: String?
       /// The conditions under which the finding does not apply.
       package let exception: String?
-      /// The title without the prefix that marks a finding to verify.
+      /// The title without the `Verify:` prefix that marks an unconfirmed finding.
       package let heading: String
       /// A one-line summary that gives the title, the location and the fix.
       package let line: String

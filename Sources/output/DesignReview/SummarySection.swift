@@ -33,8 +33,8 @@ struct SummarySection {
     return "**\(decision).** \(reason)\(work)"
   }
 
-  /// The report's headline. If all options share the top problem, describes a problem specific to
-  /// the chosen option instead.
+  /// The reason for the verdict, which is normally the report's headline. If all compared options
+  /// share the top problem, it describes a problem specific to the chosen option instead.
   private var reason: String {
     let steps = result.plan.value.steps.filter { $0.severity >= .medium }
     guard let options = result.options, let first = steps.first, options.isShared(first) else {

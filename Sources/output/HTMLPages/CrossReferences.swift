@@ -33,8 +33,8 @@ struct CrossReferences {
   static func linking(_ document: BlockDocument, parts: PageParts) -> BlockDocument {
     var references = CrossReferences(parts: parts)
     var document = document
-    // Process the headings first, so that a decision's ID links to its record and not to its table
-    // row.
+    // Register the headings as link targets first, so that a decision ID such as `D1` links to the
+    // decision's own section and not to its row in a table.
     var places: [Int: String] = [:]
     for (index, block) in document.blocks.enumerated() {
       guard case .heading(let level, let text) = block, level > 1 else { continue }

@@ -29,7 +29,8 @@ struct FindingsOverview {
   private var rows: [[[Inline]]] {
     var lines = 0
     return findings.indices.map(row).prefix { cells in
-      // Add one line for the final partial line of text and one for the row's padding.
+      // Estimate the row's height as the full lines of its longest cell, plus one partial line and
+      // one line of padding.
       lines += (cells.map(\.plain.count).max() ?? 0) / Self.capacity.characters + 2
       return lines <= Self.capacity.lines
     }

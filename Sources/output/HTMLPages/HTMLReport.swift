@@ -68,7 +68,7 @@ package struct HTMLReport {
     let review = Review(result, checklist: checklist, isForPage: true)
     let text = try MarkdownReview(review).render(template: template, partials: partials)
     var parts = PageParts(result, hasIDs: text.contains(/[ *]F1[ .:*]/))
-    // Do not show the verdict in a passing color while a condition for approval is open.
+    // If any condition for approval is still unmet, color the verdict as a warning, not a pass.
     if ["low", "clear"].contains(parts.verdictStyle), !review.summary.conditions.isEmpty {
       parts.verdictStyle = "medium"
     }

@@ -33,7 +33,7 @@ package struct PageParts {
     var excerpt: String { "source-\(index)" }
   }
 
-  /// The finding whose mark appears in a heading or cell.
+  /// Returns the finding whose `PageMarker` appears in the text of a heading or table cell.
   func finding(in text: [Inline]) -> FindingTag? {
     text.marks.lazy.compactMap { findings[$0] }.first
   }
@@ -91,8 +91,8 @@ package struct PageParts {
     // Leave the overview empty for a proposal, whose page has no finding cards to link to.
     let brief = result.system.isProposal ? [] : result.briefProblems.value
     figures[Review.overview] = FindingsOverview(findings: brief, hasIDs: hasIDs).html
-    // Exclude a folded report's minor findings from the filter, because they are list items and not
-    // cards.
+    // A report with collapsed details shows minor findings as list items. Exclude them from the
+    // filter, which applies only to finding cards.
     let cards = presented.prefix(result.detail == .folded ? result.plan.value.steps.count : .max)
     let filter = FilterControls(
       severities: Severity.allCases.reversed().filter { severity in

@@ -6,7 +6,8 @@ import ReportModel
 
 /// Writes a document as the parts of a page: header, table of contents, sections and footnotes.
 ///
-/// Sections nest by heading level. Each mark is replaced with its entry in `parts`, or dropped.
+/// Sections nest by heading level. Each `PageMarker` is replaced with its entry in `parts`, or
+/// dropped if it has no entry.
 package struct PageWriter {
   /// The parts of a page, as HTML.
   package struct Page {

@@ -6,7 +6,8 @@ import TextFormatting
 
 /// The members of the JSON report that are built from `ReportResult` rather than from the analysis.
 extension ReportResult {
-  /// The maximum number of steps that `next_steps` describes, and of further steps that it names.
+  /// The number of steps that `next_steps` describes in full. The same limit applies to the further
+  /// steps that it lists only by title.
   private static let nextStepLimit = 3
 
   package var nextSteps: [String] {

@@ -2,7 +2,8 @@ import Grouping
 import Markup
 import ReportModel
 
-/// The effect of each fault. A page shows it as a grid with one column per group of operations.
+/// A table of each fault's effect on the operations. An HTML page shows it as a grid with one
+/// column per group of operations.
 struct FaultTable {
   private typealias Effect = ReportedFigures.Fault.Effect
 

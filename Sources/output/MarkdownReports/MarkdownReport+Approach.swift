@@ -23,7 +23,7 @@ extension MarkdownReport {
     let (kept, unneeded) = (recommendation.kept, isProposal ? result.approach.value.unneeded : [])
     var blocks = [changes]
     if recommendation.explainsDecisions {
-      // An alternative that several decisions share is named once.
+      // If several decisions have the same alternative, mention it only for the first decision.
       var named: Set<String?> = []
       blocks += kept.prefix(limit(8)).map {
         paragraph($0, withAlternative: named.insert($0.alternative).inserted)
@@ -73,7 +73,8 @@ extension MarkdownReport {
   private func paragraph(_ decision: ReportedApproach.Decision, withAlternative: Bool) -> String {
     let lead =
       "**\(decision.title)** for \(subjects(of: decision))\(decision.isToImplement ? " (to implement)" : "")."
-    // Omit the summary of a replication or election decision if its parameters already describe it.
+    // Omit the summary of a replication or election decision that has parameters, because the
+    // parameters already describe the decision.
     let isDescribed =
       [.replication, .election].contains(decision.aspect) && !decision.parameters.isEmpty
     let count = isDescribed ? 0 : decision.aspect == .consistency ? 1 : 2

@@ -23,8 +23,8 @@ extension MarkdownReport {
     lines += next.unchecked.map { "**Not checked:** \($0)." } + [next.coverage]
     lines += questions.map(Optional.some)
     lines += [
-      // Count the omitted questions only in a full report or a proposal. A proposal's questions are
-      // assumptions that the user must confirm.
+      // Only a full report or a proposal gives the number of omitted questions. A proposal needs
+      // the count because its questions are assumptions that the user must confirm.
       isProposal || isFull ? omission(next.questions.count - questions.count, "question") : nil,
       next.drills.isEmpty
         ? nil : "**Test in staging:** \(next.drills.joined(separator: ". Also ")).",
@@ -48,7 +48,7 @@ extension MarkdownReport {
     return sentences.isEmpty ? nil : sentences.joined(separator: " ")
   }
 
-  /// The commands that explain the leading decisions.
+  /// A sentence that suggests `dsdesign explain` commands for the report's first decisions.
   private var reading: String? {
     let recommendation = result.recommendation.value
     let commands = recommendation.kept.compactMap(\.page).uniqued().prefix(2).map {

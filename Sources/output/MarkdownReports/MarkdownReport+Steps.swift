@@ -101,7 +101,8 @@ extension MarkdownReport {
         ? isLeading || !isFolded ? figure : nil
         : isLeading ? SequenceDiagram(evidence.trace).markdown(diagramStyle) : nil
     }
-    // The diagram replaces the trace's summary, so only the assumptions need text.
+    // Except in a full report, a sequence diagram replaces the text summary of the trace, and only
+    // the trace's assumptions are printed.
     let trace =
       diagram != nil && !isFull
       ? step.evidence?.assumptions
@@ -134,7 +135,7 @@ extension MarkdownReport {
     return parts.compactMap(\.self).joined(separator: " · ")
   }
 
-  /// The reasoning and the sources, and the other findings of the step.
+  /// Returns the reasoning and sources for a step's main finding, followed by its related findings.
   private func background(_ step: ReportedStep) -> [String] {
     guard let main = step.reasoning.first else { return [] }
     let related = step.reasoning.dropFirst().map {

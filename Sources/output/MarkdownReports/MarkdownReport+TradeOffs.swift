@@ -95,7 +95,8 @@ extension MarkdownReport {
     let all = result.failures.value
     guard !all.rows.isEmpty else { return nil }
     let shown = all.rows.prefix(limit(10))
-    // Give each effect and loss its own row, and name the failure only in the first.
+    // A failure can span several rows, with at most one effect and one data loss in each. Name the
+    // failure only in its first row.
     let rows = shown.flatMap { row in
       let losses = row.losses.isEmpty ? [row.coversLoss ? "none" : "–"] : row.losses
       return (0..<max(row.effects.count, losses.count)).map { index -> TemplateParts in

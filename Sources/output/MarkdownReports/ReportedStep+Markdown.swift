@@ -78,7 +78,7 @@ extension ReportedStep {
 
   package var evidenceParagraph: String? { evidence.map { "**Trace.** \($0.summary)" } }
 
-  /// The patch, and the product's own commands.
+  /// The step's code blocks: the patch to the spec, followed by product-specific commands.
   var code: [Snippet] { (patch.map { [Snippet(language: "diff", text: $0)] } ?? []) + snippets }
 
   private func fixParagraph(_ text: String) -> String {
@@ -94,10 +94,11 @@ extension ReportedStep {
       + (unpatched.isEmpty ? "" : " In the spec: \(unpatched.joined(separator: ", ")).")
   }
 
-  /// Renders the fix for a numbered plan. The general cost and the questions appear in other
-  /// sections.
+  /// Renders the fix as part of a numbered plan. Omits the general description of its cost and the
+  /// open questions, which appear in other sections.
   ///
-  /// - Parameter option: The recommended option of the step's conflict, which is not repeated.
+  /// - Parameter option: The text of the recommended option, if the step resolves a requirement
+  ///   conflict. The fix does not repeat this text.
   func fixBlocks(inPlanWith code: [String], option: String?) -> [String] {
     let paragraphs = actions.chunked { $1.remainingProblem == nil }.map {
       $0.map(\.text).joined(separator: " ")
@@ -115,9 +116,9 @@ extension ReportedStep {
     return [fixParagraph(fix)] + (withCode ? code.map(\.markdown) : []) + needs + notes + questions
   }
 
-  /// Everything below the heading.
+  /// Renders the whole step except its heading.
   ///
-  /// - Parameter diagram: The trace as a block, if it is to be drawn.
+  /// - Parameter diagram: A Markdown block with a diagram of the trace, or `nil` for no diagram.
   package func markdown(diagram: String? = nil) -> String {
     ([placeLine, problem, evidenceParagraph, diagram, consequencesParagraph].compactMap(\.self)
       + fixBlocks())

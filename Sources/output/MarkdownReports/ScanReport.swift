@@ -6,7 +6,7 @@ import SystemModel
 
 /// The Markdown report of a scan, which lists the findings and then describes the scan's coverage.
 package struct ScanReport {
-  /// The result for the findings that are described individually.
+  /// The analysis result, without the findings in `aside` and `stagingRedundancy`.
   private let result: ReportResult
   private let model: DeploymentModel
   private let aside: [ReportedFinding]

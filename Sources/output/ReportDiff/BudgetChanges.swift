@@ -26,8 +26,9 @@ struct BudgetChange {
     }
     let (before, after) = (utilizations(oldRows), utilizations(newRows))
     let changes = Set(before.keys).union(after.keys).compactMap { key -> BudgetChange? in
-      // If a report lacks this failure scenario, use its value at peak load. Reports list a failure
-      // scenario only if it raises utilization or prompts a question about an unspecified input.
+      // If a report lacks this failure scenario, fall back on the utilization at peak load, because
+      // a report omits a scenario that neither raises utilization nor prompts a question about an
+      // unspecified input.
       let peak = [key[0], key[1], "peak"]
       let (was, now) = ((before[key] ?? before[peak])?.share, after[key] ?? after[peak])
       guard text(was) != text(now?.share) else { return nil }

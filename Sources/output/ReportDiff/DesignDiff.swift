@@ -8,7 +8,7 @@ package struct DesignDiff {
   package var newName: String
   /// The designs side by side, or `nil` if one of them is known only from its saved report.
   package var comparison: ReportedComparison?
-  /// Why a spec has no design to compare, as Markdown.
+  /// Markdown messages that explain why no design could be produced for one or both specs.
   package var obstacles: [String] = []
   /// Whether the new design is a generated proposal, whose line numbers do not match the user's
   /// file.
@@ -76,7 +76,8 @@ package struct DesignDiff {
     let missing = (findings.new + moreSevere).filter { finding in
       !finding.isPresumed && limits[finding.category].map { finding.severity >= $0 } ?? false
     }
-    // An unmet new requirement is not a lost guarantee, so track these operations separately.
+    // Track the operations that are new or have new requirements, because failing to meet a new
+    // requirement does not count as losing a guarantee.
     let withNewRequirements = Set(
       added.map(\.name) + pairs.filter { $0.new.needsMore(than: $0.old) }.map(\.new.name))
     let (resolved, arrived) = (Self.worst(findings.cleared), Self.worst(findings.new))
@@ -96,8 +97,8 @@ package struct DesignDiff {
       pairs, old.document["numbers"] ?? .null, new.document["numbers"] ?? .null)
   }
 
-  /// Returns the fingerprints of the findings in `new` that explain a requirement that `old`
-  /// already missed for the same reason.
+  /// Finds the requirements that are unmet for the same reason in both reports, and returns the
+  /// fingerprints of the findings that explain them in `new`.
   private static func explanations(in new: RecordedReport, ofUnmetIn old: RecordedReport)
     -> [String]
   {

@@ -78,9 +78,9 @@ struct DiffLines {
     return line("**Now accepted**", (diff.findings.new + changed).filter(\.isAccepted))
   }
 
-  /// The lines for findings that are no longer reported or are less severe. An unconfirmed finding
-  /// that disappears counts as answered rather than fixed. A finding that becomes unconfirmed does
-  /// not count as fixed either.
+  /// The lines for findings that are no longer reported or are less severe. Two cases are listed
+  /// separately and do not count as fixed: an unconfirmed finding that disappears, and a confirmed
+  /// finding that becomes unconfirmed.
   private var cleared: [String] {
     let changed = diff.findings.changed
     let byLabel = diff.findings.cleared.groups { [diff.changedLabel(behind: $0) ?? ""] }

@@ -13,7 +13,8 @@ struct GuaranteeChange: Hashable {
   let aspect: String
   let before: String
   let after: String
-  /// The direction of the change, or `nil` if the provided guarantee did not change.
+  /// Whether the guarantee became weaker, stronger or incomparable; `nil` if the change does not
+  /// affect the provided guarantee, as when only a requirement changes.
   let direction: GuaranteeOrder?
   /// A description of the guarantees lost and gained, if `before` and `after` do not make them
   /// clear.
@@ -29,7 +30,8 @@ struct GuaranteeChange: Hashable {
 
   /// The failure, such as `zone us-east/a`, if the change concerns a single failure.
   var loss: String?
-  /// The data loss that appears or disappears, if nothing else about the failure changes.
+  /// A description of the data loss that the failure now causes or no longer causes. It is set only
+  /// if the failure's outcome is otherwise unchanged.
   var lostData: String?
 
   init(
@@ -46,8 +48,8 @@ struct GuaranteeChange: Hashable {
 }
 
 extension GuaranteeChange {
-  /// Returns the changed results of requirements that are identical in both designs. Results based
-  /// on estimates are left to `NumberComparison`.
+  /// Returns a change for each requirement that is the same in both designs but has a different
+  /// result. Skips results that are based on estimates, which `NumberComparison` compares.
   static func ofRequirements(from old: RecordedReport, to new: RecordedReport) -> [GuaranteeChange]
   {
     typealias Status = ReportedRequirement.Status

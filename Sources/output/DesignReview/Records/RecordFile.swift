@@ -25,7 +25,8 @@ struct RecordFile {
   var status: String
   /// The lines of the front matter, verbatim.
   private var header: [Substring]
-  /// The values read from the front matter. Lines whose value is unchanged are not rewritten.
+  /// The status and subjects as they were read from the front matter, which are kept so that only
+  /// the lines whose values have changed are rewritten.
   private var written: (status: String, subjects: [String])?
   /// The text between the front matter and the marker.
   var body: String

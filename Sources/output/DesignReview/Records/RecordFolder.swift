@@ -4,14 +4,15 @@ import Markup
 import ReportModel
 import TextFormatting
 
-/// Reconciles a report's decisions with a folder of decision records, one file per decision.
-/// A review of alternatives adds one record, for the choice between them. A review of one spec adds
-/// those of the decisions that are hard to reverse. Every existing record is maintained.
+/// Reconciles a report's decisions with a folder of decision records, one file per decision. A
+/// review of alternatives adds one record, for the choice between them. A review of one spec adds a
+/// record for each decision that is hard to reverse. Both kinds of review keep all existing records
+/// up to date.
 ///
 /// A record covers one topic for a set of subjects, and stays active while the decision is
 /// unchanged. A proposed record is regenerated from the analysis; an accepted or rejected one is
 /// left alone. When a decision changes, it gets a new number and the old record names its
-/// successor. Text below the marker is never modified.
+/// successor. The user's notes, below the record's marker line, are never modified.
 package struct RecordFolder {
   /// A file to write.
   package struct Change: Sendable, Equatable {
@@ -20,7 +21,7 @@ package struct RecordFolder {
     /// The complete contents of the file.
     package let text: String
     package let isNew: Bool
-    /// Whether text above the marker, which someone may have edited, is regenerated.
+    /// Whether the change overwrites the record's generated text, which someone may have edited.
     package let replacesBody: Bool
   }
 
@@ -76,7 +77,8 @@ package struct RecordFolder {
       rest.removeAll(where: held.contains)
       if records[index].isProposed { records[index].body = body(held) }
     }
-    // Add a record only for a key decision, or to supersede an outdated record on any topic.
+    // Add a record only if the decision is important enough to have one, or if an outdated record
+    // on the same topic must be superseded.
     rest = rest.filter { name in
       choice.isKey && result.options == nil
         || related.contains { records[$0].subjects.contains(name) }
@@ -157,7 +159,7 @@ package struct RecordFolder {
     return current
   }
 
-  /// The file name of the active record, keyed by topic, subject and option.
+  /// The file names of the active records, keyed by topic, subject and option.
   private var holders: [String: String] {
     var holders: [String: String] = [:]
     for record in records where record.isActive {

@@ -35,7 +35,8 @@ struct BarChart {
   static let labelLength = 40
   private static let lineHeight = 16.0
 
-  /// The fraction of the width that the bars use. The rest fits the longest value on a phone.
+  /// The fraction of the chart's width that the bars use. The remainder leaves room for the longest
+  /// value label on a phone screen.
   var width: Double {
     let values = ChartText.width(of: bars.map(\.shown), characterWidth: 8)
     return min(0.68, max(0.2, 1 - values / Self.narrowest))

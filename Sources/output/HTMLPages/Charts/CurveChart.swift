@@ -6,7 +6,7 @@ struct CurveChart {
     let label: String
     /// The second line of the legend entry.
     let detail: String
-    /// The probability at a value on the axis.
+    /// Returns the curve's probability at a given value on the horizontal axis.
     let share: (Double) -> Double
     /// A value to mark with a vertical line.
     var bound: Double?

@@ -1,8 +1,8 @@
 import Markup
 import ReportModel
 
-/// The chart of a benchmark. The first benchmark gets a request timeline if it has one; others get
-/// bars.
+/// The chart of a benchmark. The report's first benchmark is drawn as a timeline of requests if it
+/// has that data. All other benchmarks are drawn as bar charts.
 struct EvidenceFigure {
   let comparison: ReportedEvidence.Benchmark
   /// The benchmark's index in the report, which makes the element IDs unique.
@@ -22,7 +22,8 @@ struct EvidenceFigure {
       caption: "The results from the table above in which the options differ.", svg: markup.text)
   }
 
-  /// Charts a column; `nil` if it is the same in every row.
+  /// Returns a bar chart of one column of the benchmark's results; `nil` if a value is missing or
+  /// all options have the same value.
   private func chart(_ column: Int) -> BarChart? {
     let figures = comparison.options.compactMap { $0.figures[column] }
     guard figures.count == comparison.options.count, Set(figures.map(\.text)).count > 1 else {

@@ -141,7 +141,7 @@ struct FlowFigure {
   }
 }
 
-/// The SVG paths of the shapes that fill a cell.
+/// Builds the SVG path of a box's shape, sized to fill the box's cell in the layout.
 private struct Outline {
   private let (left, top, width, height): (Double, Double, Double, Double)
 

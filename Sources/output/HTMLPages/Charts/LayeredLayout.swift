@@ -1,6 +1,6 @@
-/// Arranges a graph in rows from top to bottom, within a given width if it can.
+/// Arranges a graph in rows from top to bottom, within a given width if possible.
 ///
-/// A label, and an edge that passes a row, take their own space in that row. Nothing can therefore
+/// Each label, and each edge that crosses a row, has its own space in the row, so nothing can
 /// overlap a box or a label.
 /// - Source: Sugiyama, Tagawa & Toda 1981, with rows of limited width.
 struct LayeredLayout {
@@ -73,8 +73,8 @@ struct LayeredLayout {
       }
       let ready = waiting.filter { box in
         let uppers = links.filter { $0.lower == box }.map(\.upper)
-        // Place a box without upper neighbors only when it is next in order, to keep its edges
-        // short.
+        // Delay a box that has no incoming edges until it is the first unplaced box. Placing it in
+        // an earlier row would lengthen its outgoing edges.
         return box == first || !uppers.isEmpty && !uppers.contains(where: waiting.contains)
       }
       let lanes = Self.gap * Double(open.count)
@@ -131,7 +131,8 @@ struct LayeredLayout {
       let isDown = sweep % 2 == 0
       for row in isDown ? Array(rows.indices) : rows.indices.reversed() {
         let keyed = rows[row].map { ($0, mean(isDown ? cells[$0].above : cells[$0].below, or: $0)) }
-        // Reverse ties in every other pair of sweeps, to escape a local minimum.
+        // In the last two of every four sweeps, reverse the order of tied cells, to escape a local
+        // minimum in the number of crossings.
         rows[row] = (sweep % 4 < 2 ? keyed : keyed.reversed()).sorted { $0.1 < $1.1 }.map(\.0)
         number(row)
       }

@@ -6,7 +6,8 @@ struct RangeChart {
     let label: String
     /// A text summary of the row.
     let detail: String
-    /// The median, the upper end of typical values, and the end of the tail, in ascending order.
+    /// Three ascending percentiles: the median, a high one such as p99, and a tail one such as
+    /// p99.9.
     let points: (middle: Double, common: Double, tail: Double)
     /// The limit that `points.common` is compared with.
     var limit: Double?
