@@ -50,7 +50,8 @@ package struct DraftQuestion {
   package let suggestion: String
   /// The facts of the draft that the question is about.
   var facts: [DraftFact] = []
-  /// Whether an answer may capture only part of `facts`, so that the rest is listed as omitted.
+  /// Whether an answer might not cover everything in `facts`. If so, the facts are listed as partly
+  /// omitted from the spec even after the user answers.
   var isPartial = false
   /// Converts an answer to spec edits. Returns `nil` for an invalid answer, and an empty array if
   /// the user chooses to omit `facts`.

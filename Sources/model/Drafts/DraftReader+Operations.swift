@@ -156,8 +156,9 @@ extension DraftReader {
     }
   }
 
-  /// The questions that ask which data an operation uses, if the draft gives it no work. Writers
-  /// come first, so that the items they introduce can be suggested for the readers.
+  /// The questions that ask which data an operation uses, for each operation with no reads, writes,
+  /// steps, calls or events. Write operations come first, so that the data items they introduce can
+  /// be suggested for the read operations.
   var dataQuestions: [DraftQuestion.Pending] {
     let idle = (spec["operations"]?.entries ?? []).filter { operation in
       !["reads", "writes", "steps", "calls", "publishes", "consumes"].contains {
@@ -181,7 +182,8 @@ extension DraftReader {
     let (use, likely) = (uses[name] ?? DataUse(), likelyKind(of: name))
     let known = spec["data"]?.keys ?? []
     let words = DraftVocabulary.words(in: name)
-    // Treat only the first known verb as the verb, so that `post` is the noun in `create_post`.
+    // If several words of the operation's name can be verbs, take the first as the verb. In
+    // `create_post`, for example, `post` is then the noun.
     let verb = words.firstIndex { vocabulary.lookUp($0, in: "verbs") != nil } ?? 0
     let noun = words.indices.last { $0 != verb && Int(words[$0]) == nil }.map { words[$0] }
     let fresh = likely == "read" && !known.isEmpty ? nil : noun

@@ -118,7 +118,8 @@ extension DraftReader {
     return true
   }
 
-  /// Declares the regions in a list of nodes. The rest is ambiguous, and is saved for a question.
+  /// Declares the regions that a list of nodes mentions. The list's other details are ambiguous, so
+  /// they are saved for a question to the user.
   private func readNodes(_ fact: DraftFact, of store: String?) {
     for node in fact.value.items + fact.value.entries.map(\.value) {
       let place = node.entries.first {

@@ -113,8 +113,8 @@ extension DraftReader {
     }
   }
 
-  /// Suggests replica locations by spreading the smallest count in `facts` over the regions and
-  /// zones.
+  /// Suggests replica locations, spread over the regions and zones. The number of replicas is the
+  /// smallest count that `facts` specify.
   private func replicas(for facts: [DraftFact], in spec: YAMLValue) -> [String] {
     let counts = facts.compactMap { fact in
       let count =

@@ -61,7 +61,7 @@ extension DraftReader {
     return values.first { SpecFormat.accepts($0, at: path) }
   }
 
-  /// Sets the spec key that `meaning` maps the fact to, or queues a question if the value is
+  /// Writes the fact's value to the spec key `meaning.target`, or queues a question if the value is
   /// ambiguous. Returns `false` if neither is possible.
   func readValue(
     _ fact: DraftFact, as meaning: DraftVocabulary.Meaning, _ term: DraftVocabulary.Term,

@@ -26,7 +26,7 @@ final class DraftReader {
   var ambiguities: [Ambiguity] = []
   /// The operations that the draft calls idempotent.
   var repeats: [DraftFact] = []
-  /// What the operations and requirements ask for in the author's own words. Some are invariants.
+  /// The free-text statements in the draft's operations and requirements. Some describe invariants.
   var statements: [DraftFact] = []
 
   init(_ root: YAMLNode, vocabulary: DraftVocabulary, isProduct: @escaping (String) -> Bool) {

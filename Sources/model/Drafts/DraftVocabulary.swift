@@ -19,8 +19,8 @@ package struct DraftVocabulary: Sendable {
     var suggestion: String? { entry["suggest"]?.text }
     var needsConfirmation: Bool { entry["confirm"] != nil }
 
-    /// Translates a draft's value to a value for the `target` key, or to a map of other keys to
-    /// set.
+    /// Translates a value written in a draft. The result is either a value for the spec key
+    /// `target`, or a map of other spec keys and their values.
     func value(for written: String) -> YAMLValue? {
       let word = DraftVocabulary.words(in: written).joined(separator: "-")
       return entry["values"]?.entries.first { $0.key.hasWord(word) }?.value

@@ -42,7 +42,8 @@ package struct RewrittenDraft {
     let corrections = removeInvalid()
     pending += corrections
     let unknown = reader.leftovers.groups(by: \.text).map { $0[0] }
-    // An ambiguous fact needs no question if another fact has set its keys, so list it as omitted.
+    // If other facts have already set all the spec keys of an ambiguous fact, the user is not asked
+    // about that fact, so list it as omitted.
     omitted += reader.ambiguities.filter {
       $0.paths.allSatisfy { reader.spec[at: $0] != nil }
     }.map(\.fact.text)
@@ -61,8 +62,8 @@ package struct RewrittenDraft {
     return (file, SystemDescription.read(file, uses: uses).1.filter { $0.severity == .error })
   }
 
-  /// Takes out the values that are invalid in their context, such as the name of an undeclared region,
-  /// and asks for each again.
+  /// Removes the spec values that are invalid in their context, such as the name of an undeclared
+  /// region. Returns questions that ask the user for replacements.
   private mutating func removeInvalid() -> [DraftQuestion.Pending] {
     var questions: [DraftQuestion.Pending] = []
     while case let (file, errors) = errors(in: spec), !errors.isEmpty,
@@ -105,7 +106,8 @@ package struct RewrittenDraft {
   package mutating func nextQuestion() -> DraftQuestion? {
     while let first = pending.first {
       if let question = first(spec) { return question }
-      // Keep this question, because the answer to a skipped question may make it necessary.
+      // This question is not needed now, but the answer to an earlier, skipped question could make
+      // it necessary, so keep it with the skipped questions.
       if !skipped.isEmpty { skipped.append(first) }
       pending.removeFirst()
     }

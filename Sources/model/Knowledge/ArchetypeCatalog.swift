@@ -58,7 +58,8 @@ package struct StoreLayout: Sendable {
   /// The time to recover from a region outage, or `nil` if the layout does not survive one.
   package let failoverSeconds: Double?
   let properties: [Property]
-  /// The IDs of the other layouts in which a product gives at least the same guarantees.
+  /// The IDs of the layouts that can replace this one because they give at least the same
+  /// guarantees.
   package let substitutes: [String]
 
   package var isSingleNode: Bool { id == "single-node" }
@@ -86,7 +87,8 @@ package struct Archetype: Sendable {
       case selfHosted = "self-hosted"
       /// The configuration is available only as a managed service.
       case rented
-      /// Proposed only if the user requires it, names it or lists it among the team's skills.
+      /// The offering is proposed only if the user requires it, names it or lists it among the
+      /// team's skills.
       case onRequest = "on-request"
       /// In a quorum across regions, the third region votes but holds no data.
       case witness
@@ -110,8 +112,8 @@ package struct Archetype: Sendable {
     package let title: String?
     /// The database engine that the product runs, as named in `team.skills`.
     package let skill: String?
-    /// The cloud provider, if this offering is its managed service for a product that also runs
-    /// elsewhere.
+    /// The cloud provider that hosts this offering as a managed service. It is set only if the
+    /// product itself is also available elsewhere.
     package let platform: String?
     /// The product settings that apply in every layout.
     package let settings: YAMLValue
@@ -135,7 +137,7 @@ package struct Archetype: Sendable {
     let terms: [String: [String: String]]
     /// The spec keys that override the default backup policy.
     package let backups: [YAMLValue.Entry]
-    /// The most read replicas that the product allows.
+    /// The maximum number of read replicas that the product allows.
     package let mostReaders: Int?
     let properties: [Property]
 

@@ -2,16 +2,17 @@ import Diagnostics
 import Expressions
 import YAMLDocument
 
-/// A question about failure that a team answers once for the whole system.
+/// A checklist question about failure handling, which a team answers once for the whole system.
 ///
-/// The evidence in the spec is evaluated for each subject, and the worst result is used.
+/// An answer is also inferred from the spec for each subject, such as a store or an operation, and
+/// the worst of those answers is used.
 public final class ChecklistItem: Sendable {
   /// The item's ID, which is also its key in answers files.
   public let id: String
   public let title: String
   /// The question.
   public let asks: String
-  /// The finding rules whose findings contradict a positive answer.
+  /// The IDs of the rules whose findings contradict a "yes" answer to the question.
   public let rules: [String]
   /// The categories in which a finding of any rule contradicts a positive answer.
   package let categories: [String]

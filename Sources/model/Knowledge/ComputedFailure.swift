@@ -3,10 +3,11 @@
 public struct ComputedFailure: Sendable {
   /// The default frequency, used if the spec does not determine one.
   public let often: FailurePattern.Rated?
-  /// The categories of findings that report the same problem, if their fix is in one of
-  /// `milestones`.
+  /// The finding categories that describe this same failure. A finding in one of them counts as the
+  /// same failure only if its fix belongs to one of `milestones`.
   public let categories: Set<String>
-  /// The milestones whose findings affect this failure; empty means all.
+  /// The plan milestones that are relevant to this failure: a finding affects the failure if its
+  /// fix belongs to one of them. An empty set matches every milestone.
   public let milestones: Set<String>
   /// The decision topics that affect this failure.
   public let topics: Set<String>

@@ -1,5 +1,5 @@
-/// A failure mode that cannot be found by simulating component outages. The findings determine
-/// whether it affects a system.
+/// A failure mode that cannot be found by simulating component outages. A system is vulnerable to
+/// it if the analysis reports a finding in one of `categories`.
 public struct FailurePattern: Sendable {
   /// A description with its rating from 1 to 5.
   public struct Rated: Sendable {
@@ -16,7 +16,7 @@ public struct FailurePattern: Sendable {
   public let categories: Set<String>
   /// How often the failure occurs.
   public let often: Rated
-  /// The effect, rated for a high-severity or critical finding.
+  /// The failure's impact. Its rating assumes that the underlying finding is high or critical.
   public let effect: Rated
   /// How the failure is detected.
   public let detection: Rated

@@ -75,7 +75,7 @@ public struct KnowledgeBase: Sendable {
   var lazyPatterns: [Once<[FailurePattern]>] = []
   var lazyFailures: [Once<[ComputedFailure.Kind: ComputedFailure]>] = []
 
-  /// Returns the topic that decides the given design aspect for the whole report.
+  /// Returns the decision topic that determines the given design aspect, such as replication.
   public func topic(deciding matter: DecisionTopic.DecidedAspect) -> DecisionTopic? {
     decisions.first { $0.decides == matter }
   }

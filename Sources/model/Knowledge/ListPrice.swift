@@ -16,8 +16,8 @@ package struct ListPrice: Sendable {
     case coldGB = "cold_gb"
     case millionWrites = "million_writes"
     case millionReads = "million_reads"
-    /// Provisioned write and read capacity are accepted but ignored, because requests are priced on
-    /// demand.
+    /// Price files can list provisioned write and read capacity, but those prices are ignored
+    /// because cost estimates use on-demand pricing.
     case writeCapacity = "write_capacity"
     case readCapacity = "read_capacity"
     case writtenGB = "written_gb"
@@ -38,7 +38,7 @@ package struct ListPrice: Sendable {
   package let tiers: [Unit: Tiers]
   /// The write throughput of one capacity unit in MB/s, and the minimum number of units to buy.
   package let unit: (megabytes: Double, least: Double)
-  /// The month of the source, as `YYYY-MM`.
+  /// The date of the price's source, as `YYYY-MM`.
   package let date: String
 }
 

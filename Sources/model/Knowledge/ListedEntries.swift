@@ -61,7 +61,7 @@ public struct QuestionText: Sendable {
   public let subject: SubjectKind
   /// The question.
   public var asks: TextTemplate { words.value }
-  /// Whether it asks for a place, a number or a name, so that "yes" and "no" do not answer it.
+  /// Whether the question asks for a place, a number or a name, rather than for "yes" or "no".
   package let asksForValue: Bool
 }
 

@@ -17,7 +17,8 @@ extension EntryReader {
     let use = word(fields["stage"], "stage", as: DesignUse.Stage.self).map {
       DesignUse(stage: $0, compares: text(fields["compare"], "compare") == "true")
     }
-    // Designer-only topics get the facts of the findings stage, which include the capacity budgets.
+    // If only the designer uses a topic, its expressions can read the same facts as finding rules,
+    // including the capacity budgets.
     let isForDesigner = use != nil && fields["current"] == nil
     let environment = bindingNames(
       fields["let"], in: scope(isForDesigner ? .findings : .decisions, subject))

@@ -82,7 +82,8 @@ extension EntryReader {
     pairs(node, "the list of questions").compactMap { pair in
       guard let fact = pair.key.scalarText else { return nil }
       let kind = String(Substring(fact.utf8.prefix { $0 != UInt8(ascii: ".") }))
-      // `topology` and `team` are not subjects, so their questions belong to the system.
+      // `topology` and `team` are not kinds of subject, so questions about them use the `system`
+      // subject.
       guard
         let subject = ["topology", "team"].contains(kind) ? .system : SubjectKind(rawValue: kind)
       else {

@@ -39,8 +39,9 @@ public struct KnowledgeFiles: Sendable {
     }
   }
 
-  /// Parses the files now rather than on first use. A second caller shares the remaining work
-  /// instead of waiting, because a thread that waits for a mutex keeps its core busy.
+  /// Parses the files now rather than on first use. A concurrent caller helps to parse the
+  /// remaining files instead of blocking, because a thread that waits for a mutex would occupy a
+  /// core anyway.
   package func load() {
     let queue = queue.value
     guard queue.next.load(ordering: .relaxed) < queue.files.count else { return }

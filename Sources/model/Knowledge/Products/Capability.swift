@@ -43,8 +43,8 @@ package enum Capability: String, Sendable, CaseIterable {
 package struct StoreCapability: Sendable {
   /// Whether the store has the capability, or `nil` if the catalog does not say.
   package var isOffered: Bool?
-  /// The feature's name in Markdown, or that of the closest feature if the capability is not
-  /// offered.
+  /// The product's name for the capability, in Markdown. If the product lacks the capability, this
+  /// is the name of its most similar feature.
   package var name: String?
   package var sources: [Source] = []
   /// The kinds of write that cannot be combined with the capability.

@@ -11,8 +11,9 @@ package enum GuaranteeOrder: String, Sendable {
   /// - Parameter required: The models whose loss makes the result `weaker`, regardless of any gain.
   package init?(from old: ModelSet, to new: ModelSet, required: ModelSet = .none) {
     let isGain = !old.implies(new)
-    // Do not count eventual consistency as lost in an upgrade. A product lists only one model, and
-    // most stronger models do not formally imply convergence.
+    // If the new models add a guarantee, assume that they also provide eventual consistency.
+    // Otherwise an upgrade would appear to lose it, because a product lists only one model and most
+    // stronger models do not formally imply convergence.
     let kept = isGain ? new.join(ModelSet([.eventual])) : new
     if kept.implies(old) {
       guard isGain else { return nil }

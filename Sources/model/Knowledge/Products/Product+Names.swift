@@ -1,6 +1,6 @@
 extension Product {
-  /// The settings that an alias implies, such as the engine in `aurora-mysql` or the trailing flag
-  /// in `rds-multi-az`.
+  /// Returns the settings that a product alias implies. For example, `aurora-mysql` selects the
+  /// MySQL engine, and `rds-multi-az` enables the Multi-AZ setting.
   public func settings(toldBy name: String) -> [(name: String, value: String)] {
     let name = ProductMention(name).name
     let key = Self.key(name)

@@ -116,7 +116,8 @@ public final class Product: Sendable {
   /// Published defects that affect some versions or configurations.
   public var reports: [ProductRemark] { parts.reports }
   package var hazards: [ProductHazard] { parts.hazards }
-  /// The settings that each profile and remark reads.
+  /// An index of the settings that each profile, rejected configuration and known defect depends
+  /// on.
   public var readers: SettingReaders { known.value.readers }
   /// When regular support ends.
   public var support: ProductSupport? { parts.support.first }
@@ -133,7 +134,8 @@ public final class Product: Sendable {
   public var pitfalls: [ProductPitfall] { parts.pitfalls }
   /// The names of valid settings that do not affect the analysis. A final `*` matches any suffix.
   public var tuning: [String] { parts.tuning }
-  /// The documentation that the product's own `tuning` and `harmless` lists were checked against.
+  /// The documentation sources for this product's `tuning` and `harmless` lists, which name the
+  /// settings that do not affect the analysis. Inherited lists are not covered.
   package var harmlessSources: [Source] { parts.harmlessSources }
 
   /// Whether `tuning` contains the name, in any spelling.
@@ -152,8 +154,8 @@ public final class Product: Sendable {
   package func isHarmless(_ name: String, at value: String) -> Bool {
     let listed = harmlessEntries(for: name)
     guard listed.isEmpty else { return listed.contains { $0.allows(value) } }
-    // An engine setting that a managed service hides is harmless at its default, which the service
-    // uses.
+    // A managed service uses the default for any engine setting that it does not expose, so
+    // specifying that default does not affect the analysis.
     return isTuning(name)
       || setting(named: name) == nil
         && (engines + lineage.dropFirst()).contains { origin in
@@ -236,8 +238,9 @@ public struct ProductSetting: Sendable {
   /// The first version without the setting.
   let removedIn: Version?
   public let meaning: String
-  /// The kind of request whose choice of value for this setting affects other requests. It is `nil`
-  /// if the setting is store-wide or affects only the request that sets it.
+  /// For a per-request setting, the kind of request whose value also affects other requests, as
+  /// when the value used by writes determines what reads can return. It is `nil` if the setting is
+  /// store-wide or affects only the request that sets it.
   public let governs: Side?
   /// Whether the setting applies only to conditional writes.
   public let isForConditionalWrites: Bool
@@ -272,7 +275,7 @@ public struct ProductSetting: Sendable {
   let spellings: [(spelling: String, value: String)]
   public let sources: [Source]
 
-  /// The kind of request whose choice of value affects other requests.
+  /// A kind of request whose per-request settings also affect the guarantees of other requests.
   public enum Side: String, Sendable, CaseIterable {
     /// The results that a read may return depend on the value that the writers of the data chose.
     case writes

@@ -15,7 +15,7 @@ package enum LimitName: String, Sendable, CaseIterable {
   case readUnit = "read_unit"
   /// The factor by which a transaction multiplies the capacity units that a request consumes.
   case transactionCost = "transaction_cost"
-  /// Throughput of one key or shard, per second.
+  /// The per-second throughput limits of a single key or shard.
   case keyWriteBytes = "key_write_bytes"
   case shardWrites = "shard_writes"
   case shardWriteBytes = "shard_write_bytes"
@@ -108,7 +108,7 @@ package enum LimitName: String, Sendable, CaseIterable {
     switch unit {
     case .count: return UInt64(text).map { Double($0) }
     case .seconds:
-      // Profiles represent "never" as 100 years.
+      // Product files write "never" as 100 years, so treat that duration or more as infinite.
       return SettingType.duration(text).map { $0 / .seconds(1) }
         .map { $0 >= 100 * 365 * 86_400 ? .infinity : $0 }
     case .bytes:

@@ -4,8 +4,8 @@ import Diagnostics
 struct ProductLinks: Sendable {
   /// The ID of the product that this one inherits from and overrides.
   var base: String?
-  /// The IDs of the database engines that the product runs. A spec may also use those engine
-  /// settings that do not affect the analysis.
+  /// The IDs of the database engines that the product runs. A spec for this product can also
+  /// specify any setting of those engines that does not affect the analysis.
   var engines: [String] = []
   /// Other products that are selected instead if a store specifies one of the listed settings.
   var variants: [(id: String, settings: [String])] = []
@@ -18,7 +18,7 @@ struct ProductLinks: Sendable {
   var traits: [ProductTrait] = []
 }
 
-/// Names for a product that imply settings or have version numbers of their own.
+/// Alternative names for a product. An alias can imply settings or have its own version numbering.
 struct ProductAlias: Sendable {
   let names: [String]
   let settings: [(name: String, value: String)]
@@ -29,8 +29,8 @@ struct ProductAlias: Sendable {
 /// conditions test.
 enum VersionScheme: Sendable {
   case same
-  /// Versions from the given one onward are product versions. Lower numbers are versions of the
-  /// extension, operator or distribution itself.
+  /// A version at or above this threshold is the product's version. A lower one is the version of
+  /// the extension, Kubernetes operator or distribution that provides the product.
   case from(Version)
   /// A mapping by release series. For an unlisted series, the product's version is unknown.
   case table([(own: Version, version: String)])

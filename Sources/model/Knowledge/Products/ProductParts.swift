@@ -92,8 +92,9 @@ struct ProductParts: Sendable {
     return result
   }
 
-  /// Returns these parts plus the engine's settings that `engineSettings` lists, and their hazards.
-  /// The settings' other effects are not copied, because they depend on the managed service.
+  /// Returns a copy that adds the database engine's settings listed in `engineSettings`, and the
+  /// engine's hazards that depend on those settings. The settings' other effects are not copied,
+  /// because they depend on the managed service.
   func running(_ engine: ProductParts) -> ProductParts {
     let added = engine.settings.filter { setting in
       engineSettings.contains(setting.names[0])

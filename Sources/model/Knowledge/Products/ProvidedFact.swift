@@ -1,8 +1,8 @@
 import Consistency
 import Diagnostics
 
-/// The facts that a product profile, or a store's own `guarantees`, can set, and their allowed
-/// values.
+/// A property of a store's behavior, with its allowed values. It is set by a product profile or by
+/// the store's `guarantees` key in the spec.
 public enum ProvidedFact: String, Sendable, CaseIterable {
   /// The consistency model of reads, on the path that the operation uses.
   case reads
@@ -56,7 +56,8 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case readRounds = "read_rounds"
   /// The number of replicas of each item, if items are not replicated to every node.
   case copies
-  /// The replicas that a write quorum is drawn from: `all`, or the number in one region.
+  /// The number of replicas from which a write quorum is drawn: `all`, or the replica count of one
+  /// region if the quorum is local to that region.
   case quorumCopies = "quorum_copies"
   /// The replicas that a read quorum is drawn from.
   case readQuorumCopies = "read_quorum_copies"
@@ -65,8 +66,8 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case writeNeeds = "write_needs"
   /// How many of an item's own replicas must be reachable for a read.
   case readNeeds = "read_needs"
-  /// The number of nodes across which new writes are spread, if any live node can replace a failed
-  /// node.
+  /// The number of live nodes that a write needs, in a store where any live node can replace a
+  /// failed one.
   case placedOver = "placed_over"
   /// The store supports compare-and-set on a single item.
   case compareAndSet = "compare_and_set"
@@ -108,8 +109,8 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case splitsItself = "splits_itself"
   /// Different nodes are the leaders for different partitions of the data.
   case partLeaders = "part_leaders"
-  /// The leader keeps running as long as it can reach every replica, regardless of the coordination
-  /// store.
+  /// The leader stays in charge while the coordination store is unavailable, as long as it can
+  /// reach every replica.
   case keepsLeader = "keeps_leader"
   /// All voting replicas of an item are in one region.
   case votesInOneRegion = "votes_in_one_region"
@@ -174,8 +175,9 @@ public enum ProvidedFact: String, Sendable, CaseIterable {
   case redeliversAfter = "redelivers_after"
   /// How far reads lag behind, as configured.
   case readLag = "read_lag"
-  /// How long each write is held. With `clock_bound`, it waits during replication until its
-  /// timestamp is in the past on all clocks. Otherwise, it first waits for other writes to batch.
+  /// How long the store delays each write. With `clock_bound`, the write waits, concurrently with
+  /// replication, until its timestamp is in the past on all clocks. Otherwise, the write waits
+  /// before replication so that it can be batched with other writes.
   case commitWait = "commit_wait"
   /// The maximum time until a write is visible to reads: a refresh interval or a cache TTL.
   case showsAfter = "shows_after"

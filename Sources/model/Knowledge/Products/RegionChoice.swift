@@ -16,8 +16,9 @@ package struct RegionChoice: Sendable {
   package let instead: String
   package let sources: [Source]
 
-  /// Whether the product offers these regions, of which the first is the primary. A primary that
-  /// `pairs` does not list may be newer than the catalog, so it is accepted.
+  /// Whether the product can replicate across these regions, of which the first is the primary. A
+  /// primary region is not rejected for being absent from `pairs`, because the region might be
+  /// newer than the catalog.
   package func allows(_ regions: [String]) -> Bool {
     guard let primary = regions.first else { return true }
     if let pair = pairs[primary] {

@@ -88,8 +88,8 @@ extension ProductSetting {
   /// Whether the catalog considers the value valid.
   public func allows(_ value: String) -> Bool {
     guard !value.isEmpty else { return true }
-    // If an empty string disables the setting, reject `off`, which the product would read as a
-    // name.
+    // Some settings take a name and are disabled by an empty string. Reject `off` for those,
+    // because the product would treat it as a name instead of disabling the setting.
     let isMeantAsOff =
       examples.contains("") && ["off", "none", "false"].contains(value.lowercased())
     if values.isEmpty { return !isMeantAsOff && type.allows(value) }
@@ -115,7 +115,8 @@ extension ProductSetting {
     return instruction?.text.replacing("VALUE", with: value)
   }
 
-  /// Whether the product has a default. If the values are listed, the default must be one of them.
+  /// Whether the product defines a default for this setting. If the setting lists its allowed
+  /// values, a default counts only if it is one of them.
   public var hasDefault: Bool { values.isEmpty || values.contains(defaultValue(in: nil)) }
 
   /// The values worth trying. These are the examples or, if there are none, the listed values and

@@ -7,11 +7,11 @@ package struct RemedyOption: Sendable {
   /// The remedy's precondition, or `nil` if it always applies.
   package let when: Program?
   package let text: TextTemplate
-  /// The instructions, if `text` only names the resolution.
+  /// Instructions for applying the remedy, for cases in which `text` only names it.
   package let how: TextTemplate?
   /// The remedy's cost or trade-off.
   package let cost: TextTemplate?
-  /// The question whose answer could allow a better remedy.
+  /// A question for the user, whose answer could make a better remedy applicable.
   package let question: TextTemplate?
   /// The categories of the findings that must be fixed first.
   package let after: [String]
@@ -22,7 +22,8 @@ package struct RemedyOption: Sendable {
   package let gives: [RequirementKind]
 }
 
-/// The remedies for one cause, which replace the advice of the rules that report it.
+/// The remedies for one root cause of findings. They replace the fix advice of the individual rules
+/// that report that cause.
 package struct CauseRemedies: Sendable {
   /// The IDs of the rules, or categories of rules, that report the cause.
   package let findings: [String]

@@ -112,7 +112,8 @@ public struct DecisionExample: Sendable {
 /// is loaded lazily.
 public final class DecisionOption: Sendable {
   public let id: String
-  /// Whether the current design already provides at least the same guarantee by other means.
+  /// The condition under which the current design already provides this option's guarantee, or a
+  /// stronger one, by other means.
   public let met: Program?
   /// Arguments that rule the option out.
   public let excluded: Considerations
@@ -160,8 +161,8 @@ public final class DecisionOption: Sendable {
   public var moves: [MigrationPath] { texts.value.moves }
   /// The plan to generate for each subject for which this option is chosen.
   public var plan: PlanKind? { texts.value.plan }
-  /// The topics, or `topic/option` pairs, whose recommended change already includes this option's
-  /// change for the same operation or data.
+  /// The decisions that subsume this option, each as a topic or a `topic/option` pair. If one of
+  /// them recommends a change for the same operation or data, that change includes this option's.
   public var partOf: [String] { texts.value.partOf }
   /// How the designer builds the option.
   package var recipe: Recipe { texts.value.recipe }
@@ -256,7 +257,7 @@ public final class Consideration: Sendable {
   public var why: TextTemplate { texts.value.why }
   public var sources: [Source] { texts.value.sources }
 
-  /// The text, loaded once the condition holds.
+  /// The argument's explanation and sources, which are loaded only when its condition holds.
   final class Texts: Sendable {
     let why: TextTemplate
     let sources: [Source]
@@ -296,8 +297,8 @@ public struct StepText: Sendable {
   /// The finding rules whose fixes are included in this step. The plan uses them to avoid listing a
   /// fix twice.
   public let covers: [String]
-  /// Whether this step must be completed before the option's steps in its next milestone can be
-  /// performed safely.
+  /// Whether this step is a safety prerequisite for the next milestone in which the same option has
+  /// steps.
   package let isPrerequisite: Bool
 }
 
