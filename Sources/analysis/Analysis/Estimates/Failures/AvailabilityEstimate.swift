@@ -52,8 +52,8 @@ struct AvailabilityModel {
   let distances: Distances
   /// The longest specified network partition between two regions, in seconds.
   let outages: (String, String) -> Double?
-  /// The client region whose data items the operation requests, or `nil` if all regions share the
-  /// same items.
+  /// The client region being estimated if each region has its own data items, or `nil` if all
+  /// regions share the same items.
   private var client: String?
 
   init(
@@ -121,7 +121,8 @@ struct AvailabilityModel {
     if hasUnplacedComponent { return nil }
     var elements = Elements()
     var parts: [AvailabilityStructure] = []
-    // The component index for each entry of `parts`. Network links come last and have no entry.
+    // The index of the component that each block in `parts` belongs to. The blocks for network
+    // links come last in `parts` and have no entry here.
     var owners: [Int] = []
     func add(_ index: Int, _ structures: [AvailabilityStructure]) {
       parts += structures
@@ -373,10 +374,11 @@ struct AvailabilityModel {
     }
     let key: AssumedValues.Key =
       shape.promotesVoters == true ? .automaticFailover : .manualFailover
-    // List the manual failover time among the assumptions, because `SurvivalModel` uses it for a
-    // failover to a standby region.
+    // `SurvivalModel` assumes that a failover to a standby region takes the manual failover time,
+    // so list that time among the assumptions.
     if successors.contains(where: { !$0.0.votes }) { elements.keys.insert(.manualFailover) }
-    // If the store can place a new write on any nodes, it only needs enough of them to be up.
+    // If any node can replace a failed one for new writes, a write needs only `placedOver` nodes to
+    // be up.
     let spread = shape.scheme.placedOver.flatMap {
       isLikeWrite ? AvailabilityStructure.atLeast(min($0, holders.count), holders.map(\.1)) : nil
     }

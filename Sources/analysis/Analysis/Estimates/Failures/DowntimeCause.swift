@@ -3,7 +3,8 @@ struct DowntimeCause: Sendable {
   enum Kind: String, Sendable {
     case service, node, zone, region, link, failover
     case sharedFate = "shared-fate"
-    /// Simultaneous failures of redundant parts, which outweigh every single point of failure.
+    /// Simultaneous failures of redundant components. This case applies if they cause more downtime
+    /// than every single point of failure.
     case combination
   }
 

@@ -12,8 +12,8 @@ struct FailureDomainClasses {
 
   /// A property that distinguishes one location from another.
   private enum DomainTrait: Hashable {
-    /// A store node. `firsts` records whether it is the first voter or the first leader, overall
-    /// and in its region. This matters because the first such node receives the requests.
+    /// A store node. `firsts` records whether it is the first-listed voter and the first-listed
+    /// shard leader, both overall and in its region. Requests go to the first-listed node.
     case node(component: Int, StoreShape.Node, firsts: [Bool])
     case instance(component: Int)
     case share(component: Int, Int)

@@ -1,7 +1,8 @@
 import SystemGraph
 
 extension FailureOutcome {
-  /// Derives an operation's outcome from a store's, and estimates how long any failover takes.
+  /// Converts a failure's effect on a store to its effect on an operation that uses the store, and
+  /// estimates the duration of any failover.
   init(_ outcome: StoreOutcome, of shape: StoreShape, assumed: AssumedValues) {
     switch outcome.state {
     case .available: self.init(state: .goesOn)

@@ -78,15 +78,16 @@ public struct FailureOutcome: Sendable, Hashable {
   public var loses: DataLoss?
   /// The data loss in each store. The array is empty if all stores have the same loss.
   public internal(set) var losesIn: [StoreLoss] = []
-  /// The data loss in each store, even if it is the same in all.
+  /// The data loss in each store. Unlike `losesIn`, it is set even if all stores have the same
+  /// loss.
   package var storeLosses: [StoreLoss] = []
   /// Whether the caches that the operation reads are empty after they restart.
   public var isCold = false
   /// Whether a power loss discards data that this operation reads and other operations wrote, even
   /// though none of this operation's own writes are lost.
   public var findsLess = false
-  /// Whether the operation stays available, but the specified capacity that remains is below the
-  /// peak load.
+  /// Whether the operation stays available but, going by the capacity in the spec, the surviving
+  /// instances cannot handle the peak load.
   public var isShort = false
   /// Whether the operation stops only because the broker that it consumes from accepts no new
   /// messages.

@@ -17,8 +17,8 @@ struct FailurePairSearch {
   private var nodes: [Int: [Int]] = [:]
   private var links: [Place: [Int]] = [:]
   private var wide: [Int] = []
-  /// The components that lose nodes in each event. `sites` holds the IDs of each event's locations
-  /// and of their regions.
+  /// For each failure event, the components that lose nodes. `sites` holds the IDs of each event's
+  /// locations and of their regions.
   private let touched: [Set<Int>]
   private let sites: [[(place: Int, region: Int)]]
   private var baselines: [Int?: SurvivalModel.OutcomeBaseline] = [:]
@@ -33,8 +33,8 @@ struct FailurePairSearch {
     let overlap: Int
   }
 
-  /// The number of events above which a link failure is paired only with failures of other links of
-  /// the same region. The limit is needed because thirty regions have hundreds of links.
+  /// With more failure events than this, a link failure is paired only with failures of links that
+  /// share an endpoint with it. Thirty regions already have hundreds of links.
   private static let linkLimit = 150
 
   init(_ model: SurvivalModel) {
@@ -76,8 +76,9 @@ struct FailurePairSearch {
   /// Returns the pairs in event order, or `nil` if the search exceeds `Survival.stepLimit` steps or
   /// `Survival.pairLimit` pairs.
   mutating func find() -> [(first: FailureCase, second: FailureCase)]? {
-    // Every pair of events is equivalent to a pair that contains the first event of some
-    // equivalence class, so testing those pairs shows which classes can cause an outage.
+    // First find the equivalence classes that can cause an outage. It is enough to test the pairs
+    // that include the first event of a class, because every other pair is equivalent to one of
+    // them.
     var kinds: Set<Int> = []
     var keys: Set<Key> = []
     var samples: [(Int, Int)] = []

@@ -72,7 +72,8 @@ struct PlacementModel {
     for (index, a) in places.enumerated() {
       for (other, b) in places.enumerated().dropFirst(index + 1) {
         let trip = graph.distances.expected(a, b)
-        // Mark the link as specified, so that a shorter indirect path does not replace it.
+        // `RoundTripMatrix` can replace a link with a shorter indirect path. Marking the link as
+        // `.stated` prevents that.
         links.append(
           .init(from: index, to: other, milliseconds: trip.milliseconds, origin: .stated))
       }

@@ -8,13 +8,13 @@ extension SurvivalModel {
     /// The indices in `members` of the nodes that fail in this event.
     var down: [Int] = []
     var cut: (Place, Place)?
-    /// The index of the event in which an equivalent node in the same location fails. If the index
-    /// is set, this event is evaluated only together with that event, never on its own.
+    /// If this event fails a second, equivalent node in one location, the index of the event that
+    /// fails the first node. This event is then evaluated only in a pair with that one.
     var twin: Int?
     /// The node's component, if a single node fails.
     var component: Int?
-    /// The locations that the event affects. The array is empty if no other event is equivalent to
-    /// this one.
+    /// The affected locations, which are used to group equivalent events. An event with no
+    /// locations forms its own group.
     var places: [Place] = []
     /// The event's equivalence class. Events that differ only in interchangeable locations have the
     /// same class.
@@ -76,7 +76,8 @@ extension SurvivalModel {
       } else {
         firsts[group] = events.count
         let name = "\(names[member.component]) at \(member.place)"
-        // If the node represents replicas in one unnamed zone, report its loss as a zone outage.
+        // If all of the store's replicas are in one zone that the spec does not name, this node
+        // stands for all of them, so report its loss as a zone outage.
         let isZone = shape?.isInOneZone == true && member.place.zone == nil
         loss =
           isZone

@@ -28,7 +28,7 @@ final class SurvivalModel {
   /// failed. If a node also fails, only that node's component has to be evaluated again.
   final class OutcomeBaseline {
     fileprivate let world: FailureState
-    /// The least severe state that is cached. Better outcomes are not stored.
+    /// The severity threshold for caching: only outcomes at least this bad are stored.
     fileprivate let least: FailureOutcome.State
     /// The components whose outcome is `least` or worse, keyed by the calling region and the
     /// client's region.
@@ -96,8 +96,8 @@ final class SurvivalModel {
   /// The instances of each store, indexed by component. The entry is `nil` for a service and for a
   /// store with no specified location.
   let stores: [StoreInstances?]
-  /// The route's use of its components. It is computed once because the evaluation of every failure
-  /// needs it.
+  /// Which components the route reads, writes and requires. This is computed once because the
+  /// evaluation of every failure needs it.
   private let uses: ComponentUsage
   /// The client regions, or a single `nil` if none is specified.
   private let clients: [String?]
@@ -223,7 +223,8 @@ final class SurvivalModel {
   var groupingThreshold = 12
 
   func alike() -> FailureDomainClasses {
-    // Failure domains are not interchangeable if some of them host failure detectors.
+    // If a store's failure detectors have specified locations, do not group locations: losing one
+    // that hosts a detector can have a different outcome.
     let hasDetectors = stores.contains { $0?.shape.detectors.isEmpty == false }
     return FailureDomainClasses(
       self, isFolding: !hasDetectors && max(places.count, regions.count) >= groupingThreshold)
@@ -253,8 +254,8 @@ final class SurvivalModel {
       single: events.map { event in
         let found =
           known[event.kind] ?? outcome(event, alike, against: event.component == nil ? nil : intact)
-        // Do not cache a partial outage: the locations that it names differ for equivalent
-        // failures.
+        // Do not reuse a partial outage for equivalent failures, because each of them affects
+        // different locations.
         if found.refusedIn.isEmpty { known[event.kind] = found }
         return (event.loss, found)
       }, cutOff: cutOff(alike), areLinksLeftOut: areLinksLeftOut)
@@ -346,7 +347,7 @@ final class SurvivalModel {
         return (region, found)
       }
       let found = outcome(cutOff: region, alike)
-      // Cache the outcome for equivalent regions only if it names no location other than `region`.
+      // Reuse the outcome for equivalent regions only if no clients outside `region` are rejected.
       if found.refusedIn.allSatisfy({ $0 == region }) { known[kind] = found }
       return (region, found)
     }
@@ -370,8 +371,8 @@ final class SurvivalModel {
       canElect && stores[index]?.shape.hasOneLeader == true
         && store(index, outside)?.write(from: nil, for: nil).isPause == true
     }
-    // A deposed leader serves only stale data, and any writes that it accepts are treated as
-    // failed.
+    // The old leader in the isolated region has been replaced, so its reads count as stale and its
+    // writes count as failed, even if it accepts them.
     var deposed = FailureOutcome.unaffected
     for index in replaced where stores[index]?.shape.access.hasClientReplicas == false {
       if uses.written.contains(index) { deposed.worsen(by: FailureOutcome(state: .refuses)) }
@@ -385,8 +386,8 @@ final class SurvivalModel {
       if found.state == .refuses { found.pauseSeconds = 0 }
       return found
     }
-    // If only the isolated region's clients are rejected, the failover pause applies to the clients
-    // in the other regions.
+    // Keep the failover pause if only the isolated region's clients are rejected, because clients
+    // in the other regions still wait for the failover.
     if whole.state == .refuses, whole.refusedIn != [region] { whole.pauseSeconds = 0 }
     let isAnyBehind = replaced.contains {
       uses.kept[$0] != nil && store($0, outside)?.loses(by: .region) == .unreplicated
@@ -476,8 +477,8 @@ final class SurvivalModel {
     return shape
   }
 
-  /// Returns the combined outcome of all dependencies when `region` accesses the data items that
-  /// belong to `client`.
+  /// Returns the combined outcome of all dependencies for a request that runs in `region` on behalf
+  /// of a client in the region `client`.
   private func dependencyOutcome(_ region: String?, _ client: String?, _ world: FailureState)
     -> FailureOutcome
   {
@@ -489,8 +490,9 @@ final class SurvivalModel {
     let key = [region, uses.isHomed ? client : nil]
     if baseline.degraded[key] == nil {
       let all = uses.needed.map { ($0, outcome(of: $0, region, client, baseline.world)) }
-      // If only outages matter, cache at most three unavailable components. A pair of node failures
-      // invalidates at most two entries, so the third still shows the outage.
+      // If only outages matter, caching three unavailable components is enough. Two node failures
+      // change at most two components, so at least one cached entry stays valid and shows the
+      // outage.
       baseline.degraded[key] = Array(
         all.filter { $0.1.state >= baseline.least }.prefix(baseline.least == .refuses ? 3 : .max))
     }
@@ -650,8 +652,9 @@ final class SurvivalModel {
       {
         return false
       }
-      // A location may represent any number of instances, so the share of capacity that one node
-      // provides is unknown.
+      // If the spec does not say which loss the service is sized for, assume that a zone or region
+      // outage overloads it but a node failure does not. A location can have any number of
+      // instances.
       guard let stated = shape.survivesLossOf else { return kind != .node }
       guard lost.count > 1 || stated != .node && !lost.isEmpty else { return false }
       let places = Set(lost.map { shape.instances[$0] })

@@ -18,8 +18,8 @@ public struct LeaseNumbers: Sendable {
   public let pauseMilliseconds: Double
   /// The time without a renewal after which the holder must stop.
   public let holderStopsAfterMilliseconds: Double
-  /// The latest time within a lease at which work can safely start, or `nil` if the work is safe
-  /// only with fencing.
+  /// How far into the lease term the holder can start work and still finish before it must stop, or
+  /// `nil` if only fencing can make the work safe.
   public let lastStartMilliseconds: Double?
   /// The number of consecutive renewals that can be lost before the lease expires. A negative value
   /// means that the lease expires even if no renewal is lost.

@@ -7,7 +7,7 @@ import SystemGraph
 final class AccessLatency: Sendable {
   let distances: Distances
   let assumed: AssumedValues
-  /// The maximum offset between two clocks, or `nil` if applications have no known bound.
+  /// The maximum offset between two clocks, or `nil` if applications cannot rely on any bound.
   let clockMilliseconds: Double?
 
   private struct AccessKey: Hashable {
@@ -211,7 +211,8 @@ final class AccessLatency: Sendable {
       guard let near = nearest(nodes.filter(\.holdsData).map(\.place), to: place) else {
         return nil
       }
-      // In a leader-based or quorum store, model a local write as waiting for no other replica.
+      // In a leader-based or quorum store, assume that only the nearest replica has to acknowledge
+      // a local write.
       let isAlone = shape.scheme.tolerance == .quorum || shape.scheme.hasLeader
       let write = shape.access.write
       let copies = min(
@@ -271,9 +272,8 @@ final class AccessLatency: Sendable {
     return shape.scheme.tolerance == .byzantine ? copies - (copies - 1) / 3 : copies / 2 + 1
   }
 
-  /// Returns the quorum size to use in estimates. The result is a majority if no size is specified
-  /// or if the store tolerates Byzantine faults. It is also a majority if the specified size is
-  /// one, because a quorum of one provides no guarantee.
+  /// Returns the quorum size for latency estimates. A majority is used instead of `stated` if the
+  /// store tolerates Byzantine faults, or if `stated` is `nil` or 1 (which guarantees nothing).
   private func quorum(
     _ shape: StoreShape, _ nodes: [StoreShape.Node], stated: Int?
   ) -> Int {

@@ -167,8 +167,8 @@ final class LatencyModel: Sendable {
     var all = writes(route, route.acquired, at: place, nil, isStatement: !route.commitsLock) ?? []
     for stage in route.stages {
       if let milliseconds = stage.milliseconds {
-        // A step cannot be faster than its stores or the specified latency of the services that it
-        // calls.
+        // Even if a step declares its duration, it takes at least as long as its store accesses and
+        // as the declared latency of the services that it calls.
         let stated = parts.table.part(.constant(milliseconds: milliseconds))
         let stores =
           (reads(route, stage, at: place, forced.read) ?? [])

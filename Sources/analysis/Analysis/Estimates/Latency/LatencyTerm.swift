@@ -58,8 +58,8 @@ final class LatencyTermCache: Sendable {
     return part
   }
 
-  /// Raises the minimum of a narrow distribution to its lowest plausible value. A lognormal starts
-  /// at zero, so `coarsened()` would otherwise spread the fastest 4% of requests down to 0 ms.
+  /// Clamps a narrow distribution from below at its 0.0001 quantile. A lognormal starts at zero,
+  /// so `coarsened()` would otherwise spread the fastest 4% of requests down to 0 ms.
   private static func trimmed(_ latency: LatencyDistribution) -> LatencyDistribution {
     let least = latency.milliseconds(atQuantile: 1e-4)
     guard latency.minimumMilliseconds == 0, least > latency.meanMilliseconds / 4 else {

@@ -19,7 +19,8 @@ public struct ProtocolOption: Sendable {
 }
 
 extension LatencyModel {
-  /// Returns the latency of each protocol that the stores' nodes support for all client regions.
+  /// Returns the route's latency under each protocol that its stores support. A protocol is omitted
+  /// unless its latency can be estimated for every client region.
   func options(_ route: Route) -> [ProtocolOption] {
     var used: Set<String> = []
     var isByzantine = false
@@ -64,7 +65,7 @@ extension LatencyModel {
         forced.append((coordination.rawValue, ProtocolOverrides(coordination: coordination)))
       }
     }
-    // If the stores use different protocols, none of their protocols is marked as in use.
+    // Mark an access protocol as currently in use only if all of the route's stores use it.
     let inUse = (used.count == 1 ? used : []).union(route.coordination.map { [$0.rawValue] } ?? [])
     return forced.compactMap { id, forced in
       let parts = route.clients.compactMap { operation(route, from: $0, forcing: forced)?.latency }

@@ -3,7 +3,8 @@ import SystemGraph
 import SystemModel
 
 extension LatencyFigures {
-  /// Whether the estimate uses the default for a round trip between regions whose distance is unknown.
+  /// Whether the estimate uses the default cross-region round-trip time because the distance
+  /// between two regions is unknown.
   package var assumesDistance: Bool { part.keys.keys.contains(.crossRegion) }
 }
 

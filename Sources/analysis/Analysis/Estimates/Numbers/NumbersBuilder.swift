@@ -170,7 +170,8 @@ struct NumbersBuilder {
     return clockKey.map { assumed.milliseconds($0) }
   }
 
-  /// Whether applications know the clock error bound, or stop when the bound is exceeded.
+  /// Whether the clock API reports its error bound (ClockBound, TrueTime), or the bound is enforced
+  /// by stopping a node that exceeds it.
   private var isClockErrorKnown: Bool {
     let clocks = graph.description.topology?.clocks
     return [.clockbound, .truetime].contains(clocks?.sync?.value) || clocks?.enforced?.value == true

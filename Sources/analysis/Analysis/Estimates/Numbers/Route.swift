@@ -14,7 +14,8 @@ struct Route: Hashable, Sendable {
     var milliseconds: Double?
     /// The number of parallel requests to each component that gets more than one.
     var fanOut: [Int: Int] = [:]
-    /// The number of requests in sequence to each service that gets more than one.
+    /// The number of sequential requests to each service, for services that are called more than
+    /// once.
     var repeats: [Int: Int] = [:]
     /// The fraction of requests that reach each component behind a cache.
     var misses: [Int: Double] = [:]
@@ -41,16 +42,16 @@ struct Route: Hashable, Sendable {
   var isInProcess = false
   /// The stores in which the operation acquires a lock.
   var locks: [Int] = []
-  /// The entries of `locks` in which every run waits to acquire the lock. `commitsLock` is whether
-  /// acquiring it requires a commit.
+  /// The stores in `locks` where the operation waits to acquire a lock on every run. `commitsLock`
+  /// is whether acquiring the lock requires a commit.
   var acquired: [Int] = []
   var commitsLock = false
   /// How long a new leader waits for a failed leader's lease to expire.
   var leaseSeconds: Double?
   /// The number of times that the caller runs the operation in sequence.
   var repeats = 1
-  /// For each called service, the most destinations that one request fans out to. Each destination
-  /// fails independently.
+  /// For each called service that has independently failing endpoints, the maximum number of
+  /// endpoints that one request fans out to.
   var endpoints: [Int: Int] = [:]
   /// The fraction of requests that call each service, if the call's cache `hit_ratio` reduces it.
   var callShares: [Int: Double] = [:]
@@ -61,7 +62,8 @@ struct Route: Hashable, Sendable {
   /// The transitive dependencies of the route's other components, including the stores that the
   /// called operations read and the services that they call.
   var dependencies: [Int] = []
-  /// The components whose outage fails the health check of every instance of a required service.
+  /// The components that a required service's health check queries. If one of them is down, every
+  /// instance of that service fails the check.
   var probes: [Probe] = []
   /// The stores that a service does not reconnect to after a failover.
   var staleConnections: [Int] = []

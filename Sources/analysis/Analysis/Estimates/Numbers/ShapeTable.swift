@@ -108,7 +108,8 @@ struct ShapeTable: Sendable {
         }
         return (route, nodes)
       }
-      // Add the called operations' time only if the service declares no latency, which includes it.
+      // A service's declared latency already includes the time of the operations that handle the
+      // call, so add that time only if no latency is declared.
       if service.value.latency == nil {
         if !handlers.isEmpty { route.handlers[index] = handlers.map { $0.0 } }
         if !isComplete || handlers.contains(where: { $0.0.omitsTime }) { route.omitsTime = true }
@@ -193,7 +194,8 @@ struct ShapeTable: Sendable {
     let required = route.neededWrites
     for target in targets {
       let index = local(target.node)
-      // Skip a store that the operation writes: any failure that fails the check also stops writes.
+      // Skip a store that the operation must write to. Any failure of that store that fails the
+      // health check already stops the operation's writes.
       guard !required.contains(index) else { continue }
       route.probes.append(
         Route.Probe(component: index, failsOverTooSlowly: target.failsOverTooSlowly))

@@ -11,7 +11,8 @@ extension StoreInputs {
   /// Whether the product's Byzantine protocol belongs to the PBFT family.
   package var offersPBFT: Bool { node.provided.has(.offersPBFT) }
 
-  /// The region of the replicas that a commit waits for, if all others follow asynchronously.
+  /// The one region whose replicas acknowledge a commit, if the replicas in all other regions are
+  /// asynchronous.
   package var votingRegion: String? { node.scheme.home }
 
   /// Whether the store is known to have no backups outside its region.
@@ -34,8 +35,9 @@ extension StoreInputs {
   /// Whether the spec rules out a failover to another region.
   package var staysInRegion: Bool { node.value.failover?.value.crossesRegions == false }
 
-  /// The time to promote a replica in another region, or `nil` if that is an ordinary failover. A
-  /// product's own failover time does not apply to a standby region.
+  /// The time to promote a replica in another region, or `nil` if the store has no separate
+  /// cross-region failover. The product's own failover time is not used, because it does not apply
+  /// to a standby region.
   package var regionFailover: InputDuration? {
     let shape = StoreShape(node, isHomed: false)
     let hasStandbyRegion = shape.scheme.home != nil && !isElected
@@ -86,7 +88,8 @@ extension OperationInputs {
     node.service?.value.instances?.value ?? max(servicePlaces.count, clientRegions.count)
   }
 
-  /// Whether each of the operation's items has its leader in its users' region.
+  /// Whether every data item that the operation uses in `store` has its leader in the region of
+  /// that item's users.
   package func isHomed(in store: StoreInputs) -> Bool {
     StoreShape(store.node, isHomed: node.usesOnlyHomedItems(store.node)).isHomed
   }

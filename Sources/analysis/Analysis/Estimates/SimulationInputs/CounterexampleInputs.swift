@@ -114,8 +114,8 @@ extension OperationInputs {
     node.writes.first { written in node.reads.contains { $0 === written } }?.name
   }
 
-  /// The operation's side effects, in order. They come from its declared steps or, if those have
-  /// fewer than two side effects, from its individual writes.
+  /// The operation's side effects, in order. They are taken from its declared steps if the steps
+  /// have at least two side effects in total, and otherwise from its individual writes.
   public var effects: [Effect] {
     func call(_ service: ServiceNode, _ step: Step?) -> Effect {
       Effect(

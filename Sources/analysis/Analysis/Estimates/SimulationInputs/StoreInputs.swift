@@ -173,8 +173,8 @@ public struct StoreInputs: Sendable {
     flushesEach ? diskFlush : .constant(milliseconds: 0)
   }
 
-  /// The disk's fsync time. It is available even if this store does not wait for fsync, because
-  /// another product might.
+  /// The disk's fsync time. It is set even if this store does not wait for fsync, because an
+  /// alternative product on the same disk might wait for it.
   public var diskFlush: DelayModel { statedFlush ?? inputs.typical(.flush) }
 
   /// Whether every write waits for fsync.
@@ -216,7 +216,8 @@ public struct StoreInputs: Sendable {
     }
   }
 
-  /// The origin of a value that depends on `setting`, or on any setting if `setting` is `nil`.
+  /// Returns whether the value of `field` is specified or is a product default. It counts as
+  /// specified if the spec sets `setting` or, if `setting` is `nil`, any setting of the store.
   private func origin(_ field: String, of setting: String? = nil) -> InputDuration.Origin {
     let stated = node.value.settings?.value
     let names = setting.map { node.product?.setting(named: $0)?.names ?? [$0] }

@@ -16,7 +16,8 @@ public struct QuorumNumbers: Sendable {
     public let resilience: Int
     /// The mean response time of the fastest quorum.
     public let latencyMilliseconds: Double
-    /// Whether any nodes form a quorum, as long as there are enough of them.
+    /// Whether this is a threshold quorum system, in which every large enough set of nodes is a
+    /// quorum.
     var isByCount = false
   }
 
@@ -123,9 +124,9 @@ struct QuorumModel {
     return store.scheme.tolerance == .quorum && takesNumbers ? .counts : .none
   }
 
-  /// Returns the number of node failures that the store must tolerate. This is the largest of three
-  /// values: one, the number of nodes in a failure domain whose loss must be survived, and the
-  /// number in the spec.
+  /// Returns the number of node failures that the store must tolerate, which is at least 1. It
+  /// covers each operation's declared fault count and, if an operation must survive a zone or
+  /// region outage, the nodes in the largest zone or region.
   private func needed(_ store: StoreNode) -> Int {
     let demands = unique(store.readers + store.writers).map { operation -> Int in
       let required = operation.plan.requirements

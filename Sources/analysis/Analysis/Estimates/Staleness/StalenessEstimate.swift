@@ -143,8 +143,9 @@ struct StalenessModelBuilder {
       if shape.access.read.lag == nil, route.current.contains(index) {
         return StalenessEstimate.none
       }
-      // Assume that a cache, index or derived store lags behind a source even if it is written
-      // directly, unless its product defines its own delay until writes become visible.
+      // Treat a cache, index or derived store as a lagging copy of another store, even if
+      // operations write to it directly. The exception is a product that defines its own visibility
+      // delay.
       let isFilled =
         route.filled.contains(index)
         || shape.showsAfterMilliseconds == nil
@@ -154,7 +155,8 @@ struct StalenessModelBuilder {
     }.min {
       ($1.freshAfterMilliseconds, $0.freshAtOnce) < ($0.freshAfterMilliseconds, $1.freshAtOnce)
     }
-    // Do not report reads as fresh if a store was skipped and does not guarantee freshness.
+    // The estimate skips stores that the operation also writes. If such a store does not guarantee
+    // fresh reads, return no estimate instead of reporting the reads as fresh.
     let isEveryStoreCovered = route.readStores.allSatisfy { index in
       route.current.contains(index) || !written.contains(index) || route.target != nil
     }
@@ -211,8 +213,8 @@ struct StalenessModelBuilder {
   /// The locations that requests come from.
   private var origins: [Place] { here(route.origins) }
 
-  /// For a store that is deployed once per site, returns the places at the site being estimated.
-  /// For any other store, returns all of `places`.
+  /// If the store is deployed per region, returns those `places` that are in the region being
+  /// estimated, or the region itself if there are none. Otherwise, returns all of `places`.
   private func here(_ places: [Place]) -> [Place] {
     guard let site else { return places }
     let near = places.filter { $0.region == site }

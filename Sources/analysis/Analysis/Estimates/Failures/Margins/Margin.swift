@@ -52,7 +52,8 @@ struct MarginModel {
   let matrix: FaultMatrix
   /// Whether any detector evicts a node or starts a failover.
   let hasActingDetector: Bool
-  /// For each operation, the operations that start within a bounded time after it.
+  /// For each operation name, the operations that declare a maximum delay after that operation,
+  /// each with the delay.
   let followers: [String: [(operation: OperationNode, window: Duration)]]
 
   init(matrix: FaultMatrix, knowledge: KnowledgeBase) {

@@ -5,7 +5,8 @@ import TextFormatting
 /// Timing checks for operations that poll a table: a worker's lease on a row must outlast its work,
 /// and a sweeper must not pick up a row that is still being processed.
 extension MarginModel {
-  /// Normal processing or waiting, during which a row stays in one state without being stuck.
+  /// A period of normal processing or waiting, during which a table row keeps its status but is not
+  /// stuck.
   private struct Work {
     let operation: OperationNode
     let time: Duration

@@ -151,7 +151,8 @@ extension MarginModel {
   }
 
   /// Returns a failed margin for each component that the health check queries but no operation
-  /// needs. Checks that restart the instance are skipped, as they must query no dependency at all.
+  /// needs. Skips liveness checks (which restart the instance), because they should not query any
+  /// dependency, needed or not.
   private func probes(of service: ServiceNode) -> [Margin] {
     guard service.run.healthCheck?.value.onFailure?.value != .restart else { return [] }
     return matrix.unneededChecks(of: service).map { node, isUsed in

@@ -12,7 +12,7 @@ package struct TimerMargins: Sendable {
   package let margins: [Margin]
   /// Timer settings that pass every check, or `nil` if no check fails or no such settings exist.
   let adjusted: RenewalTimer?
-  /// A sentence that recommends `adjusted`, or says why there are no such values.
+  /// A sentence that recommends the `adjusted` timer settings, or explains why no settings work.
   let advice: String
 }
 
@@ -22,7 +22,7 @@ extension MarginModel {
   private struct Collector {
     var margins: [Margin] = []
     var declared = RenewalTimer.Demands()
-    /// Like `declared`, but also covers the pauses and outages that are only assumed.
+    /// The longest pause and outage to tolerate, whether declared in the spec or assumed.
     var all = RenewalTimer.Demands()
 
     mutating func demand(

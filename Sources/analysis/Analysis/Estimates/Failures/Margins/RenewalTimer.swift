@@ -5,7 +5,8 @@ import SystemModel
 
 /// A timer that expires unless a renewal or heartbeat arrives in time.
 ///
-/// The round trip is taken to be negligible. Other rules report timers that are too short for it.
+/// This type ignores the network round trip. Separate rules report timers that are too short to
+/// allow for a round trip.
 package struct RenewalTimer: Sendable, Equatable {
   /// The lease's TTL, or the detector's timeout.
   package var limit: Duration
@@ -13,7 +14,7 @@ package struct RenewalTimer: Sendable, Equatable {
   package var interval: Duration?
   /// The time from the first failed renewal until the holder gives up, if it has such a deadline.
   package var deadline: Duration?
-  /// Whether the timer counts failed probes instead of measuring silence.
+  /// Whether the timer expires after a number of failed probes, not after a time with no response.
   var countsProbes = false
 
   /// The time from the last successful renewal until the timer expires or the holder gives up.
@@ -63,8 +64,8 @@ extension RenewalTimer {
     let interval = detector.interval?.value
     var isCounted = detector.timeout == nil
     if let interval, !isCounted, limit <= interval {
-      // A timeout this short limits a single probe if there is a `missed` count or the detector is
-      // a health check. The detection time then depends on the count.
+      // If the detector has a `missed` count or is a health check, a timeout no longer than the
+      // interval is a per-probe timeout. The detection time then depends on the number of misses.
       if let missed = detector.missed?.value {
         (limit, isCounted) = (interval * missed, true)
       } else if method == .healthCheck {

@@ -57,8 +57,9 @@ package struct FaultMatrix: Sendable {
     }
   }
 
-  /// Returns the dependency whose hang exhausts the worker pool before the operation's calls time
-  /// out, provided that a safe timeout would still exceed the dependency's declared p99 latency.
+  /// Returns the dependency whose hang would exhaust the worker pool before the operation's calls
+  /// time out. Returns `nil` unless a shorter timeout could prevent that and still exceed the
+  /// dependency's declared p99 latency.
   func exhaustingDependency(of operation: OperationNode) -> WorkerLimit? {
     guard let timeout = operation.callTimeout, timeout != .endless,
       let limit = workerLimit(of: operation), timeout.inSeconds > limit.safeSeconds,
@@ -127,7 +128,7 @@ struct FaultEdges: Sendable {
 
   /// The operations that use each component.
   private(set) var users: [ObjectIdentifier: [Use]] = [:]
-  /// The operations whose calls each operation handles.
+  /// For each operation, the operations that call it.
   private(set) var callers: [ObjectIdentifier: [Use]] = [:]
   /// For each service, the callers for which the spec does not say which operation they invoke.
   private(set) var unresolvedCallers: [ObjectIdentifier: [OperationNode]] = [:]

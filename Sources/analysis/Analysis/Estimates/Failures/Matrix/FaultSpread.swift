@@ -123,7 +123,8 @@ struct FaultSpread {
       let outage = timer.outage
     {
       if effect.state == .paused, let pause = effect.wait, pause <= outage { return nil }
-      // The wait is bounded: a lock holder stops when its lease ends, even if a renewal is pending.
+      // A lock holder cannot wait indefinitely: it stops when its lease expires, even if its
+      // renewal request still hangs.
       if found.state == .waits { found.state = operation.canWait ? .paused : .down }
       if found.state >= .paused { found.amplifier = .lease }
       return found

@@ -5,8 +5,8 @@ import SystemModel
 extension OperationNode {
   /// How long the operation waits for a dependency; `Duration.endless` for `call_timeout: none`.
   ///
-  /// A subscription with no timeout waits only until a failure is detected, provided that
-  /// heartbeats monitor every service that it calls.
+  /// If a long-running operation has no timeout but heartbeats monitor every service that it calls,
+  /// the result is the time to detect a failure.
   var callTimeout: Duration? {
     let stated = value.callTimeout?.value.duration
     guard stated == .endless, isLongRunning, !calls.isEmpty else { return stated }
@@ -18,7 +18,7 @@ extension OperationNode {
     }.max()
   }
 
-  /// Whether the operation starts with its process and has no schedule, as a subscription does.
+  /// Whether the operation runs continuously from process start, as a subscription does.
   var isLongRunning: Bool {
     if case .schedule = plan.trigger { value.every == nil } else { false }
   }
@@ -50,8 +50,8 @@ extension OperationNode {
 }
 
 extension ComponentNode {
-  /// Whether the component stops without one of the components in its `depends_on`. Some stores
-  /// keep their leader while the coordination store is unavailable.
+  /// Whether this component stops if `other`, an entry in its `depends_on`, is unavailable. The
+  /// only exception is a store that keeps its leader while its coordination store is down.
   func stops(without other: ComponentNode) -> Bool {
     guard let store = self as? StoreNode, (other as? StoreNode)?.role == .coordination else {
       return true
