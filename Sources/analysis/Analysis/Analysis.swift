@@ -54,8 +54,9 @@ public struct Analysis: Sendable {
   public var operations: [OperationAnalysis] { storage.results.operations }
   /// The requirements of each data item, indexed like `facts.all(.data)`.
   public var dataNeeds: [Needs] { storage.results.dataNeeds }
-  /// For each topic and each subject that it applies to, the option that the arguments favor. The
-  /// designer tries that option first, and reports show the option that the target design uses.
+  /// The highest-rated option for each decision topic and each subject that the topic applies to.
+  /// The designer tries that option first, but reports show the option that the recommended design
+  /// uses.
   public var decisions: [Decision] { storage.results.decisions }
   /// Sorted by importance, with accepted risks last.
   public var findings: [Finding] { storage.results.findings }

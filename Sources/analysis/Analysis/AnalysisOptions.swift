@@ -9,8 +9,8 @@ public struct AnalysisOptions: Sendable {
   /// The options that select which findings are reported. Ignore comments in the source files
   /// always apply.
   public var rules = RuleControl()
-  /// The names of the subjects whose findings are exempt from the `remediesPerRule` limit on the
-  /// search for corrective settings.
+  /// The names of the subjects whose findings get a search for corrective settings even after the
+  /// `remediesPerRule` limit is reached.
   package var subjectsToFix: Set<String> = []
   /// The number of findings per rule for which the analyzer searches for settings that fix them.
   /// `RemedyStage.worthTrying` selects some further findings beyond this limit.
@@ -27,7 +27,7 @@ public struct AnalysisOptions: Sendable {
     case estimates
     /// All results and findings.
     case findings
-    /// Also the remedies, decisions, questions and assumptions.
+    /// All results and findings, plus the remedies, decisions, questions and assumptions.
     case full
   }
 

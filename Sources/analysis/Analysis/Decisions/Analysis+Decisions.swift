@@ -8,8 +8,9 @@ extension FactBase {
     return stage.run(0, on: subject, bindings(subject))
   }
 
-  /// The options of a topic that no argument excludes, highest score first. The result is empty if
-  /// the topic does not apply, or if the decision keeps a viable option that is already in use.
+  /// Returns the viable options of a decision topic (neither ruled out nor antipatterns), highest
+  /// score first. The result is empty if the topic does not apply, or if the spec already uses a
+  /// viable option and the decision is to keep it.
   package func options(of topic: DecisionTopic, for subject: Subject)
     -> [(option: DecisionOption, score: Int)]
   {
@@ -17,8 +18,8 @@ extension FactBase {
     let viable = decision.verdicts.filter {
       $0.excluded.isEmpty && !topic.options[$0.option].isFlaw
     }
-    // Still offer alternatives if the kept option is excluded or an antipattern. An omitted key can
-    // select such an option, for example "no backup".
+    // If the current option is ruled out or an antipattern, offer alternatives even if the decision
+    // keeps it. A spec can select such an option (for example "no backup") by omitting a key.
     if decision.isKept, viable.contains(where: { $0.option == decision.current }) { return [] }
     return viable.sorted { $0.score > $1.score }.map { (topic.options[$0.option], $0.score) }
   }
@@ -39,8 +40,8 @@ extension Decision {
 }
 
 extension Analysis {
-  /// Returns a copy in which each conflict is resolved by relaxing the requirements that the target
-  /// design does not meet.
+  /// Returns a copy in which each conflict between requirements is resolved by relaxing those that
+  /// the recommended design does not meet.
   ///
   /// - Parameter missed: Returns the keys of those requirements for an operation.
   package func settlingClashes(missed: (_ operation: String) -> [String]) -> Analysis {

@@ -136,8 +136,9 @@ struct DecisionStage {
 
   private static let migrationMargin = Consideration.Strength.strong.rawValue
 
-  /// Rates how firm a choice is by comparing its worst score with the other options' best scores.
-  /// Another option must lead by `margin` points to replace the choice.
+  /// Rates the confidence in a choice by comparing its lowest possible score with the other
+  /// options' highest possible scores. Another option must lead by `margin` points to replace the
+  /// choice.
   private static func confidence(
     _ choice: Int, _ verdicts: [OptionVerdict], margin: Int
   ) -> Decision.Confidence {

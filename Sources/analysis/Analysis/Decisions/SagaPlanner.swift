@@ -40,8 +40,8 @@ private struct StatedStep {
   let isIdempotent: Bool?
   let isRetriable: Bool?
   private(set) var changesState: Bool
-  /// Whether the step may be a read-only call, because it is idempotent without an idempotency key
-  /// and has no compensation.
+  /// Whether the step looks like a read-only call: it is idempotent without an idempotency key and
+  /// has no compensation.
   let mayBeReadOnly: Bool
   let isExternal: Bool
   let keyless: [String]
@@ -54,8 +54,8 @@ private struct StatedStep {
   /// Whether the step's writes are harmless if the operation is aborted.
   let mayStay: Bool
 
-  /// Reads a step from its facts, and adds its writes to `taken`, the data that earlier steps
-  /// write.
+  /// Creates a step from its fact record. `taken` holds the data items that earlier steps write,
+  /// and this step's items are added to it.
   init(_ record: Record, _ specIndex: Int, _ taken: inout Set<String>) {
     self.specIndex = specIndex
     name = record.string("name") ?? ""
@@ -102,8 +102,8 @@ private struct StatedStep {
     "uniqueness", "coordination", "session", "audit-log", "telemetry",
   ])
 
-  /// Treats a possibly read-only call as having no side effects if the later steps do more than
-  /// record the call's result.
+  /// Marks a call that looks read-only as having no side effects, provided that the later steps do
+  /// more than record its result.
   mutating func settle(before later: some Sequence<StatedStep>) {
     if mayBeReadOnly, later.contains(where: { $0.undo != nil || $0.isManual || !$0.isLocalWrite }) {
       changesState = false

@@ -5,9 +5,9 @@ import TextFormatting
 
 /// Default client locations for a request that omits `from`, its list of client regions.
 ///
-/// If the request's service has a location, `Linker` puts the clients there. Otherwise, they are
-/// assumed in every region, provided that there is only one or that the spec has no stores and no
-/// service locations.
+/// If the request's service has a location, `Linker` puts the clients there. Otherwise, clients are
+/// assumed to be in every region, but only in two cases: the spec has a single region, or it has no
+/// stores and no service locations.
 extension SystemDescription {
   /// Returns the spec with default client regions, and lists those requests in `assumedClients`.
   func assumingClients() -> SystemDescription {
@@ -27,8 +27,8 @@ extension SystemDescription {
         && blueprints.owner(of: entry.name, in: "operations") == nil
         && service.flatMap { services[$0] }?.value.runsIn.isEmpty != false
     }
-    // Rules treat `from` as a sign that users wait for the operation, so set it only if there are
-    // several regions.
+    // Setting `from` has a side effect: rules take it to mean that users wait for the operation.
+    // With a single region the clients' location is already clear, so leave `from` unset.
     var result =
       regions.count > 1 ? placingClients(of: Set(open.map(\.name))) { _ in regions } : self
     result.assumedClients.formUnion(open.map(\.name))
@@ -59,7 +59,7 @@ extension SystemDescription {
     return result
   }
 
-  /// The operations that omit their client regions and are assumed to have clients in several.
+  /// The operations that omit `from` and are assumed to have clients in more than one region.
   package var assumedRemoteClients: Set<String> {
     assumedClients.filter { operations[$0]?.value.from.count ?? 0 > 1 }
   }

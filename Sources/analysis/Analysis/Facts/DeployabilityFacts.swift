@@ -124,8 +124,9 @@ struct DeployabilityFacts {
     }
   }
 
-  /// Returns the cloud provider's names for the regions that have voters, starting with the
-  /// leader's. The result is empty unless the spec maps all of them to the product's cloud.
+  /// Returns the cloud provider's names for the regions that have voters, with the leader's region
+  /// first. The result is empty unless each of those regions has a `provider` value for the cloud
+  /// that the product runs on.
   private func providerRegions(_ store: StoreNode) -> [String] {
     guard let product = store.product, !product.regionChoices.isEmpty, let cloud = product.platform
     else { return [] }

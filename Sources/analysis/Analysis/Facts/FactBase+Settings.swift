@@ -2,11 +2,11 @@ import Knowledge
 import SystemGraph
 
 extension FactBase {
-  /// Returns each setting value that, on its own, makes a store's product provide the wanted value
-  /// of `fact`. The values that wait for the fewest replicas come first.
+  /// Returns each single setting change that makes a store provide a wanted value of `fact`.
+  /// Changes with the smallest read and write quorums come first within each setting.
   ///
-  /// `index` is the store's position in the spec. If `reader` names an operation, a value must work
-  /// with the write settings of every operation that writes the data that `reader` reads.
+  /// `index` is the store's position in the spec. If `reader` names an operation, a change must
+  /// work with the write settings of every operation whose data `reader` reads.
   package func settings(
     ofStore index: Int, giving fact: ProvidedFact, for reader: String? = nil,
     where isWanted: (String) -> Bool

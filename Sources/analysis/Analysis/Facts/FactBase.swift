@@ -20,7 +20,8 @@ public struct Subject: Sendable {
 
 /// All facts about one spec, as records that expressions can read.
 ///
-/// `FactBuilder` and then each stage fill it in. After that it is read-only.
+/// `FactBuilder` creates the facts, and later analysis stages add to them. Once the analysis is
+/// complete, the fact base is read-only.
 public final class FactBase: @unchecked Sendable {
   /// The spec file.
   public let file: SourceFile

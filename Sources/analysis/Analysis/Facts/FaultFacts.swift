@@ -88,8 +88,9 @@ enum FaultFacts {
       store.record.set("dependents", .records(unique(all).map(\.record)))
       let needingQuorum = store.writers + locking + (store.scheme.isConsensus ? depending : [])
       store.record.set("quorum_users", .records(unique(needingQuorum).map(\.record)))
-      // Count the operations that cannot work without this store. A source of truth is always
-      // required unless the operation declares a fallback or optional dependencies.
+      // Find the operations that cannot work without this store. If the store is a source of truth,
+      // that includes every operation that uses it and declares no fallback or optional
+      // dependencies.
       let users = unique(store.readers + store.writers + store.messaging).filter {
         store.isSourceOfTruth && $0.value.fallback == nil && !$0.value.optionalDependencies.isStated
           || !($0.optionalComponents + $0.ignoredComponents).contains(identical: store)

@@ -119,7 +119,8 @@ struct FitFacts {
     guard measure != .reads, archetype.role == nil else { return nil }
     let value = store.value
     let nodes = value.replicas.values.reduce(0.0) { $0 + Double($1.count?.value ?? 1) }
-    // The capacity of sites or devices is unknown if the spec omits their `count`.
+    // If the store is deployed per edge site or device, its total capacity is unknown unless the
+    // spec gives the `count` of sites or devices.
     let regions = store.allRegions.compactMap {
       graph.description.topology?.value.regions[$0]?.value
     }
@@ -129,7 +130,8 @@ struct FitFacts {
     let deployments = Double(store.deployments(in: graph.description))
     let parts = (loads[store.name]?.usableShards ?? 1) * Double(value.run.cells?.value ?? 1)
     if Self.hasSinglePrimary(archetype) {
-      // Capacity for rows read and searches grows with replicas, as those reads may be stale.
+      // Replicas add capacity for row reads and searches, because these reads tolerate stale data
+      // and need not go to the primary.
       let instances =
         [.rowsRead, .searches].contains(measure) ? max(nodes, deployments) : deployments
       return archetype.envelope[measure].map { $0 * parts * instances }

@@ -103,8 +103,8 @@ struct MarginFacts {
   }
 
   private func records(_ margins: [Margin], of node: Node, isTimer: Bool = false) -> Value {
-    // Report each timer once. Its finding lists every failed check, so a check that fails only on
-    // an assumed value must not add a second finding.
+    // Report at most one finding per timer. That finding lists every failed check, including checks
+    // that fail only on an assumed value, so those checks need no finding of their own.
     var isReported = isTimer && margins.contains { $0.status == .violated }
     return .records(
       margins.map { margin in

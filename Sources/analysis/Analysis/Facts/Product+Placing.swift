@@ -15,8 +15,8 @@ extension Product {
       region.allSatisfy { $0.value.place.zone != nil }
         && Set(region.map(\.value.place.value)).count == 1
     }
-    // If the spec lists only one zone in a region, do not infer zone redundancy from assumed
-    // settings.
+    // If the spec puts all of a region's replicas in one zone, only explicit settings can show that
+    // the product is zone-redundant. Assumed settings cannot.
     guard spansZones(store, trustingAssumptions: !hasLoneZone) else { return entry }
     let regions = listed.map { region in
       var replica = region[0].value

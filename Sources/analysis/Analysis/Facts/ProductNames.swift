@@ -2,11 +2,12 @@ import Knowledge
 import SystemModel
 
 extension SystemDescription {
-  /// Returns the spec with product names replaced by their catalog IDs, because rules compare
-  /// names.
+  /// Returns the spec with product names replaced by their catalog IDs. Rules compare products by
+  /// name, so all aliases of a product must map to one name.
   func namingProducts(by knowledge: KnowledgeBase) -> SystemDescription {
     let references = stores.entries.map { knowledge.reference(of: $0.value) }
-    // Only products that a store uses need normalizing, since no other name can match a store.
+    // Normalize only the names of products that some store uses. Any other name matches no store,
+    // however it is spelled.
     let used = references.compactMap(\.self)
     func named(_ name: String) -> String {
       let match =
@@ -33,8 +34,8 @@ extension SystemDescription {
       result.team = team.replacing(value)
     }
     if let constraints {
-      // Do not replace a name that implies a setting, such as `rds-mysql`. With the bare product
-      // ID, the constraint would also match stores without that setting.
+      // Keep a product name that implies a setting, such as `rds-mysql`. Replacing it with the
+      // product ID would widen the constraint to stores that lack that setting.
       func constrained(_ name: String) -> String {
         knowledge.reference(to: name).flatMap { $0.settings.isEmpty ? $0.product.id : nil } ?? name
       }

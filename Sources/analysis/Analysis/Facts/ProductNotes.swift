@@ -15,10 +15,10 @@ public struct ProductNotes: Sendable {
   public let support: ProductSupport?
   /// The pitfalls that apply to this store, worst first.
   public let pitfalls: [(text: String, sources: [Source])]
-  /// The relevant settings that are left at their defaults. A setting is relevant if a pitfall
-  /// reads it, if it appears in a guarantee, or if it is an enumerated setting that selects the
-  /// guarantees. Numeric settings in conditions are omitted because another setting may override
-  /// them.
+  /// The relevant settings that are left at their defaults. A setting is relevant if a pitfall's
+  /// condition reads it, if a guarantee's value refers to it, or if it is an enumerated setting
+  /// that determines which guarantees apply. A numeric setting that only determines which
+  /// guarantees apply is omitted, because another setting might override it.
   public let defaults: [(setting: String, value: String)]
 
   /// The end of support for this version, as a date, a month or `ended`. The value is `nil` if it

@@ -68,8 +68,8 @@ extension ProductStage {
       }
       guard let provided else { continue }
       let own = StoreNode(over: store)
-      // Use the operation's settings as the source location of these facts, because those settings
-      // cause any difference from the store's facts.
+      // These facts differ from the store's own only because of the operation's settings, so use
+      // the source location of those settings.
       let value = operation.value
       let span =
         value.settings?.span ?? value.isolation?.span ?? operation.plan.guardKind.stated?.span
@@ -103,9 +103,9 @@ extension ProductStage {
 
   /// Returns the distinct settings used by the writers of the data that the operation reads.
   ///
-  /// - Parameter ofAllData: Whether to include data whose writers all use the store's settings.
-  ///   This is needed for a reader that has its own settings, because the reader's write settings
-  ///   do not affect that data.
+  /// - Parameter ofAllData: Whether to also include data whose writers all use the store's
+  ///   settings. Pass `true` if the reader has its own settings, so that they are not mistaken for
+  ///   the settings with which that data was written.
   private func writersChoices(
     of operation: OperationNode, at store: StoreNode, _ product: Product, ofAllData: Bool
   ) -> [[ProductConfiguration.Setting]] {

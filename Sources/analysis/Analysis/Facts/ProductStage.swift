@@ -32,8 +32,9 @@ struct ProductStage: @unchecked Sendable {
     inChunks(operationsWithSettings()) { $0.applyRequestSettings($1) }
   }
 
-  /// Counts an operation as a writer of a database if it writes to a store that persists its data
-  /// there, or if such a store (a workflow engine) records the operation's progress.
+  /// Handles stores that persist their data in a backing database, such as workflow engines. An
+  /// operation that writes to such a store, or records its progress there, is added to the writers
+  /// of the backing database.
   private func registerBackingStoreWriters() {
     for store in graph.stores where store.provided.has(.keepsElsewhere) {
       let recording = graph.operations.filter { operation in
