@@ -16,8 +16,9 @@ struct AcceptedRisks {
     entries.isEmpty ? nil : acceptance(of: [rule.id] + rule.formerly, subject: subject)
   }
 
-  /// The `accepted_risks` entry for an unproven (`.notShown`) result. The entry can name the
-  /// result's subject or the item that states the requirement.
+  /// The `accepted_risks` entry for a requirement that could not be verified (`.notShown`). The
+  /// entry can name the result's subject, or the operation or data item that declares the
+  /// requirement.
   func acceptance(of result: RequirementResult) -> AcceptedRisk? {
     guard !entries.isEmpty, result.conclusion.status == .notShown else { return nil }
     return result.names.lazy.compactMap { acceptance(of: [result.kind.riskID], subject: $0) }.first

@@ -2,7 +2,8 @@ import SystemModel
 import Knowledge
 import SystemGraph
 
-/// The cause of a finding, as data. A part is `nil` if the analysis does not single one out.
+/// The cause of a finding in structured form. A property is `nil` if the analysis cannot identify a
+/// single value for it.
 package struct Diagnosis: Sendable {
   /// The store, service, lock or detector at which the problem arises.
   package let component: String?

@@ -71,8 +71,9 @@ public struct ExampleRunner {
     }
   }
 
-  /// The IDs of the rules in the file that an example triggers. A model checker rule counts only if
-  /// it is the rule under test, because one spec often has several counterexamples.
+  /// Returns the IDs of the rules that an example triggers, among those in its rule file. A model
+  /// checker rule counts only if it is the rule under test, because one spec often has several
+  /// counterexamples.
   private func raised(by analysis: Analysis, testing rule: FindingRule, _ neighbours: Set<String>)
     -> Set<String>
   {

@@ -13,8 +13,9 @@ extension Finding {
   /// service.
   private func works(on part: Subject) -> Bool { partsWorkedOn.contains(part.path) }
 
-  /// The paths of the items that the subject writes and of its service, if it is an operation. If all
-  /// its messages go through one queue in process memory, that queue is included.
+  /// If the finding's subject is an operation, the paths of the data items that it writes and of
+  /// its service. If all of its messages go through one in-memory queue, that queue's path is
+  /// included.
   var partsWorkedOn: [String] {
     guard subject.kind == .operation else { return [] }
     return subject.names(of: "writes").map { "data.\($0)" }

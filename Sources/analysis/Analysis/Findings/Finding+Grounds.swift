@@ -12,8 +12,8 @@ extension Finding {
       return broken.map(Self.isCalculated) == true ? .calculation : .pattern
     }
     let isDocumented = premises.contains { keys, premise in
-      // A false fact does not count as evidence from product documentation. It only means that the
-      // product lacks a feature that would exempt it from the rule.
+      // A premise whose value is `false` does not make the finding one that product documentation
+      // supports. It means only that the product lacks a feature that would avoid the problem.
       guard premise.origin != .unknown, premise.value != .bool(false), let last = keys.last else {
         return false
       }

@@ -22,8 +22,8 @@ extension Finding {
       derivation: derivation, accepted: accepted, presumption: presumption, isPressing: isPressing)
   }
 
-  /// A fingerprint without the location that a scan adds to tell equal names apart, as in
-  /// `db (prod/db.yaml) #2`.
+  /// Removes the suffix that a scan adds to a fingerprint to distinguish subjects with the same
+  /// name. For example, `db (prod/db.yaml) #2` becomes `db`.
   package static func withoutLocation(_ fingerprint: String) -> String {
     guard let start = fingerprint.firstRange(of: " (") ?? fingerprint.firstRange(of: " #") else {
       return fingerprint

@@ -1,7 +1,7 @@
 import TextFormatting
 
 extension Finding {
-  /// The title of its rule, for use in a sentence.
+  /// The title of the finding's rule, quoted for use in a sentence.
   package var quotedTitle: String { Self.quoted(rule.title) }
 
   /// The rule's title up to the first colon, such as "Data loss".

@@ -35,8 +35,8 @@ extension Analysis {
     return unique(deciding + settings + keys.map(\.path))
   }
 
-  /// Returns whether a fact that has its default value should be reported as an assumption. Flags
-  /// that default to false are not reported, and neither is the role of a store that flushes every
+  /// Returns whether a fact that has its default value should be reported as an assumption. Two
+  /// defaults are not reported: a `false` flag, and the `role` key of a store that flushes every
   /// write.
   private func isGuess(_ premise: FactPremise) -> Bool {
     if case .bool(false) = premise.value { return false }

@@ -1,6 +1,6 @@
 import Knowledge
 
-/// The names by which report text refers to a finding, which may belong to another analysis.
+/// The names that a report uses to refer to a finding, including a finding from another analysis.
 package struct FindingLabel: Sendable, Equatable {
   /// The name that `dsdesign fix` accepts.
   package let name: String

@@ -8,8 +8,9 @@ final class FindingOrder {
 
   init(weights: FindingWeights) { self.weights = weights }
 
-  /// How many top findings are checked for a declared weakness, such as an absent safeguard, which
-  /// adds weight. The check is slow and matters only at the top of a report.
+  /// The number of top-ranked findings that get extra weight if the spec explicitly declares their
+  /// weakness, such as an absent safeguard. That test is slow and matters only at the top of a
+  /// report.
   private static let tracedFindings = 50
 
   /// The sort key of a finding. It holds no references, so that sorting needs no retain or release.
@@ -70,8 +71,8 @@ final class FindingOrder {
     return Self.liftingBrokenRequirements(entries.map { findings[$0.index] })
   }
 
-  /// Moves serious findings that break a stated requirement to the front. Serious findings with a
-  /// counterexample are equally certain, so they are not overtaken.
+  /// Moves serious findings that violate a stated requirement to the front. They do not move ahead
+  /// of serious findings that have a counterexample, which are equally certain.
   private static func liftingBrokenRequirements(_ findings: [Finding]) -> [Finding] {
     func isCertain(_ finding: Finding) -> Bool {
       finding.rule.severity >= .high && !finding.isAccepted && !finding.isPresumed

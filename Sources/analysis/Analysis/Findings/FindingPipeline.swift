@@ -100,7 +100,7 @@ struct FindingPipeline {
     merged += filter.redundancy.removed(fromInferred: inferred, given: merged)
   }
 
-  /// Marks a finding as presumed if it holds only for the assumed locations of the clients.
+  /// Marks a finding as needing verification if it holds only for the assumed client locations.
   mutating func qualify(by clients: AssumedClients) { merged = clients.qualified(merged) }
 
   /// Applies the rule options and ignore comments, and sorts the remaining findings by importance.

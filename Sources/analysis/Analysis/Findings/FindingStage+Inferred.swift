@@ -3,7 +3,8 @@ import Expressions
 import Knowledge
 import Parallel
 
-/// Applies the rules about stated requirements to inferred ones too, as findings to verify.
+/// Evaluates the rules as if the spec stated its inferred requirements. The resulting findings are
+/// marked as needing verification.
 extension FindingStage {
   /// Returns the findings that each operation would have if it stated its inferred requirements.
   ///
@@ -32,7 +33,8 @@ extension FindingStage {
       let index = selection.ruleIndices[selection.ruleIndices.startIndex + position]
       let rule = rules[index]
       guard case .holds = outcome, rule.severity >= .medium, !rule.when.evaluate(bindings).isTrue,
-        // Skip rules about conflicting or excessive requirements, which apply only if stated.
+        // Skip rules that report conflicting or excessive requirements. Those rules apply only to
+        // requirements that the spec states.
         let category = category(rule), category.harm != .noFailure,
         let presumption = presumptions.map(\.presumption).first(where: {
           rule.when.evaluate(bindings, supposing: $0.supposition).isTrue
@@ -44,8 +46,9 @@ extension FindingStage {
     return found
   }
 
-  /// The operation's inferred requirements that its spec omits. Consistency models and session
-  /// guarantees are excluded: they apply to only some of its data, and have rules of their own.
+  /// The requirements that were inferred for the operation but are not in the spec. Consistency
+  /// models and session guarantees are excluded, because they apply to only some of the operation's
+  /// data and separate rules check them.
   private static func unstatedRequirements(of operation: OperationAnalysis)
     -> [(fact: (field: FieldReference, value: Value), presumption: Presumption)]
   {

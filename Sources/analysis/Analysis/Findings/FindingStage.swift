@@ -111,8 +111,8 @@ struct FindingStage {
       isPressing: rule.pressing?.evaluate(facts.bindings(subject)).isTrue ?? false)
   }
 
-  /// Returns a presumption if the finding relies on a default replication factor and the spec lists
-  /// no replicas, because the real store may well be replicated.
+  /// If the finding relies on a default replication factor and the spec lists no replicas, returns
+  /// an assumption for the user to verify, because the real store might be replicated.
   private func unlistedReplicas(of subject: Subject, behind derivation: Derivation) -> Presumption?
   {
     let path = subject.record.path + ".data_copies"
@@ -133,9 +133,9 @@ struct FindingStage {
       ?? "The spec mentions nothing that \(presumption.does). Without that safeguard: "
   }
 
-  /// Returns the finding's location, which is that of the first specified fact in the rule's
-  /// `points`. If there is no such fact, the first specified premise about the subject is used, and
-  /// failing that, the subject's name.
+  /// Returns the finding's source location, which is the first of these that the spec contains: a
+  /// fact listed in the rule's `points`, a fact about the subject that the rule's condition read,
+  /// or the subject's name.
   func findingSpan(_ rule: FindingRule, _ subject: Subject, _ derivation: Derivation)
     -> SourceSpan
   {

@@ -1,13 +1,15 @@
 import Knowledge
 import SystemGraph
 
-/// Adjusts the severity of lock findings, and merges those about two holders of the same lock.
+/// Adjusts the severity of lock findings, and merges the findings that each report that two clients
+/// can hold the same lock at once.
 struct LockFindings {
   let graph: Graph
   let weights: FindingWeights
 
   private static let twoHolders = "lock-without-fencing"
-  /// The lease duration from which a lock is assumed to outlast ordinary pauses and partitions.
+  /// A lease at least this long is assumed to outlast ordinary process pauses and network
+  /// partitions.
   private static let longLease = Duration.seconds(300)
 
   /// Lowers a lock's findings to medium severity if the lock is unused, guards only low-value data,
@@ -51,8 +53,8 @@ struct LockFindings {
       && finding.violation?.faults != 0
   }
 
-  /// Merges the findings that two clients can hold the same lock. The most important one remains,
-  /// and its text lists the other causes.
+  /// Merges all findings that report two simultaneous holders of the same lock. The most important
+  /// finding remains, and its text lists the causes from the others.
   func merged(_ findings: [Finding]) -> [Finding] {
     func isMerged(_ finding: Finding) -> Bool {
       finding.subject.kind == .coordination && finding.rule.category == Self.twoHolders

@@ -25,7 +25,8 @@ struct RedundantFindingFilter: Sendable {
     }
   }
 
-  /// Removes each finding about an inferred requirement that another finding already threatens.
+  /// Removes a finding about an inferred requirement if one of `others` already reports a threat to
+  /// that requirement.
   func removed(fromInferred inferred: FindingFilter.Found, given others: FindingFilter.Found)
     -> FindingFilter.Found
   {
@@ -61,7 +62,8 @@ struct RedundantFindingFilter: Sendable {
       guard subject.kind == .operation, let operation = graph.operation(subject.name) else {
         return true
       }
-      // An outage finding is redundant only if each component that causes the outage is covered.
+      // An outage finding is redundant only if other findings cover every component that causes the
+      // outage.
       let stopping =
         outages.contains(finding.rule.category)
         ? subject.record.list("stopping_components").map(ValueText.plain) : []

@@ -48,8 +48,8 @@ extension Analyzer {
   ) -> [Assumption] {
     var stage = AssumptionStage()
     var traced: [String: Int] = [:]
-    /// Counts one result of the rule, and returns whether to skip it. A sample is enough to find
-    /// the defaults that a rule relies on, because they repeat in a large system.
+    /// Counts one result of the rule, and returns whether enough of its results have been sampled.
+    /// In a large system, further results would only repeat the same defaults.
     func isEnough(_ rule: String) -> Bool {
       traced[rule, default: 0] += 1
       return traced[rule]! > 200

@@ -48,10 +48,11 @@ extension ChecklistStage {
       let field: Int
     }
 
-    /// The subjects that the item applies to, each with the index of its check in `item.looksAt`.
+    /// The subjects that the checklist item applies to, each with the index of the entry in
+    /// `item.looksAt` that selected it.
     private(set) var order: [(subject: Subject, look: Int)] = []
     private(set) var open: [UnspecifiedField] = []
-    /// The subjects whose check gives no answer, and for which no spec field could supply one.
+    /// The subjects for which the checklist item has no answer and no spec field could supply one.
     private(set) var unanswerable: [(look: Int, subject: Subject)] = []
     /// The unknown facts that decide whether the item applies to a subject.
     var undecided: [(fact: FactReference, subject: Subject)] = []

@@ -40,9 +40,9 @@ struct ChecklistStage {
       let bindings = facts.bindings(subject)
       if let when = check.when {
         let (value, premises) = when.trace(bindings)
-        // Some checks apply to the whole system only if it has no services. Do not record the facts
-        // that they read, because a new service's own facts already mark a saved answer as
-        // outdated.
+        // A saved answer becomes outdated when its recorded facts change. Do not record the facts
+        // of a system-level check that applies only while there are no services: adding a service
+        // already outdates the answer through that service's own facts.
         let isFallback =
           check.subject == .system && check.answers.isEmpty
           && premises.contains { $0.fact.declaration.name == "services" }
@@ -85,8 +85,8 @@ struct ChecklistStage {
   private func addFindings(of item: ChecklistItem, to collected: inout EvidenceCollector) {
     for finding in analysis.findings where item.isContradicted(by: finding.rule) {
       let isAccepted = finding.isAccepted
-      // Saved answers record only findings of the rules that the item lists, so a finding that
-      // matches only by category must not mark a saved answer as outdated.
+      // Record the finding only if the checklist item lists its rule. Saved answers omit findings
+      // that match only by category, so recording one would make a saved answer look outdated.
       if item.rules.contains(finding.rule.id), !finding.isPresumed {
         collected.noteFinding(finding)
       }

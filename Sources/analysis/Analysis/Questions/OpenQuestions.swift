@@ -70,7 +70,8 @@ struct OpenQuestions {
       return zip(facts, dependentBits).filter { $0.1 & bits != 0 }.map(\.0)
     }
 
-    /// Returns the sampled cases for the facts that any of the given rules and topics depends on.
+    /// Returns the sampled cases whose fact is needed by at least one rule or decision topic in
+    /// `wanted`.
     func cases(for wanted: Set<Dependent>) -> [Case] {
       let bits = self.bits(of: wanted)
       return cases.filter { item in
@@ -152,7 +153,8 @@ struct OpenQuestions {
 }
 
 extension FactBase {
-  /// The rule and the facts that its condition depended on.
+  /// Returns the explanation of a rule's result for `subject`: the rule and the facts that its
+  /// condition read.
   func derivation(
     _ rule: String, _ program: Program, _ subject: Subject,
     supposing supposition: Supposition? = nil

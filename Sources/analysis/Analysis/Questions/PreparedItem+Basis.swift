@@ -2,10 +2,11 @@ import Expressions
 import Knowledge
 
 extension PreparedItem {
-  /// Returns the current facts to compare with a saved answer's, to see whether it is outdated.
+  /// Returns the current facts to compare with `recorded`, the facts of a saved checklist answer. A
+  /// difference means that the saved answer is outdated.
   ///
-  /// Newly read fields of an already recorded subject are omitted. They come from another version
-  /// of the checklist item, and not from a change to the system.
+  /// If `recorded` has a subject but lacks one of its fields, that field is omitted. The field is
+  /// new because the checklist item changed, not because the system did.
   package func basis(comparableTo recorded: [FactValue]) -> [FactValue] {
     let (before, now) = (Set(recorded.map(\.path)), Set(basis.map(\.path)))
     guard before != now else { return basis }

@@ -46,8 +46,8 @@ struct QuestionStage {
     let primary = self.primaryDependents(effects)
     let unknowns = open.facts(for: primary).filter { !isServerKeyOfProcessMemory($0) }
     guard let first = unknowns.first else { return nil }
-    // Keep only the cases for the facts that the question covers. The answers do not affect rules
-    // that depend on the same field of another subject.
+    // The question covers this field on only some subjects. Recompute its effects for those
+    // subjects alone, because the answer does not affect the same field of other subjects.
     let cases = open.cases(for: primary)
     if cases.count < open.cases.count { effects = AnswerEffects(open, cases, self, taken) }
     let text = text(for: first)
@@ -62,8 +62,8 @@ struct QuestionStage {
       answers: effects.answers, asksForValue: text?.1.asksForValue == true)
   }
 
-  /// Whether the fact is a server feature, such as backups or tenants, of an in-process store. Only
-  /// the `cache` keys of such a store are worth asking about.
+  /// Whether the fact belongs to an in-process store but describes a server feature, such as
+  /// backups or tenants. Only the `cache` keys of an in-process store are worth asking about.
   private func isServerKeyOfProcessMemory(_ fact: FactReference) -> Bool {
     let keys = facts.path(of: fact).split(separator: ".")
     return keys.count > 2 && keys[0] == "stores" && keys[2] != "cache"
@@ -213,8 +213,8 @@ private struct AnswerEffects {
     let trials = cases.map { Trial($0, stage, taken) }
     for value in candidates.values {
       var effect = Effect()
-      // For a numeric fact, the report does not say which value has the effect, so skip the rules
-      // and topics that an earlier value already affected.
+      // For a numeric fact, the report says only that some value affects a rule or topic, not which
+      // value. A rule or topic that an earlier value affected need not be evaluated again.
       for trial in trials where candidates.isComplete || !isNoted(trial.item.dependent) {
         add(trial, value, stage, &effect)
       }

@@ -2,8 +2,8 @@ import SystemGraph
 import SystemModel
 import Knowledge
 
-/// A remedy or an option that resolves a conflict, bound to a finding's subject and to the
-/// component at fault.
+/// A remedy for a finding, or an option that resolves conflicting requirements. Its text is filled
+/// in for the finding's subject and for the component at fault.
 package struct Advice: Sendable {
   /// The instructions.
   package let text: BoundText
@@ -26,7 +26,7 @@ package struct RequirementChoice: Sendable {
     package var advice: Advice
     package let favours: String
     package let stance: CAPChoice?
-    /// The requirements that it relaxes.
+    /// The requirements that this option relaxes.
     package let gives: [RequirementKind]
   }
 
@@ -37,23 +37,27 @@ package struct RequirementChoice: Sendable {
   package let keys: [String]
   /// The options that resolve the conflict. The array is never empty.
   package var options: [Option]
-  /// The rules and categories whose findings about the same subject follow from the conflict.
+  /// The rules and categories whose findings count as consequences of this conflict if they have
+  /// the same subject.
   var explains: [String] = []
-  /// The path of the store whose layout is being chosen. Findings with this path share the choice.
+  /// The path of the store whose replica placement is being chosen. All findings whose choice has
+  /// this path are resolved by the same option.
   package var store: String?
   /// An index into `options`.
   package var recommended = 0
   /// The priority or decision topic that selects the recommended option; `nil` for the default.
   package var reason: String?
-  /// Whether the decision on network partitions has excluded an option.
+  /// Whether an option was excluded because it contradicts the behavior that was chosen for network
+  /// partitions.
   var isNarrowed = false
 
   package var recommendedOption: Option { options[recommended] }
 }
 
 extension Finding {
-  /// Whether `other` follows from this finding's conflict, or only threatens a requirement that the
-  /// recommended option relaxes. `other` may belong to an edited spec.
+  /// Whether this finding's requirement conflict explains `other`: either `other` is a consequence
+  /// of the conflict, or it threatens a requirement that the recommended option relaxes. `other`
+  /// can come from an edited spec.
   package func isConflict(explaining other: Finding, knowledge: KnowledgeBase) -> Bool {
     guard let choice, !isAccepted, other.fingerprint != fingerprint else { return false }
     if choice.store != nil, choice.store == other.choice?.store { return true }
@@ -66,7 +70,8 @@ extension Finding {
     {
       return isListed && component == own
     }
-    // Relaxing a requirement never excuses a race or a lost write, unless `explains` lists it.
+    // A race or a lost write is still a defect after a requirement is relaxed, so the conflict
+    // explains it only if `explains` lists its rule or category.
     guard let category = knowledge.category(of: other.rule), category.flaw == nil,
       category.harm != .lostWrites
     else { return isListed }
@@ -87,8 +92,9 @@ extension Analysis {
     } ?? conflict(ofStoresBehind: finding)
   }
 
-  /// Returns the finding that explains an unmet requirement by conflicting requirements on a store.
-  /// The result is `nil` unless every store at fault has such a conflict.
+  /// Given a finding about an unmet requirement, returns the finding that reports conflicting
+  /// requirements on a store at fault. The result is `nil` unless every store at fault has such a
+  /// conflict.
   private func conflict(ofStoresBehind finding: Finding) -> Finding? {
     let roots = storage.results.lazyConflictRoots.value
     guard !roots.isEmpty, finding.choice == nil,
@@ -100,7 +106,7 @@ extension Analysis {
     return conflicts.contains { $0 == nil } ? nil : conflicts.first ?? nil
   }
 
-  /// The names of the components that cause the shortfall that `finding` reports.
+  /// The names of the components responsible for the unmet requirements that `finding` reports.
   package func causes(of finding: Finding) -> [String] {
     unique(
       requirements[path: finding.subject.path].filter { finding.rule.reports.contains($0.kind) }

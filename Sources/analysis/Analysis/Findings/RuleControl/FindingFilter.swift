@@ -28,8 +28,9 @@ struct FindingFilter {
   /// Removes the findings that other findings make redundant. A finding of an unselected rule never
   /// hides a finding of a selected rule.
   ///
-  /// - Returns: The remaining findings, starting with those of selected rules. Only the first
-  ///   `describing` findings may hide a model checker finding about the same defect.
+  /// - Returns: The remaining findings, starting with those of selected rules, and `describing`,
+  ///   the number of leading findings that are allowed to hide a model checker finding about the
+  ///   same defect.
   func withoutRedundant(_ all: Found, rules: [FindingRule]) -> (found: Found, describing: Int) {
     let found = redundancy.removed(from: all)
     guard let selection, !selection.control.select.isEmpty else { return (found, found.count) }
