@@ -37,8 +37,8 @@ extension ComparisonPlanner {
     let (shape, hasLeaders) = (CommitShape(today.built), today.kind == .multiLeader)
     let needed = today.built.run.settings.minimumWriteQuorum ?? shape.acknowledgments
     let isAvailable = 2 * needed <= shape.nodes
-    // Skip a store whose behavior in a partition contradicts its quorum size, because the
-    // simulation derives that behavior from the quorum.
+    // Skip a store whose declared behavior in a partition does not match its write quorum. The
+    // simulation uses only the quorum, so it would show the wrong behavior.
     if let behavior = operation.own(store).access.write.partitionBehavior,
       isAvailable == (behavior == .refuses)
     {
@@ -67,7 +67,8 @@ extension ComparisonPlanner {
       (option.built.statedRate, option.built.run.settings.failover) = (
         builder.rate(of: name), .none
       )
-      // Inserts never overwrite each other, so model them by keeping all concurrent versions.
+      // Inserts never overwrite each other. To model that, make the store keep every concurrent
+      // version of an item.
       if !isFix, onlyInserts { option.built.run.settings.keepsSiblings = true }
       if !option.built.hasStatedKeys, !option.built.run.settings.keepsSiblings,
         !store.isOnlyAppended

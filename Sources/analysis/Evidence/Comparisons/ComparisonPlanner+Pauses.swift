@@ -99,8 +99,8 @@ extension ComparisonPlanner {
   private func detectors(_ name: String, _ given: [ProtocolOption], _ preference: Preference)
     -> PlannedComparison?
   {
-    // Offer φ accrual only as an alternative to heartbeats, and not for a store, whose failover
-    // manager has a built-in detector.
+    // Compare a φ accrual detector only with heartbeats. Do not suggest it for monitoring a store,
+    // because the store's failover manager has a built-in detector.
     let hasChoice =
       inputs.detection(name)?.watched.flatMap(inputs.store) == nil
       && inputs.detection(name)?.method == .heartbeat
@@ -136,8 +136,8 @@ extension ComparisonPlanner {
         " (\(marked("recovery_time")): \(BuiltRun.text($0)))"
       }
       tradeOff.weigh(columns[1].figures, "the detection time", remark: limit ?? "")
-      // Add no results under faults for the tuned φ detector, because no command can reproduce
-      // them.
+      // Run no fault trials for the tuned φ accrual detector, because no command could reproduce
+      // their results.
       let all =
         rows(given, preference, columns, faults: [.leaderPause, .leaderCrash])
         + rows(options, preference, columns, faults: []).dropFirst(given.count)
@@ -152,7 +152,7 @@ extension ComparisonPlanner {
     }
   }
 
-  /// The network on which detectors are compared, as a sentence.
+  /// Returns a sentence that describes the congested network on which detectors are compared.
   static func congestion(delay: Int64) -> String {
     "An assumed \(MetricValue.percent(SuspicionTrial.congestedShare)) of links lose \(MetricValue.percent(SuspicionTrial.loss)) of messages, and delay the rest by \(MetricValue.time(Double(delay) / 1e6)) on average."
   }

@@ -25,7 +25,7 @@ extension ComparisonPlanner {
   }
 
   /// Returns up to four operations that write to the store, ordered by latency target and then by
-  /// rate. Operations that wait for something that the simulation omits are excluded.
+  /// rate. Excludes an operation if its latency includes a wait that is not simulated.
   func writers(of name: String) -> [OperationInputs] {
     // Skip a store whose elections involve a witness (a voter without data). The simulation has no
     // witnesses, so it would miscount the votes.
@@ -70,7 +70,7 @@ extension ComparisonPlanner {
 
   // MARK: Changes
 
-  /// Compares the recommended fix for a two-region store that must survive a region outage: five
+  /// Compares a two-region store that must survive a region outage with the recommended fix: five
   /// replicas in three regions.
   func thirdRegion(_ finding: Finding) -> PlannedComparison? {
     guard finding.subject.kind == .store,
@@ -88,7 +88,8 @@ extension ComparisonPlanner {
     ) { today, _ in
       let shape = CommitShape(today.built)
       guard !shape.kind.isByzantine, shape.kind != .multiLeader else { return nil }
-      // If no layout is listed for the store, use the default layout of its replication scheme.
+      // If the recommendation lists no replica locations, use the default number of replicas for
+      // the store's replication scheme.
       let isRing = shape.kind == .leaderlessQuorum
       let near =
         change?.places.count { $0.region == leader.region }

@@ -128,7 +128,8 @@ extension ComparisonPlanner {
   }
 
   func changedTransaction(of name: String, in fixed: RunBuilder) -> PlannedComparison? {
-    // Mark the baseline as in use only if the spec declares `progress` or `coordinated_by`.
+    // Label the option without the fix as the spec's current protocol only if the spec declares
+    // `progress` or `coordinated_by`.
     let operation = inputs.operation(name)
     let isStated = operation?.progress != nil || operation?.coordination != nil
     return coordination(

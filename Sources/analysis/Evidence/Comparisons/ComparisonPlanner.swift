@@ -40,8 +40,8 @@ package struct Recommendations: Sendable {
   /// The decisions of the approach, with the most important first.
   let decisions: [Decision]
   let isProposal: Bool
-  /// The operations that follow an outline. Their steps in the spec do not show which protocol they
-  /// use.
+  /// The operations whose protocol the design describes only in prose (an `Outline`). Their steps
+  /// in the spec do not show which protocol they use.
   let outlined: Set<String>
 
   package init(existing analysis: Analysis, steps: [Step] = [], decisions: [Decision] = []) {
@@ -74,8 +74,8 @@ package struct ComparisonPlanner: Sendable {
   package var seed: UInt64
   /// Whether to run the simulations for `Comparison.Row.details` too.
   var measuresDetails = false
-  /// Whether to run every applicable comparison instead of only those that a report shows. If so,
-  /// stores without a location are assumed to be in one zone.
+  /// Whether to run every applicable comparison instead of only those that a report shows. When
+  /// this is set, stores without a location are assumed to be in one zone.
   var runsAll = false {
     didSet {
       builder.assumedPlace =
@@ -83,8 +83,8 @@ package struct ComparisonPlanner: Sendable {
     }
   }
 
-  /// The maximum number of events per comparison, whatever the budget. Short timers could otherwise
-  /// take hours to simulate.
+  /// The maximum number of simulated events per comparison, regardless of the budget. A spec with
+  /// short timers could otherwise take hours to simulate.
   var ceiling: Int { 5_000_000 * depth.seeds }
 
   var analysis: Analysis { recommendations.analysis }
@@ -185,8 +185,8 @@ package struct ComparisonPlanner: Sendable {
     // If the plan has steps, compare only the decisions that those steps change.
     guard runsAll || recommendations.steps.isEmpty else { return all }
     for (index, decision) in recommendations.decisions.enumerated() {
-      // Always compare the first decision and those about merging. Compare any other decision only
-      // if a stated requirement depends on it.
+      // Always compare the most important decision and those about conflict handling or clocks.
+      // Compare any other decision only if a stated requirement depends on it.
       let isLeading = recommendations.steps.isEmpty && (index == 0 || decision.isAboutMerging)
       for (topic, plan) in comparisons(of: decision) {
         all.append((topic, { plan().flatMap { isLeading || $0.preference.decides ? $0 : nil } }))
@@ -288,7 +288,8 @@ package struct ComparisonPlanner: Sendable {
 
   // MARK: Requirements
 
-  /// Whether the report leaves a subject's option as it is: no finding opposes it and no patch edits it.
+  /// Whether the report keeps the named component's current choice for the topic: no finding
+  /// opposes that choice, and no patch edits it.
   func keeps(_ topic: ComparisonTopic, of name: String) -> Bool {
     let isOpposed = analysis.findings.contains {
       $0.subject.name == name && !$0.isAccepted && $0.rule.severity >= .medium
@@ -302,7 +303,7 @@ package struct ComparisonPlanner: Sendable {
     return !isOpposed && !isEdited
   }
 
-  /// The result of the first of these requirements that an operation has and meets.
+  /// Returns the result for the first of the given requirements that the operation meets.
   func met(_ kinds: [RequirementKind], by operation: String) -> RequirementResult? {
     results(kinds, of: operation).first(where: \.conclusion.holds)
   }

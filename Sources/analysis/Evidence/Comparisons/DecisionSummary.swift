@@ -27,8 +27,8 @@ package enum DecisionSummary {
       ])
   }
 
-  /// Returns the two lines that label a topic, and the metric ID prefixes for its harm and cost
-  /// columns.
+  /// Returns a topic's two-line label in the table, and the ID prefixes of the metrics to show in
+  /// its "harm" and "cost" columns.
   private static func layout(_ topic: ComparisonTopic) -> ([String], harm: String, cost: String) {
     switch topic {
     case .replication: (["Replication", " lost writes; p50"], "lost_per_fault", "p50@")

@@ -39,8 +39,8 @@ struct ProtocolOption {
   /// How long the leader can be unresponsive before it is replaced, in milliseconds.
   var timeout: Double {
     let settings = built.run.settings
-    // A specified election time is simulated as a range of ± 10%, so report the midpoint of a
-    // narrow range. For a wide range, report the minimum.
+    // The election timeout is a range. A narrow range models a specified time ± 10%, so report its
+    // midpoint. For a wide range, report the minimum.
     let (low, high) = (settings.electionTimeout.lowerBound, settings.electionTimeout.upperBound)
     let election = 2 * high < 3 * low ? (low + high) / 2 : low
     return Double(kind.hasPrimary ? settings.failoverTimeout : election) / 1e6

@@ -10,7 +10,8 @@ enum Preference {
   /// The spec already uses the second option. The value is the requirement that justifies it, if
   /// any.
   case kept(for: RequirementResult?)
-  /// The spec uses the first, simpler option, and no finding shows that the requirement needs more.
+  /// The spec uses the first, simpler option, and no finding shows that this option fails to meet
+  /// the requirement.
   case sufficient(for: RequirementResult?)
 
   var chosen: Int { if case .sufficient = self { 0 } else { 1 } }

@@ -7,8 +7,8 @@ package struct CounterexampleSearch: Sendable {
 
   package init(_ analysis: Analysis) { self.analysis = analysis }
 
-  /// Returns the counterexamples that demonstrate their findings. A simulated counterexample is
-  /// included only if its run passes with the fix.
+  /// Returns counterexamples for the given findings. A simulated counterexample is included only if
+  /// the violation disappears when the fix is applied.
   ///
   /// Findings with the same run and the same fix share a counterexample.
   func all(for findings: some Sequence<Finding>) -> [Counterexample] {

@@ -60,8 +60,8 @@ struct ScenarioContext {
     changes.last { $0.parameter == parameter }.map { max(1_000_000, nanoseconds($0.value)) }
   }
 
-  /// The store that the subject names. If the subject is not a store, this is the store that the
-  /// subject monitors or the first store that it uses.
+  /// The store to simulate: the subject itself, the store that it monitors if it is a failure
+  /// detector, or the first store that it uses if it is an operation.
   var store: StoreInputs? {
     let name = inputs.detection(subject)?.watched ?? subject
     return inputs.store(name) ?? inputs.operation(name)?.stores.first.flatMap(inputs.store)

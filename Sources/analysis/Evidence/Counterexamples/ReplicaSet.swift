@@ -81,8 +81,8 @@ struct ReplicaSet {
     return (hasLeader ? led : .leaderlessQuorum).rawValue
   }
 
-  /// The size of the smallest majority, and its description. Without a leader, a majority of the
-  /// replicas in the first region is enough.
+  /// The number of replicas that form a majority, and a description of them. A leaderless store
+  /// needs only a majority of the replicas in the first region.
   var majority: (count: Int, words: String) {
     let near = places.count { $0.region == places[0].region }
     guard !hasLeader, near > 2, near < places.count else {

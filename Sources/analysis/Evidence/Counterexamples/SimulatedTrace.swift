@@ -66,7 +66,7 @@ package struct SimulatedTrace: Sendable, Hashable {
   }
 
   /// Describes how many writes occur in `span` at the store's specified write rate. Returns an
-  /// empty string unless that number exceeds the number of writes shown in the run.
+  /// empty string if that number is at most `shown`, the number of writes in the simulated run.
   static func atRate(of store: StoreInputs, for span: Nanoseconds, shown: Int, _ more: String = "")
     -> String
   {

@@ -25,8 +25,8 @@ package struct EvidencePlanner: Sendable {
     return report
   }
 
-  /// Produces only the comparisons. A system that was read from deployment files gets none, because
-  /// no command could reproduce them.
+  /// Produces the comparisons without counterexamples. Produces none for a system that was read
+  /// from deployment files, because no command could reproduce the results.
   ///
   /// `withDetails` adds the JSON report's extra measurements, unless there is a time budget. `all`
   /// runs every applicable comparison instead of only those that a report shows.

@@ -171,7 +171,7 @@ package struct MetricValue: Sendable, Hashable {
   package var trial: Trial
   /// The value in the metric's unit, or `nil` if there is none.
   package var value: Double?
-  /// The total number of operations or items, if the value counts a subset of them.
+  /// The total that `value` is a part of, such as the 100 in "3 of 100 writes", if there is one.
   package var of: Int?
   /// Whether the outage lasted as long as the fault. If so, `value` is `nil`, because the fault's
   /// duration is an arbitrary choice of the simulation.

@@ -16,8 +16,8 @@ extension BuiltRun {
     var built = self
     if kinds.contains(.regionLoss) { built.run.settings = settingsAcrossRegions }
     var run = built.scheduling(kinds, seed: seed)
-    // Apply the cross-region settings only now, so that their failover timeout does not change the
-    // partition's duration.
+    // Apply the cross-region settings after the faults are scheduled. Otherwise, the cross-region
+    // failover timeout would change the partition's duration.
     if kinds == [.partition] { run.settings = settingsAcrossRegions }
     return run
   }

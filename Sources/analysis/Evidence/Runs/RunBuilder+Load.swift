@@ -7,7 +7,7 @@ import TextFormatting
 
 /// Derives a run's request rate and key distribution from the spec.
 extension RunBuilder {
-  /// The display name of the load before a fault.
+  /// The label that reports show for the write rate before a fault.
   static let load = "writes per second before the leader fails"
 
   /// Returns an operation's stated rate, or else the rate derived from its callers and events. No

@@ -157,8 +157,8 @@ extension RunBuilder {
       run: ProtocolRun(
         wanted ?? (lock.isFenced ? .fencedLease : .lease), on: plan.site, settings: settings),
       pauseMilliseconds: inputs.pause.milliseconds)
-    // A pause causes a stale write only during a job, so keep the holder busy for the same fraction
-    // of time as in the spec, but with short jobs.
+    // Simulate short jobs, but keep the lock holder busy for the same fraction of time as in the
+    // spec. That fraction matters because a pause causes a stale write only during a job.
     let busy = busyShare(of: name)
     built.run.load.perSecondBeforeFault =
       (busy ?? 0.4) * 1e9 / Double(settings.work) / Double(lock.holders)

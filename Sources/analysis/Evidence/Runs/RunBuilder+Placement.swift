@@ -2,7 +2,7 @@ import Analysis
 import Benchmarks
 import SystemModel
 
-/// Places a protocol on a store's sites, for comparisons and benchmarks.
+/// Chooses the nodes on which comparisons and benchmarks simulate a protocol for a store.
 extension RunBuilder {
   /// The stores, with the sources of truth first and then by write rate.
   var storesByImportance: [StoreInputs] {
@@ -55,9 +55,9 @@ extension RunBuilder {
     return places
   }
 
-  /// The placement and settings of each replication protocol for `bench`. They come from the most
-  /// important store that uses the protocol or a related one, or else from the most important
-  /// store.
+  /// The node placement and settings with which `bench` runs each replication protocol. They come
+  /// from the most important store that uses the protocol or a related one. If no store does, they
+  /// come from the most important store overall.
   package var described: [ProtocolKind: ProtocolBenchmarks.Plan.StoreParameters] {
     let related: [[ProtocolKind]] = [
       [.raft, .multiPaxos, .flexiblePaxos, .singleDecreePaxos], [.pbft, .hotStuff, .tendermint],

@@ -65,7 +65,8 @@ extension RunBuilder {
     if [.leaderlessQuorum, .multiLeader].contains(kind), store.isOnlyAppended, isWrite {
       (built.run.load.keys, built.run.load.hottestShare) = (1_000_000, 0)
     }
-    // Use many keys, because the workload never resolves siblings and they would pile up on a few.
+    // Use many keys. The workload never merges concurrent versions (siblings), so with few keys
+    // each key would accumulate many versions.
     if settings.keepsSiblings { built.run.load.keys = max(built.run.load.keys, 200) }
     built.statedRate = writeRate(of: store) ?? operation?.ratePerSecond
     if let deadline = operation?.deadlineMilliseconds {
@@ -118,9 +119,9 @@ extension RunBuilder {
 
   /// The store's nodes, plus any extra nodes that the protocol needs, placed in unused zones.
   ///
-  /// - Parameter isAsked: Whether the protocol was requested explicitly, even if it is the store's
-  ///   own. If so, validators are added until there are four. Otherwise, the store is simulated as
-  ///   specified or not at all.
+  /// - Parameter isAsked: Whether the protocol was requested explicitly. If so, a store that
+  ///   already uses that Byzantine protocol is padded to four validators. If not, the store gets no
+  ///   extra nodes for its own protocol.
   private func nodes(
     _ members: [Place], of store: StoreInputs, for kind: ProtocolKind, isAsked: Bool
   ) -> [Place] {
@@ -159,8 +160,7 @@ extension RunBuilder {
     let early = store.countsTicks ? min(beat, timeout / 2) : 0
     settings.electionTimeout = timeout - early...2 * timeout - early
     if let stated = statedElection(store, kind) {
-      // Apply the specified election time to every protocol that could replace this store's
-      // protocol.
+      // Use the store's election time even when simulating a protocol other than its own.
       let span = max(1_000_000, nanoseconds(stated.milliseconds))
       settings.electionTimeout = span / 10 * 9...span / 10 * 11
       settings.heartbeat = max(settings.heartbeat, span / 30)

@@ -267,7 +267,8 @@ package struct BuiltRun: Sendable {
       (run.kind.isByzantine ? 12 : 6) * run.longestRoundTrip
         + 2 * run.settings.blockInterval)
     run.load.settling = run.load.deadline + 1_000_000_000
-    // Let the relay work off its backlog, so that a late event does not count as lost.
+    // Give the event relay time to publish its backlog, so that a late event does not count as
+    // lost.
     if run.kind.family == .publication { run.load.settling += 60_000_000_000 }
     if ![.lock, .detection].contains(run.kind.family) { setLoadBeforeFault() }
     if let calls { shorten(to: calls) }

@@ -41,10 +41,10 @@ struct SiteBuilder {
   /// Adds an operation's client regions, including the hop through its service.
   ///
   /// - Parameters:
-  ///   - isOwn: Whether each region has its own instance of the store, so that only local clients
-  ///     use this instance.
-  ///   - isServedThere: Whether `near` is an instance of the service. Clients that are closer to
-  ///     another instance use that instance instead.
+  ///   - isOwn: Whether each region has its own instance of the store. If so, only the clients in
+  ///     the region of `near` are added.
+  ///   - isServedThere: Whether `near` is the location of a service instance. If so, clients that
+  ///     use an instance in another region are omitted.
   mutating func addClients(
     of operation: OperationInputs, near: Place?, isOwn: Bool = false, isServedThere: Bool = false
   ) {

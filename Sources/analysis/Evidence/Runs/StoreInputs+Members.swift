@@ -23,7 +23,8 @@ extension StoreInputs {
     return (changed ?? copies).map(places(ofCopies:)) ?? all
   }
 
-  /// The members, with the voters first. A consensus group is simulated without the other replicas.
+  /// Returns the replica locations, with the voters first. For a consensus protocol, omits the
+  /// non-voting replicas.
   func votersFirst(for kind: ProtocolKind, copies changed: Int? = nil) -> [Place] {
     let all = members(for: kind, copies: changed)
     guard let votingRegion, nodes.first?.region == votingRegion,

@@ -23,8 +23,8 @@ struct DataLossScenario: FailureScenario {
     let store = context.unchanged(running)
     var replicas = ReplicaSet(store, context)
     var count = 1
-    // Fail all nodes that acknowledge a write. This also models an election that rolls back writes
-    // that a minority acknowledged.
+    // Fail every node that acknowledges a write. This also models writes that reach only a minority
+    // of the nodes and are rolled back after an election.
     if context.fault == .replicasLost || store.answersEarly { count = replicas.minAcks }
     if context.fault == .regionLoss {
       let mostCommon =

@@ -15,7 +15,8 @@ struct OutageScenario: FailureScenario {
   private let isMajority: Bool
   private let lost: String
   private let store: String
-  /// The name of another store that depends on this store, if no operation uses it directly.
+  /// The name of another store that depends on the simulated store. It is set only if no operation
+  /// uses the simulated store directly.
   private let dependent: String?
   let specified: Set<Protection> = []
 
@@ -26,8 +27,8 @@ struct OutageScenario: FailureScenario {
     let voters = store.voters
     guard let lost = ReplicaSet.mostCommon(voters, by: unit) else { return nil }
     let hasWitness = voters.count > store.nodes.count
-    // If there are more nodes than replicas, simulate the item that has the most replicas in the
-    // failed location.
+    // If the store has more nodes than its replication factor, simulate the worst case: the item
+    // with the most replicas in the failed location.
     let count = hasWitness ? voters.count : max(1, store.votingCopies ?? voters.count)
     let inside = voters.filter { unit($0) == lost }
     places = Array(

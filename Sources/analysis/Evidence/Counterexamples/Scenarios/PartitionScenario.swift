@@ -24,8 +24,8 @@ struct PartitionScenario: FailureScenario {
       let silence = detection.interval.milliseconds * Double(detection.missed)
       replicas.failover = max(100_000_000, nanoseconds(detection.timeoutMilliseconds ?? silence))
     }
-    // If writes wait for every replica, as in a pair, make that wait time out. Automatic failover
-    // implies that a node can continue alone.
+    // If writes wait for every replica, as in a two-node cluster, give that wait a timeout. A store
+    // with automatic failover must be able to accept writes on a single node.
     if replicas.minAcks == replicas.places.count {
       (replicas.minAcks, replicas.ackTimeout) = (1, replicas.failover / 2)
     }
@@ -206,8 +206,8 @@ struct PartitionScenario: FailureScenario {
         " before the failover, and more if clients keep writing to the old leader")
   }
 
-  /// A description of the side of the partition without the leader. If failover needs a quorum of
-  /// observers, the text places most observers on that side.
+  /// Describes the nodes that the partition cuts off from the leader. If failover needs a quorum of
+  /// observers, the description includes most of the observers.
   private var beyond: String {
     let others = far.count == 1 ? "the other replica" : "the other replicas"
     let isVoted = watchers.contains { $0.quorumOfObservers?.value == true }
