@@ -110,11 +110,11 @@ package struct Check: Sendable {
   /// The total number of states explored in all the groups of operations that the check covers.
   package let states: Int
   package let bound: SearchBound
-  /// The best trace for each finding, most important first.
+  /// The violations, most important first. Each finding has one entry, which holds its best trace.
   package internal(set) var violations: [PropertyViolation]
   /// Whether the property is violated even without concurrent runs. Set only for workflow models.
   var failsSequentially = false
-  /// For each operation of the check's workflows, whether any of its runs reached the end.
+  /// For each operation in the searched workflows, whether it ran to completion at least once.
   let completes: [Int: Bool]
   /// The legal changes of state that operations make without faults or concurrency, if known.
   let transitions: Set<Transition>?
@@ -171,7 +171,8 @@ package struct PropertyViolation: Sendable {
   package enum Basis: String, Sendable {
     /// The violation occurs even if every unspecified protection is present.
     case stated
-    /// The violation depends on the absence of an unspecified protection, or on an inferred link.
+    /// The violation occurs only if a protection that the spec does not mention is absent, or if an
+    /// inference about the design is correct.
     case presumed
   }
 
@@ -190,8 +191,8 @@ package struct PropertyViolation: Sendable {
   package private(set) var isReported: Bool
   /// Whether the trace has neither a fault nor an error. If so, the violation is always a finding.
   package var needsNoFailure: Bool { witness.counterexample.cost == 0 && !isQuestion }
-  /// Whether reports ask a question instead, because the state transition may be legal and merely
-  /// missing from the spec.
+  /// Whether reports phrase the violation as a question, because the state transition might be
+  /// legal and merely missing from the spec.
   package let isQuestion: Bool
   /// Whether the spec shows that the violation can occur without any fault.
   package let occursWithoutFault: Bool
@@ -214,7 +215,7 @@ package struct PropertyViolation: Sendable {
   let item: String?
   /// The stale write that starts a race, if this violation reports that write as the root cause.
   let rootCauseWrite: Witness.StaleWrite?
-  /// Whether the operation already has the safeguard that the rule advises.
+  /// Whether the operation already has the safeguard that the finding's rule recommends.
   let hasSafeguard: Bool
 
   let witness: Witness

@@ -24,8 +24,9 @@ struct KeyFields: Sendable {
 
 /// Decides whether a safeguard on one item also protects another item.
 extension AbstractDesign {
-  /// Whether two requests for the same row of one cell can use different rows of the other, because
-  /// the declared keys differ and nothing links the items.
+  /// Whether two requests that use the same row of one cell (an item in a store) might use
+  /// different rows of the other cell. This is so if the items' declared keys differ and nothing
+  /// links them.
   func areSeparate(_ first: Int, _ second: Int) -> Bool {
     item(of: first).key.differs(from: item(of: second).key) && !belongs(first, to: second)
       && !belongs(second, to: first)
@@ -43,7 +44,8 @@ extension AbstractDesign {
       }
   }
 
-  /// Whether the events of a consumer are ordered by a key other than that of the cell.
+  /// Whether a consumer's events are ordered by a key that differs from the key of the item in
+  /// `cell`.
   func isOrderedByOtherKey(_ consumer: Int, than cell: Int) -> Bool {
     operations[consumer].consumes.contains { consumption in
       consumption.ordering.value != .total
@@ -55,8 +57,9 @@ extension AbstractDesign {
     }
   }
 
-  /// Whether a read-modify-write is protected only by a guard on another item, and the declared
-  /// keys do not show whether concurrent requests use the same row of that item.
+  /// Whether a read-modify-write is protected only by a lock or other guard on a different item,
+  /// and the declared keys leave open whether concurrent requests use the same row of the guarded
+  /// item.
   func reliesOnSharedRow(_ operation: Operation) -> Bool {
     let guarded = operation.guardedCells
     return operation.steps.flatMap(\.writes).contains { cell in

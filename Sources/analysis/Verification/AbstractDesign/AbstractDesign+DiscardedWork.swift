@@ -2,16 +2,16 @@ import SystemModel
 
 /// Finds the operations that can acknowledge work that they have not done.
 extension AbstractDesign {
-  /// A condition on a row's state that an event's handler can fail merely because the event arrived
-  /// too early.
+  /// A row state that an event handler requires, and that the row has not yet reached if the event
+  /// arrives early.
   struct AwaitedState {
     let cell: Int
     let test: StateSet
     let early: StateSet
   }
 
-  /// Returns the first state test that makes the operation discard an event that arrives too early.
-  /// Skips a test that accepts only transient states, because `no-stuck-state` covers it.
+  /// Returns the first condition on a row's state that makes the operation discard an early event.
+  /// Skips a condition that accepts only transient states, which the `no-stuck-state` check covers.
   func awaitedState(of operation: Operation) -> AwaitedState? {
     let steps = operation.steps.filter { !$0.isErrorHandler }
     let changed = steps.flatMap { step in step.writes.filter { step.details(of: $0).to != 0 } }
@@ -49,8 +49,8 @@ extension AbstractDesign {
     }
   }
 
-  /// Whether an error step's write leaves the row in the same state as a successful run, so that a
-  /// retry's state test treats the work as done.
+  /// Whether an error handler's write leaves the row in the same state as a successful run does. A
+  /// retry that checks the state would then treat the failed work as done.
   func marksFailureAsDone(_ write: Write, in operation: Operation) -> Bool {
     guard write.step.map({ operation.steps[$0].isErrorHandler }) == true,
       write.details.to != 0 || write.details.creates && !write.details.hasImpliedKey

@@ -5,7 +5,7 @@ extension AbstractDesign {
     var states: StateSet
     var otherwise = MismatchHandling.stop
 
-    /// Whether the test rejects some states of an existing row, and ends the run when it does.
+    /// Whether an existing row can fail this test, and a failure ends the operation's run.
     var isSelective: Bool { !states.isSuperset(of: .present) && otherwise != .skip }
   }
 
@@ -15,15 +15,15 @@ extension AbstractDesign {
     var update: UpdateKind?
     var guardKind: GuardKind?
     var hasOwnGuard = false
-    /// Whether the spec declares the write as a YAML map, to which a fix can add keys.
+    /// Whether the spec declares the write as a YAML map, so that a fix can add keys to that map.
     var isDetailed = false
     var from: StateSet?
     var otherwise = MismatchHandling.stop
     /// The new state, or 0 if the write names none.
     var to: UInt8 = 0
     var fields: [String] = []
-    /// Whether the "row is absent" condition is inferred from a unique index alone, so the row's
-    /// key is unknown.
+    /// Whether the write's "row must not exist" condition is only inferred from a unique index. In
+    /// that case, the row's key is unknown.
     var hasImpliedKey = false
 
     var test: StateTest? { from.map { StateTest(states: $0, otherwise: otherwise) } }
@@ -91,8 +91,8 @@ extension AbstractDesign {
     return false
   }
 
-  /// The rows that a step inserts under a unique index together with a status change. If such a row
-  /// exists, the index rejects the status change too.
+  /// The rows that a step inserts under a unique index while it also changes a status. If such a
+  /// row already exists, the insert fails, and the status change fails with it.
   private func uniqueRecords(of step: Step) -> [Int] {
     guard step.writes.contains(where: { step.details(of: $0).to != 0 }) else { return [] }
     return step.writes.filter { cell in
@@ -102,15 +102,16 @@ extension AbstractDesign {
     }
   }
 
-  /// Whether the insert of a cell creates a row with a generated key, which no other run creates.
+  /// Whether the operation's insert into `cell` generates a new key, so that no other run can
+  /// create the same row.
   func generatesKey(of cell: Int, in operation: Operation) -> Bool {
     !item(of: cell).isUnique
       && !operation.steps.contains { $0.tests(of: cell).contains { $0.states.has(0) } }
   }
 
-  /// The unique rows whose keys are assumed to derive from the generated key of `parent`, because
-  /// the operation inserts them after it. Excludes names that users claim, and rows that another
-  /// operation inserts without `parent`.
+  /// The unique rows that the operation inserts after `parent`. Their keys are assumed to derive
+  /// from the generated key of `parent`. Excludes user-chosen names, and rows that another
+  /// operation inserts without using `parent`.
   func children(of parent: Int, in operation: Operation) -> [Int] {
     guard item(of: parent).isEntity, generatesKey(of: parent, in: operation) else { return [] }
     let later = operation.steps.drop { step in
@@ -140,8 +141,8 @@ extension AbstractDesign {
       {
         details.update = .append
       }
-      // A plain write of an object that another row owns creates the object, so treat it as an
-      // upsert.
+      // If a row owns this item, assume that a plain write can create the item, and treat the write
+      // as an upsert.
       if item(of: cell).owner != nil, !details.creates, !details.changesExistingRow {
         details.update = .upsert
       }
@@ -190,8 +191,8 @@ extension AbstractDesign.Item {
     return found
   }
 
-  /// Returns the states that may follow `state` if a row can skip ahead: the direct successors, and
-  /// every later state with no path back to `state`.
+  /// Returns the states that can follow `state` if intermediate states can be skipped: its direct
+  /// successors, and every reachable state with no path back to `state`.
   func successors(skippingFrom state: UInt8) -> StateSet {
     let later = reachable(from: state)
     return successors[Int(state)].union(states { later.has($0) && !reachable(from: $0).has(state) })

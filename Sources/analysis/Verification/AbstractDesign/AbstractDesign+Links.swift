@@ -20,7 +20,8 @@ extension AbstractDesign {
     cells[source].copies.append(copy)
   }
 
-  /// Returns the cell that represents a service's state, and creates that cell if necessary.
+  /// Returns the index of the cell (an item in a store) that stands for a service's internal state.
+  /// Creates the cell if necessary.
   mutating func cell(forService service: Int) -> Int {
     if let cell = services[service].cell { return cell }
     stores.append(Store(name: services[service].name))

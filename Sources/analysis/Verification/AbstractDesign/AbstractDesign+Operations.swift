@@ -4,7 +4,7 @@ import SystemModel
 /// An operation, with its trigger, steps and events.
 extension AbstractDesign {
   struct Step: Sendable {
-    /// The index of the step in the spec's `steps`. `name` is its name in that list.
+    /// The step's index in the spec's `steps` list. The `name` property also comes from that list.
     var position: Int?
     var name: String?
     /// The indices of the cells that the step reads. `calls` holds service indices, and `writes`
@@ -29,7 +29,8 @@ extension AbstractDesign {
     var cachedReads: [Int] = []
     /// Whether the call to each service has a side effect, if that is known.
     var sideEffects: [Int: Bool] = [:]
-    /// For each called service, the non-idempotent operation that a repeated call reaches.
+    /// For each called service, the non-idempotent operation that runs again if the call is
+    /// repeated.
     var repeatTargets: [Int: (operation: Int, isCertain: Bool)] = [:]
     /// The called services that pass the call on to an external service, with nothing to deduplicate it.
     var relays: [Int] = []
@@ -46,7 +47,8 @@ extension AbstractDesign {
     /// The name of the step's idempotency key, if the key is derived from an entity.
     var entityKey: String?
     var tolerates: [Tolerance] = []
-    /// The item that limits the step to one effect per row, as in one charge per order.
+    /// The item for which the step must take effect at most once per row, as in one charge per
+    /// order.
     var oncePer: Int?
     /// For an error step, the failure that it handles. Error steps come after all normal steps.
     var condition: StepCondition?
@@ -107,7 +109,8 @@ extension AbstractDesign {
     var follows: [Int] = []
     /// The calls that cause a webhook. An empty array means any call to its sender.
     var causes: [CallReference] = []
-    /// The longest time that the spec allows between an event and a run's write.
+    /// The longest delay that the spec allows between an event and this operation's resulting
+    /// write.
     var longestDelay = Duration.zero
     /// The operations that finish for the same user before this one runs: those under `follows`,
     /// and their synchronous callees. A callee inherits its caller's predecessors.
@@ -118,11 +121,11 @@ extension AbstractDesign {
     var repairers: [Int] = []
     /// The repairers that cannot run within this operation's deadline. They are not in `repairers`.
     var lateRepairers: [Int] = []
-    /// Whether a repair operation is assumed to complete any partial work. One that tests a row's
-    /// state is model-checked instead.
+    /// Whether another operation is assumed to complete any work that this one leaves unfinished. A
+    /// repair operation that tests a row's state does not count, because it is model-checked.
     var isRepaired = false
-    /// A poll that may repair this operation by resending its events. The spec does not say which
-    /// rows the poll selects.
+    /// A polling job that might repair this operation by resending the operation's events. The
+    /// repair is uncertain because the spec does not say which rows the job selects.
     var likelyRepairer: Int?
     var isInWorkflow = false
     /// The item inferred for `oncePer` from the operation's state tests, if the spec declares none.
@@ -134,8 +137,8 @@ extension AbstractDesign {
     var olderThan: Duration?
     var lease: Duration?
     var countsAttemptsInRow = false
-    /// The operations that run earlier for the same entity, each with the minimum time until this
-    /// one starts. `notAfter` has the maximum times.
+    /// The operations that run before this one for the same entity, each with the minimum delay
+    /// until this one starts. `notAfter` is the equivalent list with maximum delays.
     var notBefore: [(operation: Int, gap: Duration)] = []
     var notAfter: [(operation: Int, window: Duration)] = []
     var tolerates: [Tolerance] = []
@@ -147,8 +150,8 @@ extension AbstractDesign {
     /// primary to read from.
     var choosesReadLevel = false
     var lock: Int?
-    /// The lock that protects the data that this operation writes, if no operation declares `holds`
-    /// for that lock.
+    /// The lock that this operation is assumed to hold because it protects the data that the
+    /// operation writes. Set only if no operation declares `holds` for that lock.
     var likelyLock: Int?
     /// Whether the spec says that its runs give the same result in any order.
     var isCommutative = false
@@ -177,7 +180,8 @@ extension AbstractDesign {
     var firesOn: ScheduleScope?
     var acknowledgesFirst = false
     var ignoresErrors = false
-    /// Whether the operation declares an outbox or redelivery that the product does not support.
+    /// Whether the operation declares an outbox or redelivery that its store or broker cannot
+    /// provide.
     var lacksDeliverySafeguard = false
     var requiresExactlyOnce = false
     var mayLoseNothing = false

@@ -12,7 +12,8 @@ struct AbstractDesign: Sendable {
   var cells: [Cell] = []
   var locks: [Lock] = []
   var operations: [Operation] = []
-  /// The operations that only model a blueprint's load. The blueprint's tests check their protocol.
+  /// The operations that only represent the load of a blueprint (a predefined protocol). The
+  /// blueprint's own tests check that protocol.
   var blueprintOperations: Set<Int> = []
   var practices = Practices()
   /// The longest process pause that the spec declares.
@@ -72,7 +73,8 @@ struct AbstractDesign: Sendable {
     var isLeaderless = false
     var offersSerializable = false
 
-    /// Whether a transaction is serializable only with respect to others at that level.
+    /// Whether serializable isolation protects a transaction only from other serializable
+    /// transactions.
     var hasSerializableSnapshots = false
     var offersTokens = false
     var poolsTransactions = false
@@ -85,7 +87,8 @@ struct AbstractDesign: Sendable {
     /// Whether a restart or a failover can lose an acknowledged write, such as a granted lock.
     var forgetsWrites = false
     var redeliversAfter: Duration?
-    /// How long a worker can hold a delayed message, or `nil` if the broker holds such messages.
+    /// How long a worker can hold a delayed message before the broker redelivers it, or `nil` if
+    /// delayed messages wait in the broker.
     var holdsDelayedFor: Duration?
     /// Whether each instance or process has its own copy of the store, so that two requests can
     /// reach different copies.
@@ -187,7 +190,7 @@ struct AbstractDesign: Sendable {
     /// Whether some write is declared as an insert, which suggests that the other writes are
     /// updates.
     var hasDeclaredInsert = false
-    /// The row that owns this item, and the owner's states in which the item must exist.
+    /// The row that owns this item, and the states of that row that require the item to exist.
     var owner: (cell: Int, states: StateSet)?
     /// The items whose rows reserve a part of this item.
     var reservations: [Int] = []
@@ -239,8 +242,8 @@ struct AbstractDesign: Sendable {
     /// The cells that this cell is derived from. `copies` lists the cells derived from this one.
     var sources: [Int] = []
     var copies: [Int] = []
-    /// Whether the source was inferred from the trigger of the cell's writer, because the spec has
-    /// no `derived_from` for the cell.
+    /// Whether `sources` was inferred from the event or webhook that triggers writes to this cell,
+    /// because the spec gives no `derived_from`.
     var hasInferredSource = false
     /// The operations that explicitly write the cell.
     var writers: [Int] = []
@@ -252,7 +255,8 @@ struct AbstractDesign: Sendable {
     var scope: LockScope?
     /// Whether two concurrent holders would cause an error, as opposed to only wasting work.
     var isForCorrectness = true
-    /// Whether the spec requires a single holder, and also declares pauses that outlast the lease.
+    /// Whether the spec requires a single lock holder, yet declares process pauses longer than the
+    /// lease.
     var isOutlasted = false
     var hasMechanism = false
     var hasLease = false

@@ -36,8 +36,8 @@ extension DesignReader {
     for (position, step) in steps.enumerated() {
       guard let names = step.listed?.handledSteps.values, !names.isEmpty else { continue }
       let handled = steps.indices.filter { operation.steps[$0].name.map(names.contains) == true }
-      // If every step that this error step handles was omitted as empty, it must never run. List
-      // its own index, because an empty list would mean all steps.
+      // If all the steps that this error handler covers were dropped as empty, the handler must
+      // never run. Make it cover only itself, because an empty list would mean all steps.
       operation.steps[position].handledSteps = handled.isEmpty ? [position] : handled
     }
     operation.listedSteps = stated.steps.count
@@ -144,8 +144,8 @@ extension DesignReader {
     let retries = (attempts ?? 1) > 1
     operation.attempts = owner == .operation ? nil : attempts
     operation.countsAttemptsInRow = node.countsAttemptsInRow
-    // If the spec does not say who retries, assume that a consumer or job retries its own calls. No
-    // caller waits for it, so the choice does not matter.
+    // If the spec does not say who retries, assume that a consumer or job retries its own calls.
+    // This is harmless, because such an operation has no waiting caller that could retry instead.
     operation.retriesCalls =
       retries ? owner.map { $0 == .operation } ?? (node.isRequest ? nil : true) : false
   }

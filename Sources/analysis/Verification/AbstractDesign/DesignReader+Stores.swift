@@ -7,7 +7,7 @@ import SystemModel
 
 /// Reads the stores, and what they guarantee to each operation.
 extension DesignReader {
-  /// The facts of a store that an operation's settings can change.
+  /// The store properties that can vary with an operation's settings.
   struct StoreFacts: Sendable {
     let isolation: AbstractDesign.Access.Isolation?
     let isolationLimit: AbstractDesign.Access.Isolation?
@@ -119,8 +119,8 @@ extension DesignReader {
     access.locksGaps =
       node.plan.steps.contains { $0.guardKind.value == .rowLock }
       && node.effectiveStore(facts.graph.stores[index]).offers(.gapLocks) == true
-    // If the product has isolation levels, the facts already reflect the level that the operation
-    // requests.
+    // Apply the requested isolation level only if the product has no isolation levels. If it has
+    // them, `own` already reflects the request.
     let asked = node.requestedIsolation.map { StoreFacts.isolation($0.id) }
     if !own.hasLevels, store.transactions != .unsupported {
       if store.transactions == .onRequest, let limit = own.isolationLimit {

@@ -5,8 +5,8 @@ import Knowledge
 import Parallel
 import SystemModel
 
-/// Builds an `AbstractDesign` from the plans and facts of a spec, so that the compiler and the
-/// search need neither.
+/// Builds an `AbstractDesign` from the analysis of a spec, so that the compiler and the search do
+/// not depend on that analysis.
 struct DesignReader: Sendable {
   let graph: Graph
   let spec: SystemDescription
@@ -27,7 +27,7 @@ struct DesignReader: Sendable {
     return reader.design
   }
 
-  /// Returns whether the edit can change a computed fact that this reader uses.
+  /// Returns whether the edit can change any analysis result (fact) that this reader uses.
   static func changesFacts(_ edit: SpecEdit, of design: AbstractDesign) -> Bool {
     let keys = edit.components
     if keys.count == 2 || keys[0] == .key("data") || keys.contains(.key("settings"))
@@ -35,8 +35,8 @@ struct DesignReader: Sendable {
     {
       return true
     }
-    // Replacing one of these guards changes the facts, because they select a product's isolation
-    // level or its conditional writes.
+    // These guards select a product's isolation level or its conditional writes, so replacing one
+    // changes the computed store properties.
     return keys.last == .key("guard")
       && design.operations.contains {
         keys[1] == .key($0.name)

@@ -2,9 +2,9 @@ import SystemModel
 
 /// Decides whether a violation becomes a finding.
 extension Assessment {
-  /// Whether to report the violation. One that follows from the spec is reported unless the spec
-  /// tolerates it. One that presumes a missing safeguard must be likely and important enough to
-  /// verify.
+  /// Whether to report the violation. If it follows from the spec, it is reported unless the spec
+  /// tolerates it. If it assumes that a safeguard is missing, it is reported only if it is likely
+  /// and important enough for the user to check.
   func passesThreshold(_ impact: Impact, faults: Int) -> Bool {
     if witness.isStated { return !isTolerated(impact) }
     let isLikely = faults <= 1 || witness.kind == .dualWrite && impact.matters
@@ -36,8 +36,8 @@ extension Assessment {
       return true
     case .convergence: return trace.faultCount == 0 && !design.isCache(witness.group.cells[1])
     default:
-      // Look for an overlap or a timeout that needs no fault, because it follows from the
-      // durations, instances or pooler in the spec.
+      // Look for an overlap or a timeout that occurs without a fault. Such an event follows from
+      // the durations, instance counts or connection pooler in the spec.
       let hazards: [Occurrence.Kind] = [.acquiredShared, .leaseExpired, .timedOut, .overlapped]
       let hasHazard = trace.occurrences.contains {
         hazards.contains($0.kind) && !$0.isFault
@@ -82,8 +82,8 @@ extension Assessment {
     witness.action(occurrence).service.map { design.services[$0].isExternal } == true
   }
 
-  /// Whether the spec leaves open that a job starts just once per period. Even with several
-  /// instances, a single scheduler often starts it.
+  /// Whether the spec is consistent with a job starting only once per period. A job with several
+  /// instances is often started by a single scheduler.
   private func mayFireOnce(_ operation: AbstractDesign.Operation) -> Bool {
     operation.isPeriodic && operation.firesOn == nil && operation.lock == nil
       && !operation.outlastsPeriod
@@ -91,9 +91,9 @@ extension Assessment {
 
   /// Whether the violation could be reported for almost any system.
   ///
-  /// Any operation with two effects can crash between them. Such a crash is worth asking the user
-  /// about only if the spec shows that the effects belong together or lists them as steps, if one
-  /// of the effects is an event that others rely on, or if a state test keeps a retry from finishing.
+  /// Any operation with two effects can crash between them. Such a crash is worth reporting only if
+  /// the spec shows that the effects belong together or lists them as steps, if one effect is an
+  /// event that others rely on, or if a retry sees the row's new state and stops early.
   private var isTrueOfAnySystem: Bool {
     guard property == .atomicity, !witness.isDualWrite, !isRequired, !actors[0].isSaga else {
       return false
@@ -108,8 +108,8 @@ extension Assessment {
     return actors[0].listedSteps < 2 || targets.count < 2
   }
 
-  /// Whether the blamed job already follows the usual advice: it writes a record before its call,
-  /// and sends an idempotency key.
+  /// Whether the job that causes the violation already has the usual safeguard: it writes a record
+  /// before its call, and sends an idempotency key.
   var hasAdvisedSafeguard: Bool {
     guard property == .atomicity, let operation = actors.first,
       let call = operation.steps.firstIndex(where: { !$0.calls.isEmpty && $0.hasKey })

@@ -102,8 +102,9 @@ struct Assessment {
 
   // MARK: Likelihood
 
-  /// The number of faults that count toward the trace's rarity. Clients often stop retrying, so
-  /// giving up is not counted if atomicity is required or a request makes an important dual write.
+  /// The number of faults used to judge how rare the trace is. Clients often stop retrying, so
+  /// giving up does not count as a fault if atomicity is required or a request makes an important
+  /// dual write.
   private func countedFaults(_ impact: Impact) -> Int {
     guard property == .atomicity, trace.contains(.gaveUp) else { return trace.faultCount }
     let isAbandoned =
@@ -113,9 +114,9 @@ struct Assessment {
     return trace.faultCount - (isAbandoned ? 1 : 0)
   }
 
-  /// Whether the trace starts with one of the `rareFaults`. Lease expiry does not count as rare if
-  /// the spec declares a longer pause, or if the violation is in the lock release, which must
-  /// handle expiry.
+  /// Whether the violation is caused by one of the `rareFaults`. Lease expiry is not rare if the
+  /// spec declares a pause longer than the lease. Nor is it rare if a former holder releases the
+  /// lock, because release code must handle expiry.
   private var needsRareFault: Bool {
     guard let cause = trace.cause, witness.kind != .lockReleasedByFormerHolder else { return false }
     return cause.isFault && Self.rareFaults.contains(cause.kind) && !isLeaseOutlasted
@@ -144,9 +145,9 @@ struct Assessment {
     return counts.reduce(0) { $0 + $1.value * (weights.less[$1.key] ?? 0) }
   }
 
-  /// Whether the race needs unlikely timing: two different operations must reach one row within
-  /// milliseconds. That is unlikely if one starts at an unrelated time, or if both are infrequent
-  /// and the only harm is a wrong status. A double submit or a redelivery does not count.
+  /// Whether the race needs two different operations to reach one row within milliseconds by
+  /// chance. This applies if one of them starts independently of the other, or if both are
+  /// infrequent and the only harm is a wrong status. A double submit or a redelivery is not chance.
   private var isCoincidence: Bool {
     if let rootCauseWrite {
       return rootCauseWrite.isNarrow
@@ -254,7 +255,7 @@ struct Assessment {
       && actors[0].steps.allSatisfy { $0.writes.isEmpty && $0.undo == nil }
   }
 
-  /// The cells that the violation corrupts or hides.
+  /// The indices of the cells (items in a store) that the violation affects.
   private var affected: [Int] {
     switch property {
     case .noLostUpdate, .invariant, .legalTransition, .noStuckState, .noResurrection,
@@ -316,8 +317,8 @@ struct Assessment {
     switch property {
     case .noLostMessage where actors[0].mayLoseNothing && witness.kind == .acknowledgedEarly: true
     case .atMostOnce, .oncePerEntity, .noLostMessage:
-      // An idempotency key also counts as a requirement, if the spec declares a non-idempotent
-      // callee.
+      // An idempotency key implies that duplicates are forbidden, if the spec declares that the
+      // callee is not idempotent.
       actors[0].requiresExactlyOnce
         || actors[0].hasKey && witness.repeatTarget(in: design)?.isCertain == true
     case .mutualExclusion: isLeaseOutlasted

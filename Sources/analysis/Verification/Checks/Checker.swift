@@ -41,8 +41,8 @@ struct Checker: Sendable {
     return check
   }
 
-  /// Runs all checks of an edited spec, to see whether it fixes some of the earlier checks and makes
-  /// no other one worse.
+  /// Runs all checks on an edited spec, to see whether the edit fixes the checks in `targets`
+  /// without making another check worse.
   func checks(repeating earlier: [Check], for targets: Set<Check.ID>) -> [Check] {
     let limits = budget.limits(repeating: earlier, for: targets)
     let known = Set(earlier.map(\.id))
@@ -129,9 +129,9 @@ struct Checker: Sendable {
       bound.faults = max(bound.faults, group.faultBudget)
       assess(group, search)
       guard !group.isLinkedOnly, !group.allowsSkippedStates else { continue }
-      // The search reports one trace per write. A trace that merely skips a lifecycle state could
-      // hide a backward transition or an exit from a final state, so search again with skipping
-      // allowed.
+      // The search reports only one trace per write, so a trace that merely skips a lifecycle state
+      // could hide a worse one: a backward transition or an exit from a final state. Search again
+      // with skipped states allowed.
       if search.witnesses.contains(where: { $0.undeclaredTransition(in: design) != nil }) {
         var lenient = group
         lenient.allowsSkippedStates = true
@@ -170,8 +170,8 @@ struct Checker: Sendable {
     let unknowns: [Protection]
     let outcome: SearchCache.Outcome
 
-    /// The counterexamples with their context. For `reconciliation`, omits those without a lost
-    /// webhook, which `no-stuck-state` reports.
+    /// The counterexamples with their context. For `reconciliation`, keeps only those with a lost
+    /// webhook, because the `no-stuck-state` check reports the others.
     var witnesses: [Witness] {
       outcome.counterexamples.filter {
         linker.group.property != .reconciliation || $0.contains(.webhookLost)
@@ -202,8 +202,8 @@ struct Checker: Sendable {
       let copy = group.cells[1]
       linker.copyIsRefreshed = design.isRebuilt(copy, from: source)
       if let timeToLive = design.timeToLive(of: copy) {
-        // A writer that evicts the entry wants it current. So if it evicts before its commit,
-        // accept the TTL only within a declared staleness bound, not the default one.
+        // The TTL must be within the staleness bound. If the writer evicts the entry before its
+        // commit, allow no default bound, because the eviction shows that stale reads are unwanted.
         let limit =
           design.staleness(of: copy)
           ?? (design.item(of: copy).isEvictedEarly ? .zero : AbstractDesign.defaultStaleness)
@@ -272,8 +272,8 @@ struct Checker: Sendable {
     guard !ordinary.isEmpty else { return [] }
     let present = absent.unknowns.isEmpty ? absent : search(group, assuming: .allPresent)
     var certain = present.witnesses
-    // Assuming a protection can introduce new violations. Keep those only outside a workflow, and
-    // only if none of the original violations remains.
+    // Assuming that protections are present can introduce new violations. Keep the new ones only if
+    // the group is not a workflow and none of the original violations remains.
     let shared = certain.filter { ordinary.contains(where: $0.hasSameLabel) }
     if !shared.isEmpty || group.isWorkflow { certain = shared }
     // If two traces have the same cause, the one without assumed protections is easier to read.
@@ -287,8 +287,8 @@ struct Checker: Sendable {
       return witness
     }
     guard found.contains(where: \.needsDefaultLag) else { return found }
-    // The shortest trace may use a stale read that the violation does not need, so search again
-    // without the lag of default settings.
+    // The shortest trace might include a stale read that the violation does not need. Search again,
+    // ignoring replica lag that is only inferred from the product's default settings.
     var current = group
     current.ignoresDefaultLag = true
     return witnesses(current, search(current, assuming: .allAbsent)).filter(\.isStated) + found
@@ -307,8 +307,8 @@ struct Checker: Sendable {
       // The default staleness bound is irrelevant if the writer evicts the cache entry, which shows
       // that a stale value is unwanted.
       case .defaultStaleness: witness.kind != .evictedBeforeCommit
-      // If nothing checks the bound, one request can exceed it, so it is irrelevant whether several
-      // entities share the row.
+      // If nothing checks the item's bound, a single request can exceed it. The guess that several
+      // entities share the row is then unnecessary.
       case .sharedByEntities: witness.kind != .uncheckedBound
       default: true
       }
@@ -384,8 +384,8 @@ struct Checker: Sendable {
       !search(witness.group, assuming: .present(protections)).witnesses.contains(
         where: witness.hasSameLabel)
     }
-    // Try last the protections that only deny a hazard. Declaring that a call has no effect rules
-    // out many violations, but is the least likely explanation.
+    // Try real mechanisms before protections that only declare a hazard absent. For example, "the
+    // call has no effect" rules out many violations, but is the least likely to be true.
     let likely =
       (witness.plans[witness.culpritRole].unknowns.filter(witness.unknowns.contains)
       + witness.unknowns).uniqued()

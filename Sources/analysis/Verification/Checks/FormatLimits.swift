@@ -3,7 +3,8 @@ import TextFormatting
 /// Describes the simplifications that a result depends on: a spec has no branches or amounts, and
 /// the model tracks one row of each item.
 extension Witness {
-  /// A sentence for each guess about the spec, and one for what the format cannot express.
+  /// Returns a sentence for each guess about the spec, plus one sentence for the assumptions made
+  /// because the spec format cannot express branches, amounts or distinct rows.
   func assumptions(in design: AbstractDesign) -> [String] {
     let limits = [branch(in: design), amount(in: design), sharedRow(in: design)].compactMap(\.self)
     let sentence =

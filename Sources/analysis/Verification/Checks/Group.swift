@@ -6,7 +6,7 @@ struct Group: Sendable {
     case operation(Int, consumption: Int)
     /// The change stream that updates or invalidates a copy.
     case stream(copy: Int)
-    /// The unknown writer of a source that no operation writes, such as an external service.
+    /// An unknown writer, such as an external service, for source data that no operation writes.
     case owner(source: Int)
     /// Code outside the spec, assumed to set a state that no listed operation reaches.
     case transition(cell: Int, from: StateSet, to: UInt8)
@@ -27,20 +27,21 @@ struct Group: Sendable {
   var cells: [Int] = []
   var faultBudget = 0
   var faults: Faults = []
-  /// Whether the checked operation is the same user's next request after the first role responds.
+  /// Whether the checked operation is a follow-up request: the same user sends it after the first
+  /// operation in `roles` has responded.
   var subjectFollows = false
   /// For the `invariant` property, the number of leading cells that the invariant spans.
   var constrainedCells = 0
   var inferences: [Inference] = []
   var concern: Concern?
-  /// The cells that hold reservations of the checked amount. The model treats them as part of cell
-  /// 0.
+  /// The cells (items in a store) that hold reservations against the checked amount, such as stock.
+  /// The model merges them into the checked cell, `cells[0]`.
   var reservations: [Int] = []
   /// Whether the first role checks a bounded amount, such as stock, and a later message handler
   /// consumes it.
   var isApproval = false
-  /// The other items that the two requests lock or validate. They serialize the requests only if
-  /// both happen to use the same row.
+  /// The items, other than the checked one, that the two requests lock or validate. Such an item
+  /// serializes the requests only if both requests use the same row of it.
   var incidentalRows: [Protection] = []
   /// The cells in which the two requests use different rows.
   var separateRows: [Int] = []
@@ -51,8 +52,8 @@ struct Group: Sendable {
   /// Whether the group checks for write skew: each of the two roles writes an item that the other
   /// reads.
   var isSkew = false
-  /// The maximum number of concurrent runs in a workflow, or `nil` for other groups. `entities` is
-  /// the number of leading cells whose row state is tracked.
+  /// The maximum number of concurrent runs if the group is a workflow, and otherwise `nil`. In a
+  /// workflow, row states are tracked for the first `entities` elements of `cells`.
   var concurrentRuns: Int?
   var entities = 0
   /// The operations whose upstream triggers were removed from the workflow. They may start at any
@@ -64,11 +65,12 @@ struct Group: Sendable {
   var ignoresDefaultLag = false
   /// Whether a row may skip intermediate states of its lifecycle.
   var allowsSkippedStates = false
-  /// Whether the workflow has only the operations that the spec links to the checked operation.
-  /// Such a group is searched only if the check's other groups have no violation.
+  /// Whether the workflow is reduced to the operations that the spec says precede, continue or
+  /// repair the checked one. It is searched only if the check's other groups have no violation.
   var isLinkedOnly = false
 
-  /// If only a part of a workflow is searched, the operations that run. Only the first has faults.
+  /// The operations that are allowed to run, or `nil` if the whole workflow runs. Faults are
+  /// injected only into the first operation in the list.
   var active: [Int]?
   /// The number of states after which a search is undecided.
   var stateLimit = 0

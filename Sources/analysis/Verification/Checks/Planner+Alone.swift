@@ -25,7 +25,7 @@ extension Planner {
     }
   }
 
-  /// Whether the spec says that the other operation precedes, continues or repairs this one.
+  /// Whether the spec says that operation `other` precedes, continues or repairs operation `index`.
   private func isLinked(_ index: Int, to other: Int) -> Bool {
     let operation = design.operations[index]
     let candidate = design.operations[other]

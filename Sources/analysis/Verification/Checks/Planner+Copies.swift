@@ -104,8 +104,8 @@ extension Planner {
     var groups: [Group] = []
     for read in plans[reader].actions where read.service == nil {
       guard let cell = read.cell else { continue }
-      // Skip a read of a copy that the operation itself writes. The operation is there to update
-      // the copy, so a stale value is not a violation.
+      // Skip a read of a derived copy that the operation also writes. Updating the copy is the
+      // operation's purpose, so reading a stale value is not a violation.
       if !design.cells[cell].sources.isEmpty, operation.writes(cell) { continue }
       for source in [cell] + design.cells[cell].sources {
         var writers = design.cells[source].writers
@@ -149,7 +149,8 @@ extension Planner {
     }
   }
 
-  /// Returns the groups in which a request has responded, but has left its write to a consumer.
+  /// Returns the groups in which `reader` follows a request that responds before its write is
+  /// applied, because a message consumer makes that write.
   private func queuedWriteGroups(_ reader: Int, of cell: Int) -> [Group] {
     let predecessors = design.operations[reader].predecessors.uniqued()
     guard design.isOriginal(cell),
@@ -259,7 +260,8 @@ extension Planner {
     return groups
   }
 
-  /// The roles in which an operation can start. A consumer has one role for each event.
+  /// Returns a search participant (role) for each event that the operation consumes, or a single
+  /// one if it consumes no events.
   private func starts(of operation: Int) -> [Group.Role] {
     (0..<max(design.operations[operation].consumes.count, 1)).map {
       .operation(operation, consumption: $0)

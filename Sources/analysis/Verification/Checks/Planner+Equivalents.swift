@@ -9,8 +9,8 @@ extension Planner {
     let lock: Int?
     let mutex: Plan.Mutex?
     let fields: [[String]]
-    /// The operation's index if it must not be equivalent to any other, because it tests a state or
-    /// its events are delivered in different ways.
+    /// The operation's index, which makes the signature unique. It is set only if the operation
+    /// tests a row's state or consumes events with different delivery guarantees.
     let identity: Int?
     let unknowns: Int
   }
@@ -22,8 +22,8 @@ extension Planner {
     return equivalents(operations, cell: cell, byReads: byReads).flatMap { $0.prefix(2) }.sorted()
   }
 
-  /// Returns the groups that repeat each violated search for the skipped operations that are
-  /// equivalent to the blamed one.
+  /// Returns groups that repeat each search that found a violation. In each group, the operation at
+  /// fault is replaced by an equivalent operation that was skipped earlier.
   func groupsOfEquivalents(to witnesses: [Witness]) -> [Group] {
     guard let first = witnesses.first?.group, [.noLostUpdate, .invariant].contains(first.property),
       design.cells[first.cells[0]].writers.count > 2

@@ -65,8 +65,8 @@ extension Planner {
       groups += reservationGroups(of: item)
       groups += item.readers.flatMap { approvalGroups(by: $0, of: index) }
     }
-    // If no race was found to check, pair a guarded writer with itself. A writer that reads nothing
-    // relies on its guard to enforce the invariant in the store.
+    // If there is no other race to check, race two runs of a writer that declares a guard. Even a
+    // writer that reads nothing relies on its guard to enforce the invariant in the store.
     guard groups.isEmpty, !isInferred,
       let guarded = writers.first(where: {
         design.operations[$0].steps.contains(where: \.isGuarded)

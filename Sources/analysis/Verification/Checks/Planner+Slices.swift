@@ -1,7 +1,7 @@
 /// Slices a workflow by removing the upstream operations that only provide its inputs.
 extension Planner {
-  /// Returns the workflow without the entities and operations that only decide when one of its
-  /// inputs runs, or `nil` if that removes nothing.
+  /// Returns the workflow without the upstream entities and operations, which only determine when
+  /// an input operation runs. Returns `nil` if there is nothing to remove.
   ///
   /// An input is an operation whose only link to the workflow is one action that creates a row or
   /// sends an event. In the slice it can run at any time, so the slice over-approximates the

@@ -100,8 +100,8 @@ extension Planner {
     }
   }
 
-  /// Returns the workflow with one run at a time, and then with two. The first search finds the
-  /// violations that need no overlap, which a fix for a race would leave in place.
+  /// Returns two groups for the workflow: one without concurrency, and one with two concurrent
+  /// runs. The first finds the sequential violations, which a fix for a race would leave in place.
   ///
   /// The check is about `cell` or, if that is `nil`, about the single operation in `seeds`. If
   /// `allowed` is set, only those operations take part.
@@ -128,8 +128,9 @@ extension Planner {
     }
   }
 
-  /// Returns the seeds with every operation that can enable, disable, repeat or complete their
-  /// work, and the entities that connect them. Stops once the workflow is too large for a model.
+  /// Returns the operations in `seeds`, every operation that can enable, disable, repeat or
+  /// complete their work, and the entities that connect them. Stops once the workflow is too large
+  /// to model.
   private func workflow(of seeds: [Int], cell: Int?, among allowed: [Int]?) -> (
     members: [Int], entities: [Int]
   ) {

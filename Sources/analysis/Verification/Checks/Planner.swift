@@ -11,8 +11,8 @@ struct Planner: Sendable {
   let design: AbstractDesign
   /// Every operation, compiled with all unspecified protections absent.
   let plans: [Plan]
-  /// For each consumer, the plans for events that are delivered differently from its first event,
-  /// which `plans` covers.
+  /// For each consumer, a plan for each event whose delivery guarantees differ from those of the
+  /// consumer's first event. The plan for the first event is in `plans`.
   let variants: [[(consumption: Int, plan: Plan)]]
   /// For each order in which a transaction locks two rows, the first two operations that use it.
   let lockOrders: [LockOrder: [Int]]
@@ -105,7 +105,7 @@ struct Planner: Sendable {
   /// Returns the group, plus variants in which a consumer is started by another of its events that
   /// has different delivery guarantees.
   private func withEachDelivery(_ group: Group) -> [Group] {
-    // A group with one request needs no copies, because `soloGroups` already covers every event.
+    // A group with one request needs no variants, because `soloGroups` already covers every event.
     guard group.roles.count > 1 || group.roots.count > 1 else { return [group] }
     return group.roots.uniqued().reduce([group]) { groups, root in
       guard case .operation(let index, 0) = group.roles[root] else { return groups }
@@ -257,8 +257,9 @@ struct Planner: Sendable {
         }
       }
     }
-    // If both operations claim an entity with a conditional write, they can race only for different
-    // entities. Record the guess that those entities share the checked row.
+    // If both operations claim an entity with a conditional write, only one can win it, so they
+    // race only when they claim different entities. Record the guess that those entities share the
+    // checked row.
     let claimed = [first, second].map {
       plans[$0].actions.flatMap(\.writes).filter(\.details.isExclusive).map(\.cell)
     }
@@ -280,12 +281,12 @@ struct Planner: Sendable {
       property: property, roles: first == second ? [.init(first)] : [.init(first), .init(second)],
       roots: first == second ? [0, 0] : [0, 1], cells: cells, faultBudget: sharesLock ? 1 : 0,
       faults: .leaseExpiry, inferences: inferences, incidentalRows: incidental)
-    // Check a lock with different message keys, because per-key ordering would otherwise do the
-    // lock's job.
+    // When checking a lock, give the messages different keys. Otherwise, per-key ordering would
+    // serialize the runs and hide a broken lock.
     group.hasSeparateKeys = hasOtherKey || property == .mutualExclusion
     group.hasSeparateGuard = separate.contains(where: guarded.contains)
-    // An item with a different key could still be a shared parent row, so treat its rows as
-    // certainly separate only if the checked write has `guard: none`.
+    // Even if another item has a different key, both requests might use one row of it, such as a
+    // parent row. Assume separate rows only if the checked write declares `guard: none`.
     let isUnguarded = [first, second].contains { operation in
       subjects.contains { plans[operation].write(of: $0)?.details.guardKind == .unguarded }
     }

@@ -1,6 +1,6 @@
 import Parallel
 
-/// The states that all searches of one spec may use together.
+/// The total number of states that the searches for one spec are allowed to explore.
 ///
 /// Every search first runs with a small limit, which is free and decides most checks. The budget
 /// then pays for larger searches of the remaining checks, with limits that grow in rounds.
@@ -29,9 +29,9 @@ struct StateBudget: Sendable {
 
   /// The state limits for repeating the earlier checks on an edited spec.
   ///
-  /// The `targets`, which the edit should fix, get a higher limit than before. Other checks do too,
-  /// unless they were incomplete or are too large to repeat for every fix. Those checks have no
-  /// entry in the result, and are repeated with one run at a time.
+  /// The `targets`, which the edit should fix, get a higher limit than before. So does any other
+  /// check that was complete and is small enough to repeat for every fix. The remaining checks have
+  /// no entry in the result, and are repeated without concurrent runs.
   func limits(repeating checks: [Check], for targets: Set<Check.ID>) -> [Check.ID: Int] {
     let large = checks.filter { $0.stateLimit > firstLimit }
     let isAffordable = large.reduce(0) { $0 + $1.states } <= Self.repeatedStates

@@ -1,6 +1,6 @@
 import SystemModel
 
-/// Classifies a counterexample. Each kind belongs to one rule, so this selects the finding's rule.
+/// Classifies a counterexample by `ViolationKind`, which determines the rule that reports it.
 extension Witness {
   /// The kinds that describe the violation, most specific first.
   func classify(in design: AbstractDesign) -> [ViolationKind] {
@@ -29,7 +29,7 @@ extension Witness {
     counterexample.cause.flatMap { $0.kind == .leaseExpired ? plans[$0.program].lock : nil }
   }
 
-  /// The possible kinds of a duplicate effect, each with whether it describes this trace.
+  /// Pairs each violation kind for duplicate effects with whether it applies to this trace.
   private func repeats(by operation: AbstractDesign.Operation, in design: AbstractDesign)
     -> KeyValuePairs<
       ViolationKind, Bool
@@ -112,7 +112,7 @@ extension Witness {
       ?? earlier.last
   }
 
-  /// The possible kinds of unfinished work, each with whether it describes this trace.
+  /// Pairs each violation kind for unfinished work with whether it applies to this trace.
   private func unfinishedWork(of operation: AbstractDesign.Operation, in design: AbstractDesign)
     -> KeyValuePairs<
       ViolationKind, Bool

@@ -11,8 +11,9 @@ extension Witness {
     let isNarrow: Bool
   }
 
-  /// The first stale write, if it is the root cause: either another operation then violates the
-  /// property, or work stays unfinished because others acted on the wrong state.
+  /// The first write based on an outdated state check, if that write is the root cause. It is the
+  /// root cause if another operation then violates the property, or if work stays unfinished
+  /// because other operations acted on the wrong state.
   var raceStart: StaleWrite? {
     guard group.isWorkflow else { return nil }
     let commits = counterexample.occurrences.lazy.filter { $0.kind == .committed }
@@ -77,8 +78,8 @@ extension Witness {
     }
   }
 
-  /// If the violating write only skips ahead in the lifecycle, returns the guess that this is a
-  /// defect and not a transition that the spec omits.
+  /// If the violating write only skips lifecycle states, returns the inference that the skip is a
+  /// bug, rather than a legal transition that is missing from the spec.
   func undeclaredTransition(in design: AbstractDesign) -> Inference? {
     guard group.property == .legalTransition, let move = transition, outdatedTest == nil,
       raceStart == nil, !hasRivalChange, case let cell = group.cells[0],

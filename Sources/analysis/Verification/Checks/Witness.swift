@@ -68,7 +68,7 @@ struct Witness: Sendable {
     return nil
   }
 
-  /// The call with which a failed run reverses the call that another run has made.
+  /// The compensating call, if any, with which a failed run undoes a call made by a different run.
   var foreignReversal: Occurrence? {
     let calls = counterexample.occurrences.filter {
       $0.kind == .called && $0.program == group.subject
