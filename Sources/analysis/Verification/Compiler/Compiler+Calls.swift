@@ -58,7 +58,8 @@ extension Compiler {
   }
 
   private mutating func isDeduplicated(by service: Int, step: AbstractDesign.Step) -> Bool {
-    // If a repeat is known to reach a non-idempotent operation, ignore what the caller declares.
+    // If a repeated call certainly reaches a non-idempotent operation, the call is not
+    // deduplicated, even if the caller declares it idempotent or sends an idempotency key.
     if step.repeatTargets[service]?.isCertain == true { return false }
     if step.isIdempotent == true { return true }
     guard step.hasKey || operation.hasKey && step.isIdempotent == nil else {

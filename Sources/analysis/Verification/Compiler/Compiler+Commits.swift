@@ -139,8 +139,8 @@ extension Compiler {
     let level =
       asksForSerializable && !operation.statesIsolation && !mixedLevels.contains(store)
       ? .serializable : isolation(at: store, step: unit.step)
-    // A version check cannot limit the number of rows, because a new row has no version to compare.
-    // A log is exempt, because it has one version for all its entries.
+    // A version check cannot enforce a limit on the number of rows, because a new row has no
+    // version to compare. It does work for a log, which has one version for all its entries.
     let unversioned = global.filter { read in
       let item = design.item(of: read.cell)
       return isConditional(read) && kind(read) == .insert && item.isBounded && item.type != .log
@@ -172,7 +172,8 @@ extension Compiler {
     case .unsupported?: return .readCommitted
     case .always?: break
     case .onRequest?, .singleRequest?:
-      // A single-request transaction includes reads only if the operation requests it.
+      // If the store's transactions are single requests, reads are isolated only if the operation
+      // declares an isolation level.
       let isSingle = design.stores[store].transactions == .singleRequest
       guard isSingle ? operation.statesIsolation : statesTransaction(step) else {
         return .readCommitted
@@ -200,8 +201,8 @@ extension Compiler {
     } else if operation.hasKey, !step.hasKey, (step.isIdempotent ?? operation.isIdempotent) == nil,
       step.hasOwnGuard, unit.writes.allSatisfy(isUniqueInsert)
     {
-      // A retry stops at this step's unique index. The idempotency key cannot detect the retry,
-      // because only the last commit stores it.
+      // A retry stops when this step's insert violates the unique index. The idempotency key cannot
+      // detect the retry here, because only the operation's last commit stores the key.
       return .stops
     } else if step.hasKey || operation.hasKey && step.isIdempotent != false
       || isTransactionalConsumer

@@ -79,8 +79,8 @@ extension Compiler {
     return instruction
   }
 
-  /// Whether the action claims a row by changing its state, and no error step names the action's
-  /// step. Error steps are assumed to cover only the actions after such a claim.
+  /// Whether the action claims a row by changing its state, and no error handler explicitly lists
+  /// the action's step. Handlers are assumed to cover only failures after such a claim.
   private func isClaim(_ action: PlannedAction) -> Bool {
     action.writes.contains { design.item(of: $0.cell).isEntity && $0.details.changesState }
       && !operation.steps.contains { step in action.step.map(step.handledSteps.contains) == true }
@@ -116,8 +116,8 @@ extension Compiler {
     return !isHandled ? .never : operation.attempts == nil ? .anyFailure : .lastDelivery
   }
 
-  /// Whether the action writes to a store that holds none of the operation's entities. Like a call,
-  /// that write can keep failing while the entity's status can still be recorded.
+  /// Whether the action writes to a store other than those that hold the operation's status rows
+  /// (entities). Like a call, such a write can keep failing while status updates still succeed.
   private func writesOutsideEntityStores(_ action: PlannedAction) -> Bool {
     let entities = operation.steps.flatMap(\.writes).filter { design.item(of: $0).isEntity }
     let stores = entities.map { design.cells[$0].store }

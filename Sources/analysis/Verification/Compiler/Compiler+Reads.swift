@@ -13,8 +13,8 @@ extension Compiler {
     let cannotViolate =
       details.update == .increment && item.invariants == [.nonNegative]
       || details.update == .decrement && item.invariants == [.upperBound]
-    // For a bounded or unique item, add a read only for an upsert or if the runs exclude each
-    // other. Otherwise, an unguarded write can violate the invariant with or without the read.
+    // For a bounded or unique item, the implied read matters only for an upsert or if the runs are
+    // mutually exclusive. Any other unguarded write can violate the invariant even without it.
     let dependsOnRead =
       !item.isBounded && !item.isUnique || plan.lock != nil || plan.mutex != nil
       || details.update == .upsert
@@ -28,7 +28,8 @@ extension Compiler {
     return losesConcurrentWrites(cell, step: step)
   }
 
-  /// Whether the operation consumes only an amount that is held by a reservation row that it tests.
+  /// Whether the amount that the operation consumes from `cell` is already reserved, because the
+  /// operation requires a reservation row to exist.
   func isReserved(_ cell: Int) -> Bool {
     design.item(of: cell).reservations.contains { reservation in
       operation.steps.contains { step in
@@ -44,8 +45,8 @@ extension Compiler {
     return details.update == .overwrite && (details.fields.isEmpty || details.writesAllFields)
       && !details.writesOnlyState && !operation.reads(cell)
       && design.cells[cell].copies.contains { copy in
-        // Exclude a copy that the operation also writes, because the step could be saving that
-        // change.
+        // Ignore a copy that the operation also writes, because the step might be persisting that
+        // new value rather than writing back a stale one.
         operation.reads(copy) && !operation.writes(copy)
           && design.item(of: copy).dataClass == design.item(of: cell).dataClass
       }

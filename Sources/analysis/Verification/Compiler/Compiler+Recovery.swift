@@ -40,7 +40,8 @@ extension Compiler {
         previous.step.flatMap { step in
           plan.actions.firstIndex { $0.step ?? -1 >= transactions[step] }
         } ?? position - 1
-      // Resume after a committed state change, because a repeat would find the change already made.
+      // If the previous action committed a state change, resume after that action. Repeating it
+      // would find the change already made.
       let isRecorded =
         previous.instruction.opcode == .commit
         && previous.writes.contains { $0.details.to != 0 || $0.details.from != nil }
@@ -84,7 +85,8 @@ extension Compiler {
     }
   }
 
-  /// Returns whether a retry that finds its commit already made still publishes the events after it.
+  /// Returns whether a retry still publishes the events that follow `commit` when it finds that an
+  /// earlier attempt has already committed.
   private mutating func continuesAfterFinding(_ commit: Int) -> Bool {
     // A periodic job never republishes, because it does not select finished work again.
     guard keyCell == nil, !operation.isPeriodic,
@@ -143,9 +145,9 @@ extension Compiler {
     for position in first + 1...last { plan.actions[position].isRepaired = true }
   }
 
-  /// Marks the crash points that an operator resolves under `on_timeout: escalate`. They lie
-  /// between the commit before the call, whose row the operator finds, and the commit that records
-  /// the result.
+  /// Marks the crash points from which a human operator recovers under `on_timeout: escalate`. They
+  /// lie between two commits: the one before the call, which leaves a row for the operator to find,
+  /// and the one that records the call's result.
   private mutating func markEscalations() {
     let actions = plan.actions.prefix(plan.finish)
     let commits = actions.indices.filter {

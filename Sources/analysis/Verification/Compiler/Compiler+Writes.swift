@@ -167,8 +167,8 @@ extension Compiler {
     }
     let isHarmless = details.isExclusive || step.tolerates.contains(.duplicate)
     if isInsert(cell, step: step) {
-      // Record a guess: only the data class suggests that this write is an insert, which the
-      // declared row lock cannot protect.
+      // The declared row lock cannot protect an insert. If only the item's data class suggests that
+      // this write is an insert, record that as a guess.
       if details.update == nil, details.guardKind == .rowLock, operation.reads(cell),
         item.holdsClaims,
         item.invariants.isEmpty, item.type == nil
@@ -213,8 +213,8 @@ extension Compiler {
         || details.guardKind == .version || isHarmless)
   }
 
-  /// Whether a unique index can be what protects the write. It rejects a duplicate row, but does
-  /// nothing for an amount that is read and written back.
+  /// Whether a unique index can protect the write. An index rejects a duplicate row, but does not
+  /// protect a read-modify-write of an amount.
   private mutating func isIndexed(_ cell: Int, _ details: AbstractDesign.WriteDetails) -> Bool {
     let item = design.item(of: cell)
     let isForOtherItem =

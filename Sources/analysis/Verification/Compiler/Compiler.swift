@@ -108,7 +108,8 @@ struct Compiler {
           openReads[openReads.count - 1].transaction = nil
         }
       }
-      // A write also waits for a row lock, so move later reads of the same snapshot ahead of it.
+      // The snapshot is taken before any wait for a row lock, and a write can wait for one too. So
+      // compile the transaction's later snapshot reads before this step's locks and writes.
       if readsFirst
         || step.writes.contains(where: { isolation(of: design.cells[$0].store) == .snapshot })
       {
@@ -197,7 +198,8 @@ struct Compiler {
     let locksReads = step.guardKind == .rowLock || !step.hasOwnGuard
     return (step.reads + step.writes).uniqued().filter { cell in
       let own = members.map { operation.steps[$0].details(of: cell) }.first(where: \.hasOwnGuard)
-      // Assume that another step's lock also covers the items that are related to the locked items.
+      // Assume that a row lock in another step also covers this item, unless the item is unrelated
+      // to everything that the other step locks.
       let isIncluded = locking.contains { other in
         let locked = other.reads + other.writes
         return locked.isEmpty || !locked.allSatisfy { design.areSeparate($0, cell) }

@@ -18,8 +18,8 @@ struct Effect: Sendable {
   let identity: Identity
   /// The position of the action in the plan.
   let position: Int
-  /// Whether atomicity requires this effect once the operation has begun. `obliges` says whether
-  /// this effect, once applied, requires the others.
+  /// Whether atomicity requires this effect once the operation has begun. Conversely, `obliges`
+  /// says whether applying this effect makes the operation's other effects required.
   var isOwed = false
   var obliges = false
   var isOncePerEntity = false
@@ -119,7 +119,8 @@ extension Plan {
         }
         guard item.transient.has(state) else { continue }
         // The write sets a transient state, so the `no-stuck-state` check detects missing later
-        // effects. If the row was already transient, it also detects the loss of this write.
+        // effects. If the row was already in a transient state, that check also detects the loss of
+        // this write.
         let wasTransient =
           operation.steps.contains {
             $0.tests(of: write.cell).contains { $0.states.isSubset(of: item.transient) }
@@ -146,8 +147,8 @@ extension Plan {
     return effects
   }
 
-  /// Whether a request's next action is a call whose success a later state of the row records. If
-  /// so, the row's current state stays accurate when the call fails.
+  /// Whether the request's next action is a call, and a later state change of the row records the
+  /// call's success. If so, the row's current state stays accurate when the call fails.
   private func recordsOutcomeLater(
     of cell: Int, after position: Int, _ operation: AbstractDesign.Operation,
     _ design: AbstractDesign

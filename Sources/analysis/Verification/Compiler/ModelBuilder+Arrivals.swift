@@ -146,8 +146,8 @@ extension ModelBuilder {
     programs[role].arrival.closes |= expired
   }
 
-  /// Whether a job sets only states from which the subject's webhook can never take effect. The
-  /// event has still happened at the sender, so the job does not repair a lost webhook.
+  /// Whether a job only moves rows to states in which the checked webhook can never take effect.
+  /// Such a job does not repair a lost webhook, because the event did happen at the sender.
   private func abandonsWebhook(_ role: Int) -> Bool {
     guard group.property == .noLostMessage, case .webhook? = operation(group.subject)?.trigger,
       operation(role)?.publishes.isEmpty == true
@@ -164,8 +164,8 @@ extension ModelBuilder {
 
   private func arrival(of program: Program, role: Int, needsEnabling: Bool) -> Arrival {
     guard let operation = operation(role) else {
-      // Code outside the spec has unknown safeguards, so run it only between runs, where it cannot
-      // race.
+      // The safeguards of code outside the spec are unknown. To avoid spurious races, run that code
+      // only while no operation is running.
       return Arrival(
         first: .optional, later: .optional, condition: program.accesses.first, needsQuiescence: true
       )
@@ -188,9 +188,9 @@ extension ModelBuilder {
       arrival.first =
         program.accesses.isEmpty || isLate || abandonsWebhook(role) ? .optional : .certain
       arrival.later = arrival.first
-      // A job with no input, such as a heartbeat, may upsert a deleted row, because it has no data
-      // from before the delete. A job that inserts missing rows is not exempt, because it works
-      // from a list.
+      // Allow a job with no input, such as a heartbeat, to recreate a deleted row by upsert,
+      // because it has no data from before the delete. Do not allow this for a job that inserts
+      // missing rows, because it works from a list.
       if operation.trigger == .schedule,
         operation.steps.allSatisfy({ $0.reads.isEmpty && $0.calls.isEmpty })
       {
@@ -214,7 +214,7 @@ extension ModelBuilder {
       group.property == .atomicity && first.change == .insertNew
       && !program.code.contains(where: \.isKeyedByEntity)
     if needsEnabling, !first.creates { arrival.subjects = 1 << first.cell }
-    // Allow only one request: a second would create another owning row, with its own object.
+    // Allow only one request. A second would create a different parent row and owned object.
     if group.property == .noOrphan,
       program.accesses.contains(where: { $0.cell == 1 && $0.creates }),
       !operation.isPeriodic

@@ -86,8 +86,8 @@ extension ModelBuilder {
     }
   }
 
-  /// Assigns a bit to each status lookup that asks about a call in this group. Skips a non-workflow
-  /// model with several requests, because they concern different entities.
+  /// Assigns a bit to each status lookup that asks about a call in this group. Does nothing in a
+  /// non-workflow model with several requests, because those requests concern different entities.
   func linkLookups(of action: PlannedAction, role: Int, into instruction: inout Instruction) {
     guard group.isWorkflow || group.roots.count == 1,
       action.service != nil || [.compensate, .finish].contains(instruction.opcode)
@@ -150,8 +150,8 @@ extension ModelBuilder {
     return causes.contains { !repeats($0, causes[0]) }
   }
 
-  /// Whether the steps leave the row past every state that the webhook accepts. A call after them,
-  /// such as a refund, is not the one that the webhook answers.
+  /// Whether, after these steps, the row can no longer reach a state that the webhook accepts. If
+  /// so, a later call, such as a refund, cannot be the cause of the webhook.
   private func isTooLate(
     _ steps: ArraySlice<AbstractDesign.Step>, for webhook: AbstractDesign.Operation
   ) -> Bool {

@@ -153,8 +153,8 @@ extension ModelBuilder {
     }
   }
 
-  /// The final states that record an unknown outcome. Only a timeout or the last attempt leads to
-  /// them, and they undo nothing, so somebody can still find out what happened.
+  /// The final row states that mean "outcome unknown". The operation sets them only after a timeout
+  /// or its last attempt, and undoes nothing, so the real outcome can still be determined later.
   private var parkedStates: [Effect.Identity] {
     guard let subject = operation(group.subject) else { return [] }
     let plan = plans[group.subject]
@@ -173,8 +173,8 @@ extension ModelBuilder {
     return finalStates(among: unknown).filter { !others.map(\.identity).contains($0) }
   }
 
-  /// The states in which a job escalates a row to an operator without undoing anything. The checked
-  /// operation can still record a success or a rejection from these states, so they imply neither.
+  /// The states that a job sets to escalate a row to an operator, without undoing anything. They
+  /// imply neither success nor rejection, because the checked operation can still record either.
   private func unknownOutcomes(of cell: Int) -> StateSet {
     let steps = operation(group.subject)?.steps.filter { $0.details(of: cell).isExclusive } ?? []
     guard let success = steps.last(where: { !$0.isErrorHandler })?.details(of: cell).from,
@@ -189,8 +189,9 @@ extension ModelBuilder {
       .subtracting(design.item(of: cell).transient)
   }
 
-  /// Returns the status changes that an error step's final state replaces. Changes that follow a
-  /// call or a write to another item are excluded, because that call or write remains in effect.
+  /// Returns a mask of the status changes that are superseded when an error handler sets a final
+  /// state. Excludes changes made after a call or a write to another item, because that call or
+  /// write remains in effect.
   private func statuses(replacedBy failure: Effect, among watched: [Effect]) -> UInt64 {
     guard case .cell(let cell) = failure.identity.target,
       !design.item(of: cell).transient.has(failure.identity.state)

@@ -56,7 +56,8 @@ struct ModelBuilder {
     // Run one program at a time: two approved requests can consume the same unit without
     // overlapping.
     if group.isApproval { delivery.mutex = 1 }
-    // Do not overlap deliveries of a write. Two concurrent requests already cover that behavior.
+    // Do not let two deliveries of the same write request overlap. The searches with two concurrent
+    // requests already cover that case.
     if group.property.tracksCopies, group.roots.contains(role) { delivery.overlap = .never }
     // Per-key ordering does not serialize messages with different keys.
     if group.hasSeparateKeys { delivery.isOrdered = false }
@@ -228,7 +229,8 @@ struct ModelBuilder {
     }
   }
 
-  /// Whether a read-modify-write of the other role would erase the commit's change to cell 0.
+  /// Whether a read-modify-write by participant `other` would erase the change that `commit` makes
+  /// to the checked item.
   private func overwrites(_ commit: PlannedAction, of role: Int, _ other: Int) -> Bool {
     let isSame = group.roles[role].operation == group.roles[other].operation
     return commit.writes.contains { change in

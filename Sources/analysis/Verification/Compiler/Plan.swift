@@ -18,7 +18,7 @@ struct Plan: Sendable {
   /// Whether another operation completes the work after any failure.
   var isRepaired = false
 
-  /// The position of `finish`, which the error steps and compensations follow.
+  /// The index of the `finish` instruction. Error handlers and compensations come after it.
   var finish: Int { actions.firstIndex { $0.instruction.opcode == .finish } ?? actions.count }
   var acknowledgesFirst: Bool { actions[0].instruction.opcode == .acknowledge }
 
@@ -75,8 +75,8 @@ struct PlannedAction: Sendable {
   var writes: [Write] = []
   var rows: [Int] = []
 
-  /// The `rows` that are new keys in a unique index. Two runs may insert different keys, so these
-  /// locks count only in the deadlock check.
+  /// The subset of `rows` that are locks on new keys in a unique index. Two runs might insert
+  /// different keys, so only the deadlock check uses these locks.
   var keys: [Int] = []
   var validated: [Int] = []
   /// The state tests of a read, or of the writes for which rows are locked.
@@ -140,7 +140,8 @@ struct Write: Sendable {
       || details.fields.contains(where: other.details.fields.contains)
   }
 
-  /// Whether this write, if computed from a read that missed `other`, erases the change of `other`.
+  /// Whether this write erases the change made by `other`, if it is based on a read from before
+  /// that change.
   func overwrites(_ other: Write) -> Bool {
     guard kind == .modify, other.kind != .insert, other.details.update != .delete else {
       return false
@@ -169,8 +170,8 @@ struct Write: Sendable {
     if !details.fields.isEmpty, details.update == .overwrite || item.invariants == [.unique] {
       return false
     }
-    // After a read, the spec's `increment` can mean any atomic change, so its direction is not
-    // trusted.
+    // If the write follows a read, `increment` in the spec can mean any atomic change, so do not
+    // assume that the value only grows.
     return followsRead
       || !(details.update == .increment && item.invariants == [.nonNegative]
         || details.update == .decrement && item.invariants == [.upperBound])

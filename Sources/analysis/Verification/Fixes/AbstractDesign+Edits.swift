@@ -84,8 +84,9 @@ extension AbstractDesign {
     case .recovery(let index, let sweeper):
       edit(operation: sweeper, "repairs", to: operations[index].name)
     case .sharedRow(let index, let cell):
-      // Adding a row lock on `cell` declares that the requests share its row. If `cell` already has
-      // a guard, that guard is on the wrong item, so guard the step that writes the other item.
+      // Declare that the requests share a row of `cell` by locking that row. If `cell` already has
+      // a guard, that guard protects the wrong item, so lock in the step that writes an unrelated
+      // item.
       edit(
         operation: index,
         step: operations[index].guardedCells.contains(cell)

@@ -50,8 +50,9 @@ extension Candidates {
 
   var freshReads: [Candidate] {
     actions(.readStale).flatMap { index, action -> [Candidate] in
-      // If the reader must stay available during a partition, leave read-your-writes to a session
-      // guarantee, which needs the primary only after a write.
+      // Suggest none of these fixes for read-your-writes if the reader must stay available during a
+      // partition. A session guarantee fits better, because it needs the primary only after a
+      // write.
       guard let cell = action.cell,
         group.property != .readYourWrites || !design.operations[index].continuesInPartition
       else { return [] }
@@ -153,8 +154,8 @@ extension Candidates {
     where action.writes.contains(where: { $0.cell == copy && $0.kind == .copy && !$0.isVersioned })
     {
       guard !action.isImplicit || design.isCache(copy) else { continue }
-      // An external source may have no versions, so first suggest serializing the runs that fetch
-      // its latest state.
+      // An external source might provide no version numbers to compare. So first suggest
+      // serializing the runs that fetch its latest state.
       let owner = design.services.first { $0.cell == group.cells[0] && $0.isExternal }
       if let owner, design.operations[operation].steps.contains(where: { !$0.calls.isEmpty }) {
         candidates.append(

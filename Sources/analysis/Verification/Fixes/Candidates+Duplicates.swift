@@ -116,8 +116,8 @@ extension Candidates {
       let cell = action.writes[0].cell
       let stores = Set(
         operation.steps.flatMap(\.writes).filter(design.isOriginal).map { design.cells[$0].store })
-      // Suggest no key without conditional writes or transactions, because two attempts could both
-      // find it absent.
+      // Do not suggest an idempotency key if a store has neither conditional writes nor
+      // transactions, because two concurrent attempts could both find the key absent.
       guard
         !stores.contains(where: {
           design.stores[$0].lacksConditionalWrites && design.stores[$0].transactions == .unsupported

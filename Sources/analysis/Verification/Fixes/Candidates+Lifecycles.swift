@@ -35,8 +35,9 @@ extension Candidates {
     ]
   }
 
-  /// Returns the write's target state if the event's publisher has already set it. A new condition
-  /// must accept that state, or the consumer would skip its other effects even without a fault.
+  /// Returns the state that the write sets, if the event's publisher has already set that state. A
+  /// precondition added to the write must accept it, or the consumer would skip its other effects
+  /// even without a fault.
   private func stateOnArrival(of write: Write, in index: Int) -> StateSet {
     let consumer = design.operations[index]
     let hasOtherEffects =
@@ -51,8 +52,9 @@ extension Candidates {
       ? StateSet(states: [write.details.to]) : []
   }
 
-  /// The final states in which a new condition would wrongly discard a webhook, such as a payment
-  /// for a canceled order. Excludes the states that the same sender's webhooks set.
+  /// The final row states in which a precondition added to the write would wrongly discard a
+  /// webhook, such as a payment for a canceled order. Excludes states set by webhooks from the same
+  /// sender.
   private func droppedStates(of write: Write, in operation: Int, accepting states: StateSet)
     -> StateSet
   {
@@ -247,7 +249,8 @@ extension Candidates {
           ])
       ]
     }
-    // Do not relax the state test if only that test keeps a retry from repeating the other writes.
+    // Do not relax the condition on the row's state if nothing else keeps a retry from repeating
+    // the commit's other writes.
     let repeatsWrites = witness.plans[refusal.program].actions.contains { commit in
       commit.instruction.opcode == .commit && commit.writes.contains { $0.cell == cell }
         && commit.writes.contains { $0.cell != cell && !$0.isIdempotent }
@@ -361,8 +364,8 @@ extension Candidates {
         worker.trigger == .message
           && worker.steps.flatMap { $0.tests(of: cell) }.first?.states.has(state) != false
       }
-      // Republish only events of the operations that set the stuck state. The state does not show
-      // that any other event was due.
+      // Republish an event only if its publisher sets the state in which the row is stuck. That
+      // state is no evidence that any other event should have been published.
       let due = workers.filter { $0.steps.contains { $0.details(of: cell).to == state } }
         .flatMap(\.publishes).map(\.event)
       if next.count == 1, let job = next[0].consumes.first, let broker = job.broker,

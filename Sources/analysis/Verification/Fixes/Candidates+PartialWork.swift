@@ -156,8 +156,8 @@ extension Candidates {
       guard steps[step].undo == nil, let name = steps[step].name, let from = steps[step].position,
         let to = steps[failed].position
       else { return [] }
-      // A step that fails after a later step has taken effect must have failed at its transaction's
-      // final commit.
+      // If the failed step precedes a step that took effect, the failure must have occurred at the
+      // final commit of the failed step's transaction.
       let failure = to < from ? "the final commit" : code(failedName)
       let undo = Candidate(
         summary: "Add a compensation for \(code(name)), and run it if \(failure) definitely fails.",

@@ -135,8 +135,9 @@ extension Candidates {
     return candidates
   }
 
-  /// Adds a unique index for each other item that the commit inserts after a check. Without the
-  /// index, a guard on the whole step would only make the model treat that insert as an update.
+  /// Extends the fix with a unique index on each other item that the commit checks and then
+  /// inserts. Without the index, a step-wide guard would make the model treat that insert as an
+  /// update.
   private func indexingInserts(
     _ candidate: Candidate, besides guarded: Write, of operation: Int, in action: PlannedAction
   ) -> Candidate {
@@ -176,8 +177,8 @@ extension Candidates {
     } ?? ""
   }
 
-  /// Prepends to a lock fix a unique index on the rows that the holders insert, because the index
-  /// works even if the lock fails.
+  /// Returns the lock fix with a new first step: a unique index on the rows that the lock holders
+  /// insert. The index rejects duplicates even if the lock fails.
   private func afterUniqueIndex(_ candidate: Candidate) -> Candidate {
     let inserts = actions(.committed).flatMap { operation, action in
       action.writes.filter { write in
@@ -306,8 +307,9 @@ extension Candidates {
       path = ["data", item.name, "store"]
     }
     guard let path else { return nil }
-    // Move only locks and configuration to a coordination service, which is sized for metadata.
-    // Other data also avoids search and analytics stores, which are built for bulk writes.
+    // Suggest a coordination service only for locks and configuration, because it is sized for
+    // metadata. Do not move other data to search or analytics stores, which are built for bulk
+    // writes.
     let isMetadata =
       path[0] == "coordination"
       || design.items.contains { $0.name == path[1] && $0.dataClass == .configuration }

@@ -31,8 +31,8 @@ package struct VerifiedFix: Sendable {
   package var summary: String { steps.joined(separator: " ") }
   var isPatch: Bool { parts.allSatisfy(\.isPatch) }
 
-  /// Returns this fix with the later steps that `other` also makes turned into prerequisites, or
-  /// `nil` if there are none.
+  /// Returns a copy of this fix in which the steps that it shares with `other` are prerequisites.
+  /// The first step is never converted. Returns `nil` if there is no step to convert.
   func relying(on other: VerifiedFix) -> VerifiedFix? {
     let shared = parts.dropFirst().filter { Set($0.edits).isSubset(of: other.edits) }
     guard !shared.isEmpty else { return nil }
@@ -45,10 +45,10 @@ package struct VerifiedFix: Sendable {
 
 /// Searches for edits under which a finding has no counterexample and no check gets worse.
 ///
-/// Each counterexample suggests candidates. A candidate is applied to the spec's text, and the
+/// Each counterexample suggests candidate edits. A candidate is applied to the spec's text, and the
 /// edited spec is read and checked like any other. If a violation remains, or a new one appears,
-/// its counterexample suggests the next edit. The search starts from the fixes of earlier causes, so
-/// that it does not work around a defect in another operation.
+/// its counterexample suggests the next edit. The search first applies the fixes already found for
+/// other violations, so that it does not work around a defect in another operation.
 struct FixSearch {
   /// The maximum number of steps in a fix. Anything longer would be a redesign.
   private static let maximumSteps = 4
@@ -63,7 +63,8 @@ struct FixSearch {
   var budget: Int
   /// The remaining state budget for the checks that edits change.
   var states: Int
-  /// The checker for the spec with the earlier fixes, once the search has applied them.
+  /// The checker for the spec after the fixes for earlier violations, or `nil` until they are
+  /// applied.
   var repaired: Checker?
 
   private struct Attempt {
@@ -128,8 +129,8 @@ struct FixSearch {
     let unfinished = Set(found.checks.filter { !$0.isComplete }.map(\.id))
     let remaining = (found.checks + checks.filter { unfinished.contains($0.id) })
       .flatMap(\.violations).map(\.key)
-    // With prerequisites, credit this fix only with findings in the operations that it edits. The
-    // prerequisites may have removed the others.
+    // If the fix has prerequisites, count a finding as resolved only if the fix's own steps edit
+    // one of the finding's operations. The prerequisites might have removed the other findings.
     let edited = found.steps.flatMap(\.edits).operations
     let closed = checks.flatMap(\.violations).filter {
       found.prerequisites.isEmpty || !edited.isDisjoint(with: $0.operations)
@@ -170,7 +171,8 @@ struct FixSearch {
     return nil
   }
 
-  /// Applies further steps, and runs every check if the target's check passes.
+  /// Applies `steps` on top of `base`. If the check that `target` violated then passes, runs all
+  /// the other checks.
   private mutating func attempt(_ steps: [Candidate], from base: Attempt, target: PropertyViolation)
     -> Attempt?
   {

@@ -15,9 +15,9 @@ extension AbstractDesign {
     }
   }
 
-  /// Whether an edit makes a state transition impossible. An edited operation must keep its own
-  /// transitions. Another operation may have made a transition only because of the defect, so it is
-  /// enough that some operation still makes it.
+  /// Whether an edit makes a state transition impossible. An edited operation must keep all its
+  /// transitions. An unedited operation might have made a transition only because of the bug, so it
+  /// can lose that transition as long as some operation still makes it.
   func losesTransition(from earlier: [Check], to checks: [Check], editing edited: Set<String>)
     -> Bool
   {
@@ -50,7 +50,8 @@ extension AbstractDesign {
     }
   }
 
-  /// The operations whose inferred `once_per` an edit has removed, each with the name of that item.
+  /// The operations that lost their inferred `once_per` in an edit, each with the name of the item
+  /// that `once_per` referred to.
   func lostEntities(of original: AbstractDesign) -> [(operation: Int, item: String)] {
     let positions = Dictionary(zip(operations.map(\.name), operations.indices)) { $1 }
     return original.operations.compactMap { old in
@@ -96,7 +97,8 @@ extension VerificationReport {
 }
 
 extension [Check] {
-  /// The checks for duplicates that needed two concurrent runs to fail, and now fail with one at a time.
+  /// Returns the duplicate-effect checks that used to fail only with concurrent runs, and now fail
+  /// even without concurrency.
   func newlySequential(since earlier: [Check]) -> [Check] {
     let concurrent = earlier.filter {
       [.atMostOnce, .oncePerEntity].contains($0.property) && $0.result == .violated
@@ -197,8 +199,9 @@ extension Planner {
       .filter { [.money, .auditLog, .messages].contains($0.dataClass) }.map(\.name)
   }
 
-  /// Returns a clause, such as "`order` is `canceled`", for each state of another row that stops
-  /// the operation before it commits `record`. Excludes states in which the work is already done.
+  /// Returns a clause, such as "`order` is `canceled`", for each row state that stops the operation
+  /// before it commits `record`. Excludes the states of `record` itself, and states in which the
+  /// work is already done.
   private func blockingStates(of record: String, in index: Int) -> [String] {
     let actions = actionsAfterExternalEffect(of: index)
     let commit = actions.firstIndex { action in

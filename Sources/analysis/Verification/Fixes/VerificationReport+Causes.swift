@@ -21,8 +21,8 @@ extension VerificationReport {
     }
   }
 
-  /// The limits on the edited specs that are checked, and on the states of their checks. They keep
-  /// the search for fixes within a few times the cost of the analysis.
+  /// Limits on how many edited specs the fix search checks, and on how many states those checks
+  /// explore. They keep the fix search within a few times the cost of the analysis.
   private static let attemptsPerFix = 24
   private static let bytesForFixes = (original: 1_000_000, edited: 300_000)
   private static let statesForFixes = 3_000_000
@@ -42,7 +42,8 @@ extension VerificationReport {
   ///
   /// The total work is limited, so the later violations of a large spec get no fix.
   package func causes(of violations: [PropertyViolation], searchesFixes: Bool = true) -> [Cause] {
-    // A report analyzes several edited specs, which have few violations left, so each gets less.
+    // Give an edited spec a smaller budget, because a report analyzes several such specs and each
+    // has few violations left.
     let bytes = isOfEditedSpec ? Self.bytesForFixes.edited : Self.bytesForFixes.original
     var attempts = searchesFixes ? bytes / max(facts.file.bytes.count, 1) : 0
     var states = Self.statesForFixes
@@ -56,8 +57,8 @@ extension VerificationReport {
     let symptoms = Dictionary(grouping: violations, by: \.cause)
     let ranked = wrong.filter { $0.faults == 0 } + wrong + violations
     let order = violations.filter { symptoms[$0.key] != nil } + ranked
-    /// Adds the cause with the consequences that its fix resolves. Without a fix, it gets the
-    /// consequences that have no other cause.
+    /// Records a root cause, together with the resulting violations that its fix resolves. If there
+    /// is no fix, includes the resulting violations that have no other root cause.
     func add(_ cause: Cause) {
       var cause = cause
       let root = cause.violations[0].key
@@ -156,8 +157,8 @@ extension VerificationReport {
       guard let edits = causes[index].fix?.edits, causes[index].canExplain(violation) else {
         return false
       }
-      // Do not build on a fix that reorders steps. Edits refer to steps by position, so later edits
-      // could not be applied without it.
+      // Do not use a fix that reorders steps as a prerequisite. Edits refer to steps by position,
+      // so later edits would be valid only after that reordering.
       let movesSteps = edits.contains { if case .swap = $0.change { true } else { false } }
       return !movesSteps && !edits.operations.isDisjoint(with: members)
     }

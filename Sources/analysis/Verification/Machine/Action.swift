@@ -12,7 +12,8 @@ enum RunEvent: UInt8, Sendable {
   case error
   /// A callee rejects a call that has an idempotency key.
   case refuse
-  /// A call times out, and it was (in this order) retried, the last attempt, or never received.
+  /// A call times out. The cases are, respectively: the call is then retried, it was the last
+  /// attempt, or the callee never received it.
   case timeOutAndRetry, timeOutLast, timeOutUnsent
   /// A status lookup reports that a call was never made. This move exists only for calls that the
   /// model does not track.

@@ -61,8 +61,8 @@ extension Machine {
         }
       }
       guard claimants & arrival.waitsFor == 0 else { continue }
-      // A delay caused by a queue backlog counts as a fault only if no fault has occurred yet,
-      // because after a fault a retry can come arbitrarily late.
+      // Count a delay from a queue backlog as a fault only if no fault has occurred yet. After a
+      // fault, a retry can be arbitrarily late even without a backlog.
       let isFirstDelay = needsBacklog && state[Global.faults] == 0
       let overtakes =
         needsBacklog || holders != 0 || claimants != 0 && job.pointee.delivery.waitsForAge
@@ -105,7 +105,8 @@ extension Machine {
     return !hasPredecessor
   }
 
-  /// Records that a run has begun, and keeps the programs that must precede it from starting later.
+  /// Records that a run has begun. Programs that are allowed to run only before it can no longer
+  /// start.
   func close(after context: Context) {
     var programs = context.job.pointee.arrival.closes
     while programs != 0 {

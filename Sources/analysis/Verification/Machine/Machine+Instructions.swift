@@ -204,8 +204,8 @@ extension Machine {
       } else if instruction.pointee.copied & bit != 0 {
         // A copy that commits together with its source gets the source's new value.
         if written & 1 != 0 { registers[0] = context.state[Global.cells] }
-        // For an empty cache, compare against the source's version, as if the cache remembered the
-        // version that invalidated its entry.
+        // If the cache has no entry, compare the write's version with the source's. This models a
+        // cache that remembers the version that invalidated the entry.
         let stored = value.pointee == History.missing ? context.state[Global.cells] : value.pointee
         if instruction.pointee.isVersioned, History.length(registers[0]) < History.length(stored) {
           isAccepted = false
@@ -278,8 +278,8 @@ extension Machine {
       (reached.pointee | instruction.pointee.reaches) & ~instruction.pointee.withdraws
     let performs = instruction.pointee.performs
     if property == .oncePerEntity {
-      // For `once-per-entity`, `begun` is reused to record the effects made with a per-entity
-      // idempotency key, whose repeats are deduplicated.
+      // For `once-per-entity`, `begun` has another meaning: it marks the effects that were made
+      // with a per-entity idempotency key. Repeats of those effects are deduplicated.
       let isKeyed = instruction.pointee.isKeyedByEntity
       let isDropped =
         isKeyed && begun.pointee & performs != 0

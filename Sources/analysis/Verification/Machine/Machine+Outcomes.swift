@@ -9,8 +9,8 @@ extension Machine {
     }
     let handles = instruction.pointee.handles.rawValue
     guard handles != 0 else { return false }
-    // If the outcome is only `exhausted`, ignore `covers`: a poll that finds a row with no attempts
-    // left does not know which step failed.
+    // If the only outcome is `exhausted`, ignore which steps the handler covers. A poll that finds
+    // a row with no attempts left does not know which step failed.
     return handles & outcome == 0
       || outcome != Outcome.exhausted.rawValue
         && instruction.pointee.covers &>> UInt64(context.run[RunField.failedStep]) & 1 == 0
@@ -82,9 +82,10 @@ extension Machine {
     jump(to: context.position &+ 1, context)
   }
 
-  /// Rolls back the open transaction and continues with the error steps, unless the step ignores errors.
+  /// Rolls back the open transaction and jumps to the error handlers, unless the failed step
+  /// ignores errors.
   ///
-  /// - Parameter isLast: Whether the failure uses up the attempts.
+  /// - Parameter isLast: Whether the failed attempt was the last one allowed.
   func raise(_ failure: Outcome, _ context: Context, isTransient: Bool, isLast: Bool = false) {
     let instruction = context.instruction
     guard failure.isEmpty || instruction.pointee.afterIgnoredError == Instruction.absent else {
