@@ -38,7 +38,7 @@ package struct TargetDesign: Sendable {
   package internal(set) var hasProse = false
   /// The operations that the design omits, because they need an unreasonable cost or cluster size.
   package internal(set) var declined: [Declined] = []
-  /// The uses of blueprints, on the target's stores.
+  /// One design for each entry of the spec's `uses` section, with the store that holds its tables.
   package internal(set) var blueprints: [BlueprintDesign] = []
   /// Why no product implements the approach, as a sentence. If there is a reason, the stores are vendor-free.
   package internal(set) var noProductReason: String?

@@ -13,9 +13,9 @@ extension Machine {
       scratch.update(from: words, count: wordsPerState)
       guard apply(action, to: Self.bytes(scratch)) else { return }
       if action.move == .advance { hasAdvanced = true }
-      // Charge for an `overtake` move (a poll selects a row that is still being processed) even
-      // after a fault. If the move were free then, the cheapest counterexample would include an
-      // unrelated fault as the cause of the delay.
+      // In an `overtake` move, a poll selects a row that a slow run is still processing. Give the
+      // move the same cost after a fault as before one. Otherwise, the cheapest counterexample
+      // would add an unrelated fault to explain why the run is slow.
       let isLate = action.move == .overtake && state[Global.faults] != 0
       frontier.add(
         action: action.encoded, cost: isLate ? action.move.cost : action.cost,

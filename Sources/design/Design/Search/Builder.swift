@@ -14,8 +14,8 @@ typealias Rewrite = @Sendable (_ subject: String, inout Sketch, Workload) -> Fig
 final class Builder: Sendable {
   private let input: DesignInput
   private let topics: [DesignUse.Stage: [DecisionTopic]]
-  /// A cache of workloads by spec, since candidates are identical until their first differing
-  /// choice.
+  /// The workload of each intermediate spec. Candidate designs are built one choice at a time, so
+  /// those with the same first choices pass through the same specs.
   private let workloads = Memo<SpecTree, Workload?>()
 
   init(_ input: DesignInput) {

@@ -191,7 +191,8 @@ final class RequirementCheck: Sendable {
       return .passedOn
     }
     // System-wide uptime targets do not apply to background work, which catches up after an outage,
-    // unless the system has no request operations.
+    // unless the system has no request operations. Work with a short deadline cannot catch up, so
+    // `availability` still applies to it.
     let isUptime = kind == .recoveryTime || kind == .availability && !node.hasShortDeadline
     return isUptime && !node.isRequest && hasRequests ? .inferred : .stated(shared.path)
   }
