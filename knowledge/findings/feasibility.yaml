@@ -971,8 +971,7 @@
       operation.written_stores.filter(s, s.data.exists(d, d in apart && !(d in ownerless)) && 'serial_consistency' in
       s.settings && s.settings['serial_consistency'] == 'LOCAL_SERIAL')
     unguarded: >-
-      system.operations.filter(o, known(o.guard) ? o.guard == 'none' && o.writes.exists(d, d in at_risk)
-      : o.writes.exists(d, d in apart))
+      at_risk.map(d, d.writers.filter(o, known(o.guard) ? o.guard == 'none' : d in apart))
     # Rejecting requests is no option for a location that is meant to work offline.
     spends_offline: >-
       at_risk.all(d, size(d.stores) == 0 && d in operation.bounded_writes && !d.allows_only_one) &&

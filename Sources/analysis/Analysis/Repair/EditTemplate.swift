@@ -1,5 +1,6 @@
 import Diagnostics
 import Expressions
+import SystemGraph
 import SystemModel
 import YAMLDocument
 
@@ -14,7 +15,8 @@ enum EditTemplate {
     lines(text).flatMap { $0.allSatisfy(\.hasValue) ? $0.map(\.edit) : nil }
   }
 
-  /// Parses a template into lines. A path that contains a list expands to one line per element.
+  /// Parses a template into lines. A path that contains a list, or a list of lists, expands to one
+  /// line per distinct element.
   static func lines(_ text: BoundText) -> [Resolution.Line]? {
     let subject = text.subject
     var strings: [String] = []
@@ -60,7 +62,7 @@ enum EditTemplate {
           part.split(separator: "," as Character).map { path + [restore($0.drop { $0 == " " })] }
         }
       }
-      for var keys in paths {
+      for var keys in unique(paths) {
         // Rejoin a setting name that was split at its periods, such as `min.insync.replicas`.
         if keys.count > 4, keys[2] == "settings" {
           keys[3...] = [keys[3...].joined(separator: ".")]
