@@ -11,7 +11,9 @@ extension Finding {
 
   /// Whether the subject is an operation that writes the given data item or runs in the given
   /// service.
-  private func works(on part: Subject) -> Bool { partsWorkedOn.contains(part.path) }
+  private func works(on part: Subject) -> Bool {
+    part.kind != .operation && partsWorkedOn.contains(part.path)
+  }
 
   /// If the finding's subject is an operation, the paths of the data items that it writes and of
   /// its service. If all of its messages go through one in-memory queue, that queue's path is

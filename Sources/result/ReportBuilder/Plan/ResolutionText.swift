@@ -68,13 +68,15 @@ struct ResolutionText {
   /// Narrows a reference to a whole section, such as `stores`, to the entries at fault, if known.
   private func narrowed(_ lines: [Resolution.Line], to causes: [String]) -> [Resolution.Line] {
     let spec = analysis.description
-    let sections = [
-      "stores": spec.stores.names, "services": spec.services.names,
-      "operations": spec.operations.names, "data": spec.data.names,
+    let sections: [String: (String) -> Int?] = [
+      "stores": spec.stores.position, "services": spec.services.position,
+      "operations": spec.operations.position, "data": spec.data.position,
     ]
     let narrowed = lines.flatMap { line in
-      sections[line.edit.path].map {
-        causes.filter($0.contains).map { (SpecEdit([line.edit.path, $0], to: nil), false) }
+      sections[line.edit.path].map { position in
+        causes.filter { position($0) != nil }.map {
+          (SpecEdit([line.edit.path, $0], to: nil), false)
+        }
       } ?? [line]
     }
     return narrowed.isEmpty ? lines : narrowed
