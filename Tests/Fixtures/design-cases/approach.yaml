@@ -41,7 +41,7 @@ a region outage without loss takes voters in three regions:
         - {between: [west, east], rtt: 170ms}
     data: {values: {type: register}}
     operations: *register
-  approach: [consensus@db, needs 2 of 3, waits 70 ms for another region]
+  approach: [consensus@db, needs 2 of 3, waits at least 70 ms for another region]
 
 hours of downtime allow one node:
   spec:
