@@ -51,7 +51,7 @@ struct SpecKeyLaw {
   init() throws { knowledge = try Session().knowledge(withExamples: true) }
 
   @Test func `every key changes a result or is documented as descriptive`() throws {
-    let manual = try String(contentsOfFile: root + "/docs/format.md", encoding: .utf8)
+    let manual = try String(contentsOfFile: root + "/docs/reference/format.md", encoding: .utf8)
     let paragraph = manual.components(separatedBy: "\n\n").first {
       $0.hasPrefix("These keys are descriptive")
     }
