@@ -7,9 +7,6 @@ protocol InterruptibleBench: ClientBench {
   func unfinished(in simulator: borrowing Simulator<W.P>) -> Int
   /// Whether it is certain that no further operation will finish.
   func isFinal(_ simulator: borrowing Simulator<W.P>) -> Bool
-  /// This is a requirement so that each protocol gets a specialized simulator, which is about twice
-  /// as fast.
-  func interruption() -> Interruption
 }
 
 /// What one crash does to the operations in flight.
