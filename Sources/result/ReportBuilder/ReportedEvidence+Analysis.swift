@@ -2,6 +2,7 @@ import Analysis
 import Design
 import Evidence
 import Markup
+import Parallel
 import ReportModel
 
 extension ReportedEvidence {
@@ -22,10 +23,12 @@ extension ReportedEvidence {
     Option(
       title: row.title, isChosen: row.isChosen, isInUse: row.isInUse,
       figures: row.figures.map { $0.map { ($0.value, $0.text) } },
-      timeline: row.timeline.map {
-        Timeline(
-          answered: $0.answered, interval: $0.interval, fault: $0.fault, lostSpan: $0.lostSpan,
-          lostShare: $0.lostShare)
+      timeline: Once {
+        row.timeline.value.map {
+          Timeline(
+            answered: $0.answered, interval: $0.interval, fault: $0.fault, lostSpan: $0.lostSpan,
+            lostShare: $0.lostShare)
+        }
       })
   }
 

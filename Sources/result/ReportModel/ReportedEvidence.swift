@@ -1,3 +1,5 @@
+import Parallel
+
 /// The benchmarks behind the decisions.
 package struct ReportedEvidence: Sendable {
   /// A simulation that compares a decision's options by their failures and their overhead.
@@ -32,11 +34,11 @@ package struct ReportedEvidence: Sendable {
     package let isInUse: Bool
     /// One figure for each column, or `nil` where the option has none.
     package let figures: [(value: Double, text: String)?]
-    package let timeline: Timeline?
+    package let timeline: Once<Timeline?>
 
     package init(
       title: String, isChosen: Bool, isInUse: Bool, figures: [(value: Double, text: String)?],
-      timeline: Timeline?
+      timeline: Once<Timeline?>
     ) {
       (self.title, self.isChosen, self.isInUse, self.figures) = (title, isChosen, isInUse, figures)
       self.timeline = timeline

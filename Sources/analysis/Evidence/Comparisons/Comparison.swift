@@ -1,5 +1,6 @@
 import Analysis
 import Benchmarks
+import Parallel
 import TextFormatting
 
 /// A table that compares a decision's options on the spec's topology and load. It shows each
@@ -46,7 +47,8 @@ package struct Comparison: Sendable {
     package var work: Work?
     /// Extra measurements that appear only in the JSON report, such as results under other faults.
     var details: [MeasuredValue] = []
-    package var timeline: RequestTimeline?
+    /// The requests around the fault. Only the HTML page draws them, and they can need a further run.
+    package var timeline = Once<RequestTimeline?> { nil }
   }
 
   package struct Work: Sendable {

@@ -1,5 +1,6 @@
 import Analysis
 import Benchmarks
+import Parallel
 import Simulation
 import SystemGraph
 import SystemModel
@@ -38,14 +39,15 @@ extension ComparisonPlanner {
   /// Builds one table row per option. Results under `faults` are added only for the JSON report.
   func rows(
     _ options: [ProtocolOption], _ preference: Preference, _ columns: [Column],
-    timelines: [RequestTimeline] = [], faults: [FaultKind]
+    timelines: @autoclosure @escaping @Sendable () -> [RequestTimeline] = [], faults: [FaultKind]
   ) -> [Comparison.Row] {
-    options.enumerated().map { index, option in
+    let timelines = Once(timelines)
+    return options.enumerated().map { index, option in
       var row = Comparison.Row(
         title: option.title, algorithm: option.kind.rawValue, isChosen: index == preference.chosen,
         isInUse: option.isSpecified && !recommendations.isProposal,
         figures: columns.map { $0.figures[index] }, work: option.work,
-        timeline: timelines.dropFirst(index).first)
+        timeline: Once { timelines.value.dropFirst(index).first })
       row.details = details(of: option, under: faults, beside: row)
       if index > 0, options[0].isSpecified {
         row.added = option.built.sites.dropFirst(options[0].built.sites.count).map(\.zone)

@@ -1,4 +1,5 @@
 import Markup
+import Parallel
 import ReportModel
 import TextFormatting
 
@@ -11,7 +12,7 @@ struct TimelineFigure {
 
   /// Returns `nil` if the benchmark has no request timeline.
   init?(_ comparison: ReportedEvidence.Benchmark) {
-    (self.comparison, timelines) = (comparison, comparison.options.compactMap(\.timeline))
+    (self.comparison, timelines) = (comparison, comparison.options.compactMap(\.timeline.value))
     if timelines.isEmpty { return nil }
   }
 
