@@ -3,8 +3,8 @@
 
     scripts/bench/bench.py DSDESIGN
 
-Medians of seven runs, or of one for each spec of a set. Exits with 1 where a bound is missed. Needs
-pytm and PyYAML, which `make bench` installs.
+Medians of seven runs. Exits with 1 where a bound is missed. Needs pytm and PyYAML,
+which `make bench` installs.
 """
 
 import glob
@@ -14,6 +14,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Sequence
 
 import yaml
 
@@ -51,10 +52,6 @@ def measure(*command, codes=(0,), runs=8):
     return statistics.median(times[1:] or times), peak
 
 
-def python(*arguments):
-    return measure(sys.executable, "-c", *arguments)[0]
-
-
 def holds(name, run, other, seconds, bound, mebibytes=None):
     ratio = run[0] / seconds
     beside = f"{ratio:.2f} of {other} (at most {bound})"
@@ -63,11 +60,28 @@ def holds(name, run, other, seconds, bound, mebibytes=None):
     return ratio <= bound and (not mebibytes or run[1] < mebibytes)
 
 
+def paired(command: Sequence[str], reference: Sequence[str]) -> tuple[tuple[float, float], float]:
+    """Runs two commands in turn, because a machine's speed drifts. Returns the pair with the median ratio."""
+    pairs = [(measure(*command, runs=1), measure(*reference, runs=1)[0]) for _ in range(7)]
+    return sorted(pairs, key=ratio_of)[len(pairs) // 2]
+
+
+def ratio_of(pair: tuple[tuple[float, float], float]) -> float:
+    return pair[0][0] / pair[1]
+
+
+def holds_beside_pytm(name: str, commands: list[Sequence[str]], bound: float) -> bool:
+    """Checks the slowest of the commands against a ceiling, in multiples of pytm's time."""
+    run, seconds = max((paired(command, (sys.executable, "-c", MODEL)) for command in commands), key=ratio_of)
+    return holds(name, run, "pytm", seconds, bound)
+
+
 def reports_hold(name: str, patterns: list[str], slowest: float, median: float | None = None) -> bool:
-    """Checks the default reports of a set of specs against ceilings, in multiples of pytm's time."""
-    runs = sorted(measure(*analyze, spec, runs=1) for pattern in patterns for spec in glob.glob(pattern))
-    median_holds = median is None or holds(f"{name}, median", runs[len(runs) // 2], "pytm", pytm, median)
-    return holds(f"{name}, slowest", runs[-1], "pytm", pytm, slowest) and median_holds
+    """Ranks a set of specs by one default report each, and then checks the median and the three slowest."""
+    commands = [(*analyze, spec) for pattern in patterns for spec in glob.glob(pattern)]
+    commands.sort(key=lambda command: measure(*command, runs=1))
+    median_holds = median is None or holds_beside_pytm(f"{name}, median", [commands[len(commands) // 2]], median)
+    return holds_beside_pytm(f"{name}, slowest", commands[-3:], slowest) and median_holds
 
 
 def small_specs_hold() -> bool:
@@ -82,25 +96,20 @@ def small_specs_hold() -> bool:
 
 analyze = (sys.argv[1], "analyze")
 quick = (*analyze, "--format", "concise", "--evidence", "none")
-pytm = python(MODEL)
 with tempfile.NamedTemporaryFile(suffix=".yaml") as large, tempfile.NamedTemporaryFile(suffix=".yaml") as medium:
     subprocess.run([sys.executable, "scripts/bench/large_system.py", "10000"], stdout=large, check=True)
     subprocess.run([sys.executable, "scripts/bench/large_system.py", "300"], stdout=medium, check=True)
+    large_run, load_seconds = paired(
+        (*analyze, large.name, "--evidence", "none", "--format", "json"), (sys.executable, "-c", LOAD, large.name)
+    )
     results = [
-        holds("starter, concise", measure(*quick, STARTER), "pytm", pytm, 0.5),
-        holds("starter, default report", measure(*analyze, STARTER), "pytm", pytm, 3),
+        holds_beside_pytm("starter, concise", [(*quick, STARTER)], 0.5),
+        holds_beside_pytm("starter, default report", [(*analyze, STARTER)], 3),
         small_specs_hold(),
         reports_hold("proposals", PROPOSALS, slowest=10, median=2),
         reports_hold("systems", EXISTING_SYSTEMS, slowest=30),
-        holds("300 operations", measure(*analyze, medium.name), "pytm", pytm, 20),
-        holds(
-            "10,000 operations",
-            measure(*analyze, large.name, "--evidence", "none", "--format", "json"),
-            "PyYAML's C loader",
-            python(LOAD, large.name),
-            3,
-            500,
-        ),
+        holds_beside_pytm("300 operations", [(*analyze, medium.name)], 20),
+        holds("10,000 operations", large_run, "PyYAML's C loader", load_seconds, 3, 500),
         holds(
             "fix, 300 operations",
             measure(sys.argv[1], "fix", "--all", "--diff", medium.name, codes=(0, 1)),
