@@ -16,12 +16,15 @@ package final class FindingPresenter: Sendable {
   private let prose: Prose
   /// Whether to leave out explanations and alternatives.
   private let isBrief: Bool
+  /// The findings of each requirement conflict.
+  private let conflicts: Once<[[Finding]]>
 
   /// Creates a presenter in O(subjects) time, so reuse one for many findings.
   package init(_ report: Report, isBrief: Bool = false) {
     self.report = report
     self.isBrief = isBrief
     prose = Prose(report.analysis)
+    conflicts = Once { report.analysis.choices }
   }
 
   /// Returns the open findings, with the serious ones first. Findings that have the same cause are
@@ -120,7 +123,8 @@ package final class FindingPresenter: Sendable {
   /// about idempotency and races in these consumers must be fixed before the edits are applied.
   private func receivers(of edits: [SpecEdit]) -> Set<String> {
     let events = edits.filter { $0.key == "via" }.map { $0.keys[$0.keys.count - 2] }
-    let consumers = report.analysis.facts.graph.operations.filter { operation in
+    let operations = events.isEmpty ? [] : report.analysis.facts.graph.operations
+    let consumers = operations.filter { operation in
       operation.consumes.contains { events.contains($0.event) }
     }
     return Set(consumers.map(\.name) + edits.filter { $0.key == "ack" }.map { $0.keys[1] })
@@ -203,7 +207,8 @@ package final class FindingPresenter: Sendable {
     step.measuredCost = ImpactText.sentences(fixes.flatMap(\.impacts))
     step.toVerify = toVerify(first, hasEdits: !changes[0].edits.isEmpty || !needs.isEmpty)
     (step.patch, step.needs) = (patch?.text, needs)
-    step.choice = ReportedConflict.letter(of: first, in: report.analysis)
+    step.choice =
+      first.choice == nil ? nil : ReportedConflict.letter(of: first, in: conflicts.value)
     step.checkNote = notes.isEmpty ? nil : notes.joined(separator: " ")
     let advice = parts.filter(\.fixes.isEmpty).flatMap(\.findings).flatMap(\.advice)
     step.questions = unique(advice.compactMap { $0.question.map(prose.full) })

@@ -58,9 +58,8 @@ extension ReportedConflict {
   }
 
   /// Returns the letter that identifies the requirement conflict that a finding reports, if any.
-  static func letter(of finding: Finding, in analysis: Analysis) -> String? {
-    guard finding.choice != nil else { return nil }
-    return zip(letters, analysis.choices).first { $1.contains { $0 === finding } }?.0
+  static func letter(of finding: Finding, in conflicts: [[Finding]]) -> String? {
+    zip(letters, conflicts).first { $1.contains { $0 === finding } }?.0
   }
 
   private init(_ letter: String, _ clashes: [FeasibilityConflict], prose: Prose) {
