@@ -92,8 +92,8 @@ test-packages: dist
 
 api: $(API_CHECKS)
 
-# A separate build directory keeps this from invalidating the debug build, which uses other flags.
-CHECK_API := $(SWIFT) package --scratch-path .build/api diagnose-api-breaking-changes
+# A separate build directory keeps this from invalidating the debug build, which optimizes some modules.
+CHECK_API := $(SWIFT) package --scratch-path .build/api $(DEBUG_FLAGS) diagnose-api-breaking-changes
 
 # This allowlist has only signatures whose types were renamed; deprecated aliases keep those compiling.
 api-a42f787c: dependencies
