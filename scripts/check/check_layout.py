@@ -33,6 +33,7 @@ TWO_COLUMNS = 1024
 
 OVERFLOW = "document.documentElement.scrollWidth - document.documentElement.clientWidth"
 BACKGROUND = "element => getComputedStyle(element).backgroundColor"
+IS_FLOATING = "svg => getComputedStyle(svg.closest('figure')).float !== 'none'"
 # The labels of the visible charts that overlap, or that do not fit their box, chart or screen.
 LABEL_PROBLEMS = """() => {
   const found = [], box = (element) => element.getBoundingClientRect();
@@ -78,6 +79,8 @@ def screen_problems(page: Page, height: int) -> Iterator[str]:
             table = page.locator("table", has=page.locator("th", has_text="result")).first.bounding_box()
             if table is None or table["y"] > screens * height:
                 yield "the review's requirements are not on the first screen"
+            if topology.evaluate(IS_FLOATING):
+                yield "the review's topology narrows the text after it"
         elif box is None or box["y"] + min(box["height"], MAP_HEIGHT) > screens * height:
             yield "the topology is not on the first screen"
     if page.evaluate(OVERFLOW) > 0:
