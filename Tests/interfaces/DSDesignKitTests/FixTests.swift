@@ -173,7 +173,9 @@ import Testing
     let text = try #require(BuiltIn.starters.first { $0.name == name }).text
     let refused = [
       // An ordered read of the ledger would miss a latency SLO.
-      "settlement-network": ["current-read-from-unconfirmed-copy@operations.show-balance"]
+      "settlement-network": ["current-read-from-unconfirmed-copy@operations.show-balance"],
+      // Without retries, an outage would lose the payout.
+      "payments-ledger": ["slow-answer-repeats-the-effect@operations.pay-out-merchant"],
     ]
     expectSound(try fixEverything(text), of: text, refusing: refused[name] ?? [], "\(name)")
   }

@@ -201,7 +201,7 @@ import Testing
     let page = try Self.page(Sample.report(yaml))
     expectWellFormed(page)
     #expect(page.utf8.count < 1_000_000)
-    #expect(page.contains("22 more regions not shown."))
+    #expect(page.contains("22 more regions omitted."))
     #expect(page.contains("and 52 more"))
     #expect(page.components(of: "<option value=\"4") == 1)
   }
