@@ -583,7 +583,10 @@
     - store.write_quorum == 1
     - store.must_keep_writes
   caution:
-    - if: store.region_count > 1 && topology.regions.exists(r, r.name in store.regions && size(r.zones) == 2)
+    # One more node completes a local majority only if the regions have two each.
+    - if: >-
+        store.region_count > 1 && store.nodes >= 2 * store.region_count &&
+        topology.regions.exists(r, r.name in store.regions && size(r.zones) == 2)
       also: >-
         First add a third zone with a {store.name} node to {names(topology.regions.filter(r, r.name in store.regions &&
         size(r.zones) == 2).map(r, r.name))}, so that a local majority survives a zone outage.
