@@ -131,6 +131,9 @@ struct ReportLaws {
         // The checker proves that a saga ends, which is weaker than `atomicity: all-or-nothing`.
         let flow = sample.spec[at: "operations"][at: claim.subject][at: "coordinated_by"].word
         if claim.rule == "atomicity-not-met", flow.hasPrefix("saga") { continue }
+        // The model has no failover of the lock store, which could issue a token a second time.
+        let fencing = sample.spec[at: "coordination"][at: claim.subject][at: "fencing"].word
+        if claim.rule == "lock-store-forgets-grants", fencing == "token" { continue }
         // Without a lost update, an invariant can still be broken.
         let proofs = claim.rule == "invariant-not-met" ? ["invariant"] : names
         let subjects = sample.components(of: claim.subject)

@@ -73,8 +73,8 @@ import TestScale
   @Test(
     .enabled(if: runsFullTests, "runs in make test-all"),
     arguments: [
-      (["--detail", "full"], "| not shown | Too many of its components"),
-      ([], "| not shown | Too many of its components"),
+      (["--detail", "full"], "| not verified | Too many of its components"),
+      ([], "| not verified | Too many of its components"),
       (["--format", "json"], #""left_out":["availability"]"#),
     ])
   func `an availability estimate that is too complex is reported as skipped`(

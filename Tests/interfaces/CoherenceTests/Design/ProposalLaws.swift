@@ -38,8 +38,15 @@ struct ProposalLaws {
     let proposal = try Self.designs[seed].get()
     let (design, target) = (proposal.design, proposal.target)
     #expect(target.result.warnings.isEmpty, "\(target.text)")
+    // A proposal shows a missed requirement only as a result. The target's report adds a finding.
+    let proposed = design.analysis.findings.map(\.fingerprint)
+    let findings = target.result.findings.filter {
+      $0.rule.reports.isEmpty || proposed.contains($0.fingerprint)
+    }
+    #expect(findings.map(\.fingerprint) == proposed)
     #expect(
-      target.result.findings.map(\.fingerprint) == design.analysis.findings.map(\.fingerprint))
+      target.result.analysis.requirements.stated.map(\.status)
+        == design.analysis.requirements.stated.map(\.status))
     #expect(try target.result.design().files.map(\.bytes) == design.files.map(\.bytes))
     #expect(Score(target.result.analysis).cost.total == design.score.cost.total)
   }
@@ -72,12 +79,12 @@ struct ProposalLaws {
       $0.rule.severity >= .high && !design.choices.cover($0)
     }
     // A conflict of requirements stands for the findings that restate it.
-    let hasConflict = report.contains("\n**A. ")
+    let hasConflict = report.contains(". Conflict: ")
     #expect(
       hasConflict || serious.allSatisfy { report.contains("`\($0.rule.id)`") },
       "\(serious.map(\.rule.id)) in\n\(report)")
     #expect(
-      serious.isEmpty || report.contains(/open problem|\*\*It does not meet `|if you choose A/))
+      serious.isEmpty || report.contains(/open problem|\*\*It does not meet `/))
   }
 
   @Test(arguments: seeds) func `every decision in JSON is that of the target`(seed: Int) throws {
