@@ -583,7 +583,7 @@
     - store.write_quorum == 1
     - store.must_keep_writes
   caution:
-    # One more node completes a local majority only if the regions have two each.
+    # With fewer than two nodes a region on average, one more node cannot give each region three.
     - if: >-
         store.region_count > 1 && store.nodes >= 2 * store.region_count &&
         topology.regions.exists(r, r.name in store.regions && size(r.zones) == 2)
