@@ -583,13 +583,10 @@
     - store.write_quorum == 1
     - store.must_keep_writes
   caution:
-    # With fewer than two nodes a region on average, one more node cannot give each region three.
-    - if: >-
-        store.region_count > 1 && store.nodes >= 2 * store.region_count &&
-        topology.regions.exists(r, r.name in store.regions && size(r.zones) == 2)
+    - if: store.region_count > 1 && size(store.two_zone_regions) > 0
       also: >-
-        First add a third zone with a {store.name} node to {names(topology.regions.filter(r, r.name in store.regions &&
-        size(r.zones) == 2).map(r, r.name))}, so that a local majority survives a zone outage.
+        First add a third zone with a {store.name} node to {names(store.two_zone_regions)}, so that a local majority
+        survives a zone outage.
       remedy: add-zone
   message: >-
     {store.name} acknowledges writes from {names(store.durable_writers)} as soon as a single replica

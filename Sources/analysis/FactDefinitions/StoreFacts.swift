@@ -94,6 +94,10 @@ package enum StoreFacts {
       "all_regions", .list(.string),
       "The regions of all its replicas, also if each region has a separate store."
     ) { .texts($0.node.allRegions) },
+    .init(
+      "two_zone_regions", .list(.string),
+      "The regions that have exactly two zones and at least two of its nodes."
+    ) { .texts($0.node.twoZoneRegions(in: $0.graph.description)) },
     .init("region_count", .int, "The number of regions that the store's nodes are in.") {
       .count($0.node.nodes.regions.count)
     },

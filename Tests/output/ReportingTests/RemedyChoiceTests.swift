@@ -80,6 +80,28 @@ struct RemedyChoiceTests {
         == (level == "LOCAL_QUORUM" ? [] : [true]))
   }
 
+  @Test(arguments: [
+    ("us/a, eu/a", []), ("us/a, us/b, eu/a", ["us"]),
+    ("us/a, us/b, us/a, us/b, us/a, eu/a", ["us"]),
+    ("us/a, us/b, eu/a, eu/b", ["us", "eu"]),
+  ])
+  func `a quorum's fix adds a zone only to the regions that have several nodes`(
+    replicas: String, expected: [String]
+  ) throws {
+    let report = try report(
+      """
+      topology: {regions: {us: [a, b], eu: [a, b]}}
+      stores:
+        db: {product: cassandra, replicas: [\(replicas)], settings: {replication_factor: 3, write_consistency: ONE}}
+      data: {order: {store: db}}
+      operations:
+        place: {writes: [order], requirements: {data_loss: none}}
+      """)
+    let step = try #require(steps(report).first { $0.first.rule.id == "one-replica-acknowledges" })
+    let patch = step.changes.flatMap(\.edits).joined(separator: "\n")
+    #expect(["us", "eu"].filter { patch.contains("\($0)/c") } == expected, "\(patch)")
+  }
+
   @Test(arguments: ["clickhouse", "opensearch", "s3", "cassandra", "redis", "dynamodb"])
   func `no patch uses what the product lacks`(product: String) throws {
     let report = try report(

@@ -50,9 +50,9 @@ extension Finding {
     }
   }
 
-  /// A third zone for each of the store's regions that has only two zones.
+  /// An unused zone name for each region that the rule's `caution` text names.
   private func thirdZones(of store: StoreNode) -> [Place] {
-    store.nodes.regions.filter { zones(of: $0).count == 2 }.map { region in
+    store.twoZoneRegions(in: subject.graph.description).map { region in
       Place(region: region, zone: ["c", "b", "a"].first { !zones(of: region).contains($0) })
     }
   }

@@ -4,6 +4,15 @@ extension StoreNode {
   /// The regions of all replicas. Unlike `nodes`, this covers every instance of a per-site store.
   package var allRegions: [String] { unique(allPlaces.map(\.region)) }
 
+  /// The regions that have exactly two zones and at least two of the store's nodes. A node in a third
+  /// zone would let a majority of such a region's replicas survive a zone outage.
+  package func twoZoneRegions(in description: SystemDescription) -> [String] {
+    nodes.regions.filter { region in
+      description.topology?.value.regions[region]?.value.zoneNames.count == 2
+        && nodes.nodes.count { $0.place.region == region } >= 2
+    }
+  }
+
   /// Whether a commit waits for a quorum that no single region holds.
   package var commitsAcrossRegions: Bool {
     value.per == nil && scheme.isConsensus && scheme.home == nil
