@@ -38,6 +38,30 @@ import Testing
     #expect(operations[1]["recommended"] == nil)
   }
 
+  @Test(arguments: [("QUORUM", "CP"), ("ONE", "AP")])
+  func `the quorums of a leaderless store determine the stance`(level: String, stance: String)
+    throws
+  {
+    let operations = try entries(
+      "operations",
+      of: """
+        dsdesign: 1
+        system: {name: Shop}
+        topology: {regions: {r: {zones: [a, b, c]}}}
+        stores:
+          db:
+            product: cassandra
+            replicas: [r/a, r/b, r/c]
+            settings: {replication_factor: 3, read_consistency: \(level), write_consistency: \(level)}
+        data: {row: {store: db}}
+        operations:
+          look: {reads: [row]}
+          save: {writes: [row]}
+        """)
+    #expect(
+      operations.map { ($0["recommended"] as? [String: String])?["cap"] } == [stance, stance])
+  }
+
   @Test func `a model checker finding about an operation with several effects has a harm`() throws {
     let findings = try entries(
       "findings",

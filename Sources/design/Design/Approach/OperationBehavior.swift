@@ -91,10 +91,10 @@ package struct OperationBehavior: Sendable {
     case nil:
       let acceptsWrites = node.writtenStores.allSatisfy { $0.provided[.minorityWrites] == "accept" }
       guard node.writes.isEmpty ? node.readsFromNonLeader : acceptsWrites else {
-        let needsQuorum = node.readStores.contains {
-          node.access(to: $0).read.partitionBehavior == .refuses
-        }
-        return hasLeader || needsQuorum ? (nil, waiting) : nil
+        let accesses =
+          node.readStores.map { node.access(to: $0).read.partitionBehavior }
+          + node.writtenStores.compactMap { node.access(to: $0).write.partitionBehavior }
+        return hasLeader || accesses.contains(.refuses) ? (nil, waiting) : nil
       }
       return (.available, node.writes.isEmpty ? "serves stale data" : "stays available")
     }
