@@ -27,7 +27,8 @@ enum Servers {
       let regions = regions(running: operation, sketch, workload)
       var name = sketch.operations[operation.name]["service"]?.text ?? added[Set(regions)]
       if name == nil {
-        name = sketch.addComponent(added.isEmpty ? "app" : "app-\(regions[0])", to: "services", [:])
+        let scope = regions.count == 1 ? regions[0] : "multi-region"
+        name = sketch.addComponent(added.isEmpty ? "app" : "app-\(scope)", to: "services", [:])
         added[Set(regions)] = name
       }
       guard let name else { continue }
