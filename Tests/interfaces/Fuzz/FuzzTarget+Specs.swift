@@ -12,6 +12,7 @@ import Knowledge
 import MarkdownReports
 import Markup
 import ReportBuilder
+import SystemGraph
 import SystemModel
 import Verification
 
@@ -51,7 +52,8 @@ extension FuzzTarget {
       // All operations and stores share the totals in `scale`, so none would be unrelated.
       let base = tree.setting(["system", "scale"], to: .plain("{}"))
       guard let analysis = trial.analysis(of: base) else { return }
-      trial.expectSame(analysis, withUnrelatedOperation(base), "adding an unrelated operation")
+      let extended = withUnrelatedOperation(base, analysis.facts.graph)
+      trial.expectSame(analysis, extended, "adding an unrelated operation")
     default: trial.expectFixResolvesFinding(of: report.analysis, tree, &dice)
     }
   }
@@ -67,10 +69,18 @@ extension FuzzTarget {
   }
 
   /// Adds an operation that shares no service, store or data with the others.
-  private static func withUnrelatedOperation(_ tree: Tree) -> Tree {
-    tree.setting(["stores", "stranger"], to: .plain("{product: postgresql}"))
+  ///
+  /// The addition must not change the kind of system. A greenfield spec asks for a proposal if all
+  /// of its databases are unconfigured, and system-wide uptime targets apply to background work only
+  /// if there are no request operations.
+  private static func withUnrelatedOperation(_ tree: Tree, _ graph: Graph) -> Tree {
+    let settings = graph.isUnbuilt ? "" : ", settings: {synchronous_commit: local}"
+    let schedule = graph.operations.contains(where: \.isRequest) ? "" : ", every: 1h"
+    return tree.setting(["stores", "stranger"], to: .plain("{product: postgresql\(settings)}"))
       .setting(["data", "stranger"], to: .plain("{store: stranger}"))
-      .setting(["operations", "stranger"], to: .plain("{reads: [stranger], writes: [stranger]}"))
+      .setting(
+        ["operations", "stranger"], to: .plain("{reads: [stranger], writes: [stranger]\(schedule)}")
+      )
   }
 }
 
