@@ -79,9 +79,11 @@ struct ProposalLaws {
       $0.rule.severity >= .high && !design.choices.cover($0)
     }
     // A conflict of requirements stands for the findings that restate it.
-    let hasConflict = report.contains(". Conflict: ")
+    let restated = Set(design.analysis.choices.joined().map(\.fingerprint))
     #expect(
-      hasConflict || serious.allSatisfy { report.contains("`\($0.rule.id)`") },
+      serious.allSatisfy {
+        restated.contains($0.fingerprint) || report.contains("`\($0.rule.id)`")
+      },
       "\(serious.map(\.rule.id)) in\n\(report)")
     #expect(
       serious.isEmpty || report.contains(/open problem|\*\*It does not meet `/))
