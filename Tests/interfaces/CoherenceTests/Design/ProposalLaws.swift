@@ -78,13 +78,16 @@ struct ProposalLaws {
     let serious = target.result.findings.filter {
       $0.rule.severity >= .high && !design.choices.cover($0)
     }
-    // A conflict of requirements stands for the findings that restate it.
-    let restated = Set(design.analysis.choices.joined().map(\.fingerprint))
-    #expect(
-      serious.allSatisfy {
-        restated.contains($0.fingerprint) || report.contains("`\($0.rule.id)`")
-      },
-      "\(serious.map(\.rule.id)) in\n\(report)")
+    let missed = report.split(separator: "\n").filter { $0.contains("| **not met** |") }
+    for finding in serious where !report.contains("`\(finding.rule.id)`") {
+      // A conflict stands for the findings that it explains, and a result for the one that restates it.
+      let isConflict =
+        (target.result.analysis.conflict(explaining: finding) ?? finding).choice != nil
+      let isResult = finding.rule.reports.contains { kind in
+        missed.contains { $0.contains("`\(kind.rawValue)") }
+      }
+      #expect(isConflict || isResult, "\(finding.rule.id) in\n\(report)")
+    }
     #expect(
       serious.isEmpty || report.contains(/open problem|\*\*It does not meet `/))
   }
