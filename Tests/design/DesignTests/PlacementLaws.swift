@@ -90,7 +90,9 @@ struct PlacementLaws {
     guard RegionalGenerator(seed: seed).regions.count >= 3 else { return }
     let design = try Self.designs[seed].get()
     let store = try #require(design.target.analysis.facts.graph.item("handles")?.home)
-    #expect(store.commitsAcrossRegions, "\(design.text)")
+    // The quorum can be that of a consensus group or of a leaderless store.
+    #expect(
+      Access(store).write.quorum.least > store.nodes.largestGroup(by: \.region), "\(design.text)")
     #expect(
       !design.target.analysis.findings.contains { $0.rule.id == "invariant" }, "\(design.text)")
   }
