@@ -119,7 +119,9 @@ struct DesignLaws {
 
   @Test(arguments: seeds) func `the reason for each rejection is true`(seed: Int) throws {
     let (given, design) = (RequirementsGenerator.spec(seed: seed), try Self.designs[seed].get())
-    #expect(!design.target.alternatives.isEmpty, "\(given)")
+    // Nothing is rejected if there is one candidate, or if the design falls back to generic stores.
+    let hasRivals = design.target.searched.count != 1 && design.target.noProductReason == nil
+    #expect(!hasRivals || !design.target.alternatives.isEmpty, "\(given)")
     for other in design.target.alternatives {
       let refutation = other.refutation(given: design.target.score)
       #expect(refutation == nil, "\(other.summary): \(other.reason)\n\(given)")

@@ -93,9 +93,14 @@ struct WorkflowLaws {
     }
     #expect(outlines[0] == outlines[1])
     #expect(again.target.score.cost.total == design.target.score.cost.total)
-    #expect(
-      again.target.analysis.findings.map(\.fingerprint)
-        == design.target.analysis.findings.map(\.fingerprint))
+    // A proposal shows a missed requirement only as a result. The target's report adds a finding.
+    let (proposed, built) = (design.target.analysis, again.target.analysis)
+    let fingerprints = proposed.findings.map(\.fingerprint)
+    let findings = built.findings.filter {
+      $0.rule.reports.isEmpty || fingerprints.contains($0.fingerprint)
+    }
+    #expect(findings.map(\.fingerprint) == fingerprints)
+    #expect(built.requirements.stated.map(\.status) == proposed.requirements.stated.map(\.status))
   }
 
   @Test(arguments: seeds) func `one more true fact makes no design worse`(seed: Int) throws {
