@@ -13,7 +13,7 @@ extension StoreNode {
     }
   }
 
-  /// Whether a commit waits for a quorum that no single region holds.
+  /// Whether the store uses consensus, and no single region holds a majority of its voters.
   package var commitsAcrossRegions: Bool {
     value.per == nil && scheme.isConsensus && scheme.home == nil
       && 2 * nodes.largestGroup(by: \.region) <= nodes.voters.count
