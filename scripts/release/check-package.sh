@@ -74,5 +74,5 @@ expect() {
 expect check-then-act-unguarded "$folder/user" user
 expect async-failover-loses-writes "$folder/dsdesign/Examples/ReviewSpec" review-spec \
   "$PWD/templates/systems/order-platform.yaml"
-expect "with the booking blueprint" "$folder/user" Both "$PWD/knowledge/blueprints/booking/examples/clinic.yaml"
+expect "use the booking blueprint" "$folder/user" Both "$PWD/knowledge/blueprints/booking/examples/clinic.yaml"
 echo "check-package: other packages can use DSDesignAnalysis and DSDesignKit"
