@@ -159,7 +159,7 @@ package enum Designer {
     design.approachScore = approach.score
     // Copy this design's choices, except those of stores, to the vendor-free design. Prices may
     // have decided those choices, and the reports with and without products must agree.
-    let paths = design.selection.filter { !$0.key.hasPrefix("store ") }
+    let paths = design.selection.filter { !$0.key.isAboutStore }
     design.lazyVendorFree = Once { [input = input.vendorFree, products = design.stores] in
       let selection = approach.sketch.selection.merging(paths) { own, _ in own }
       let aligned = Search(input, from: selection, limit: 1).best

@@ -49,7 +49,8 @@ extension DesignInput {
         || layout.id == "quorum" && regions.count == 2 && offeredWitness(for: regions) != nil
     else { return nil }
     return Placement(
-      archetype: archetype, offering: offering, variant: option.id, layout: layout,
+      archetype: archetype, offering: offering, variant: .vendorFree(replication: option.id),
+      layout: layout,
       scheme: Scheme(
         option: option, layout: layout,
         isImplied: archetype.replication != nil

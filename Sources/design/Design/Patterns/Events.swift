@@ -208,8 +208,7 @@ struct Events {
     let isUnordered =
       mayBeUnordered
       && (receiver.writes.isEmpty
-        || sketch.choose(
-          "order \(receiver.name)", among: ["per-key", "none"], remedies: [receiver.name]) == 1)
+        || sketch.affirms(.unorderedEvents(consumer: receiver.name), remedying: receiver.name))
     let isAcknowledged =
       receiver.value.ack != nil || receiver.value.consumes[event]?.value.delivery != nil
     let seconds = handlerTime(of: receiver)

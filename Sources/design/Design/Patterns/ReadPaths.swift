@@ -268,7 +268,7 @@ enum ReadPaths {
     sketch.stores[cdn]["cache", "ttl"] = .time(ttl)
     let isPushed =
       operation.latencyTarget != nil
-      && sketch.choose("edges \(name)", among: ["pulled", "pushed"], remedies: [name]) == 1
+      && sketch.affirms(.pushesToEdges(operation: name), remedying: name)
     let edgeHitRatio = isPushed ? edgeHitRatios.pushed : edgeHitRatios.pulled
     sketch.stores[cdn]["cache", "hit_ratio"] = "\(countText(100 * edgeHitRatio))%"
     let bytes = items.compactMap { $0.value.itemSize.map { Double($0.value.bytes) } }.max()

@@ -90,7 +90,7 @@ final class Builder: Sendable {
       // Unless the topic always compares its options, the search tries the others only if the
       // subject still has a problem.
       let chosen = sketch.choose(
-        "\(topic.id) \(subject.name)", among: options.map(\.id),
+        .option(topic: topic.id, subject: subject.name), among: options.map { .option(id: $0.id) },
         remedies: topic.use?.compares == true ? nil : [subject.name])
       options.insert(options.remove(at: chosen), at: 0)
     }

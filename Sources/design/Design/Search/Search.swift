@@ -79,7 +79,7 @@ struct Search {
       let others = others(than: subsystem)
       guard let own = input.without(others).map({ Search($0) }), let index = own.ranking.first
       else { continue }
-      selection = selection.filter { others.contains($0.key.subject) }
+      selection = selection.filter { $0.key.subject.map(others.contains) == true }
         .merging(own.candidates[index].sketch.selection) { $1 }
     }
     guard let largest = searched.first else { return }
@@ -94,7 +94,7 @@ struct Search {
       expanded.insert(index).inserted
     {
       let moves = candidates[index].sketch.moves.filter {
-        $0.changes.keys.allSatisfy { movable.contains($0.subject) }
+        $0.changes.keys.allSatisfy { $0.subject.map(movable.contains) == true }
       }
       evaluate(Array(neighbors(of: candidates[index], by: moves).prefix(budget)))
     }
@@ -119,7 +119,7 @@ struct Search {
     var expanded: Set<Int> = []
     while budget > 0, let index = simplest, expanded.insert(index).inserted {
       let moves = candidates[index].sketch.moves.filter {
-        !$0.changes.keys.contains { $0.hasPrefix("store ") }
+        !$0.changes.keys.contains(where: \.isAboutStore)
       }
       evaluate(Array(neighbors(of: candidates[index], by: moves).prefix(budget)))
     }
@@ -180,11 +180,6 @@ struct Search {
       }
     }.joined()
   }
-}
-
-extension String {
-  /// The subject in a `Selection` key, which has the form "topic subject".
-  fileprivate var subject: String { String(drop { $0 != " " }.dropFirst()) }
 }
 
 extension DesignInput {

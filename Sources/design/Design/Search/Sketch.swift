@@ -3,16 +3,6 @@ import Knowledge
 import SystemModel
 import YAMLDocument
 
-/// The alternative chosen for each design question. An omitted question gets its first alternative.
-typealias Selection = [String: String]
-
-/// A search move: the changes that turn one candidate's selection into another.
-struct Variation: Sendable {
-  let changes: Selection
-  /// If set, the move is worth a try only if one of these subjects has a flaw or misses a requirement.
-  var remedies: [String]?
-}
-
 /// A design in progress: a spec, and the choices that produced it.
 struct Sketch: Sendable {
   var tree: SpecTree
@@ -54,7 +44,9 @@ struct Sketch: Sendable {
   }
 
   /// Returns the selected alternative or else the first one, and offers the others to the search.
-  mutating func choose(_ question: String, among alternatives: [String], remedies: [String]? = nil)
+  mutating func choose(
+    _ question: DesignQuestion, among alternatives: [DesignAnswer], remedies: [String]? = nil
+  )
     -> Int
   {
     let chosen = selection[question].flatMap(alternatives.firstIndex) ?? 0
@@ -62,6 +54,11 @@ struct Sketch: Sendable {
       moves.append(Variation(changes: [question: alternatives[other]], remedies: remedies))
     }
     return chosen
+  }
+
+  /// Answers a yes-or-no question, by default with no. The search tries yes if `subject` has a problem.
+  mutating func affirms(_ question: DesignQuestion, remedying subject: String) -> Bool {
+    choose(question, among: [.no, .yes], remedies: [subject]) == 1
   }
 
   /// Lists a guessed value under `unconfirmed`, so that it is not mistaken for a measurement. Does

@@ -13,11 +13,23 @@ struct WitnessRegion: Sendable {
 
 /// A product in a layout: one way to build a store.
 struct Placement: Sendable {
+  /// Identifies a placement, whatever its regions.
+  struct ID: Hashable, Sendable {
+    let archetype: String
+    let variant: Variant
+    let layout: String
+    let isSharded: Bool
+  }
+
+  /// Identifies an offering within its archetype.
+  enum Variant: Hashable, Sendable {
+    case product(index: Int)
+    case vendorFree(replication: String)
+  }
+
   let archetype: Archetype
   let offering: Archetype.Offering
-  /// Identifies the offering within its archetype: the product's index, or the replication option's
-  /// ID for a vendor-free store.
-  let variant: String
+  let variant: Variant
   let layout: StoreLayout
   /// Whether the application spreads the keys over several primaries.
   var isSharded = false
@@ -35,7 +47,9 @@ struct Placement: Sendable {
     scheme?.isImplied == false ? scheme : nil
   }
 
-  var id: String { "\(archetype.id)/\(variant)/\(layout.id)\(isSharded ? "/sharded" : "")" }
+  var id: ID {
+    ID(archetype: archetype.id, variant: variant, layout: layout.id, isSharded: isSharded)
+  }
   var hasSinglePrimary: Bool {
     archetype.shard[.writes] == nil && archetype.envelope[.writes] != nil
   }
@@ -175,7 +189,8 @@ extension DesignInput {
   ) -> [Placement] {
     let ranked = archetype.products.indices.compactMap { position -> (Placement, [Int])? in
       let placement = Placement(
-        archetype: archetype, offering: archetype.products[position], variant: "\(position)",
+        archetype: archetype, offering: archetype.products[position],
+        variant: .product(index: position),
         layout: layout)
       let offering = placement.offering
       // If the catalog has an entry for the product on this cloud, use it instead of the generic
@@ -350,7 +365,7 @@ extension Sketch {
     guard !options.isEmpty else { return nil }
     let required = options.filter { input.isRequired($0.offering) }
     let permitted = required.isEmpty ? options : required
-    var chosen = permitted[choose("product \(kinds)", among: permitted.map(\.id))]
+    var chosen = permitted[choose(.product(kinds: kinds), among: permitted.map { .product($0.id) })]
     let available = input.regions(for: chosen)
     chosen.regions =
       kinds == ["cdn"] || regions.allSatisfy(available.contains)

@@ -47,7 +47,7 @@ enum Servers {
     // design is over budget.
     let isSingle =
       !sketch.placements.isEmpty && sketch.placements.allSatisfy(\.placement.layout.isSingleNode)
-      && sketch.choose("servers system", among: ["two", "one"], remedies: [""]) == 1
+      && sketch.affirms(.singleServer, remedying: "")
     let faults = workload.graph.operations.compactMap { $0.plan.requirements.tolerateFaults?.value }
       .max()
     for name in unique(order + callees.map(\.name)) {

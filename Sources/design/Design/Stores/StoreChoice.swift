@@ -6,9 +6,6 @@ import TextFormatting
 import YAMLDocument
 
 /// Assigns each group of data to a store, and records the alternatives for the search.
-///
-/// Groups with the same `Selection` value share a store. A value is `PLACEMENT` (a placement's ID),
-/// `PLACEMENT#NAME` for a separate store, or `@NAME` for an existing store.
 struct StoreChoice {
   private let workload: Workload
   private let groups: [DataGroup]
@@ -193,7 +190,7 @@ struct StoreChoice {
     }
   }
 
-  private func first(for index: Int) -> String? {
+  private func first(for index: Int) -> StoreAssignment? {
     let group = groups[index]
     let permitted = eligible[index].filter { displaced(by: $0, index).isEmpty }
     let mustSpread = group.users.contains { $0.plan.requirements.survive?.value == .region }
@@ -206,11 +203,11 @@ struct StoreChoice {
       (input.isVendorFree ? simplestLayout(of: permitted, for: group) : nil)
       ?? permitted.first { mustStayUp && $0.layout.has(.localWrites) }
       ?? permitted.first { mustSpread && $0.layout.failoverSeconds != nil } ?? permitted.first
-    if let existing = existingStores(for: index).first { return "@\(existing.name)" }
+    if let existing = existingStores(for: index).first { return .existing(store: existing.name) }
     return placement.map { placement in
-      let shared = placement.id + suffix(of: index)
+      let shared = StoreAssignment.new(placement.id, scope(of: index))
       return fits(index, shared)
-        ? shared : "\(placement.id)#\(group.permittedRegions(workload).joined(separator: " "))"
+        ? shared : .new(placement.id, .confined(regions: group.permittedRegions(workload)))
     }
   }
 
@@ -231,15 +228,17 @@ struct StoreChoice {
     }
   }
 
-  /// The `#` suffix of a group's selection values, if its store is declared or owned by a service.
-  private func suffix(of index: Int) -> String {
-    groups[index].store.map { "#\($0.name)" } ?? owners[index].map { "#/\($0)" } ?? ""
+  /// The scope that the group's store must have, if it is declared or owned by a service.
+  private func scope(of index: Int) -> StoreAssignment.Scope {
+    groups[index].store.map { .declared(store: $0.name) } ?? owners[index].map {
+      .owned(service: $0)
+    } ?? .shared
   }
 
   /// Moves each group into another group's vendor-free store if that has stronger replication,
   /// because one store is simpler than two.
-  private func consolidated(_ values: [String]) -> [String] {
-    func strength(_ value: String, _ index: Int) -> [Int]? {
+  private func consolidated(_ values: [StoreAssignment]) -> [StoreAssignment] {
+    func strength(_ value: StoreAssignment, _ index: Int) -> [Int]? {
       guard let placement = placement(value, for: index), let scheme = placement.scheme,
         placement.archetype.replication == nil, !placement.writesEverywhere, !scheme.merges,
         fits(index, value),
@@ -269,13 +268,13 @@ struct StoreChoice {
   }
 
   private func place(in sketch: inout Sketch) {
-    var values: [String] = []
+    var values: [StoreAssignment] = []
     for (index, group) in groups.enumerated() {
       // Data without a store joins a declared store of the same kind.
       let own = first(for: index)
       let declared = groups.indices.lazy.filter { groups[$0].store != nil && group.store == nil }
         .compactMap(first).first {
-          own?.prefix { $0 != "/" } == $0.prefix { $0 != "/" } && fits(index, $0)
+          own?.placement?.archetype == $0.placement?.archetype && fits(index, $0)
         }
       guard let value = declared ?? own else {
         sketch.obstacles.append(obstacle(for: group))
@@ -286,7 +285,9 @@ struct StoreChoice {
     guard sketch.obstacles.isEmpty else { return }
     if input.isVendorFree { values = consolidated(values) }
     for (index, group) in groups.enumerated() {
-      if let selected = sketch.selection["store \(group.name)"], fits(index, selected) {
+      if case .store(let selected)? = sketch.selection[.store(group: group.name)],
+        fits(index, selected)
+      {
         values[index] = selected
       }
     }
@@ -295,7 +296,9 @@ struct StoreChoice {
       let store = addStore(value, for: members[value]!, to: &sketch)
       // If the spec declares a store but assigns it no data, the user meant it for these groups, so
       // try no alternatives to it.
-      if value == "@\(store)", input.analysis.facts.graph.store(store)?.data.isEmpty == true {
+      if value == .existing(store: store),
+        input.analysis.facts.graph.store(store)?.data.isEmpty == true
+      {
         continue
       }
       offerMoves(from: value, members[value]!, store: store, others: unique(values), to: &sketch)
@@ -303,32 +306,36 @@ struct StoreChoice {
     }
   }
 
-  private func placement(_ value: String, for index: Int) -> Placement? {
-    let id = value.prefix { $0 != "#" }
-    return eligible[index].first { $0.id == id }
+  private func placement(_ value: StoreAssignment, for index: Int) -> Placement? {
+    eligible[index].first { $0.id == value.placement }
   }
 
-  private func fits(_ index: Int, _ value: String) -> Bool {
-    guard value.hasSuffix(suffix(of: index)), owners[index] != nil || !value.contains("#/") else {
-      return false
+  private func fits(_ index: Int, _ value: StoreAssignment) -> Bool {
+    // A group without a declared store or an owner can join any store but a service's own.
+    switch (scope(of: index), value.scope) {
+    case (.shared, .owned): return false
+    case (let required, let offered): if required != .shared, required != offered { return false }
     }
     // Isolate data with residency limits in its own store, since other data may replicate anywhere.
     if case let permitted = groups[index].permittedRegions(workload), !permitted.isEmpty,
-      !value.contains("#"),
+      value.scope == .shared,
       groups.contains(where: { $0.permittedRegions(workload) != permitted }),
-      !value.contains("/home-regions")
+      value.placement?.layout != "home-regions"
     {
       return false
     }
     return placement(value, for: index) != nil
-      || existingStores(for: index).contains { "@\($0.name)" == value }
+      || existingStores(for: index).contains { value == .existing(store: $0.name) }
   }
 
-  private func addStore(_ value: String, for members: [Int], to sketch: inout Sketch) -> String {
+  private func addStore(_ value: StoreAssignment, for members: [Int], to sketch: inout Sketch)
+    -> String
+  {
     let group = DataGroup(
       items: members.flatMap { groups[$0].items },
       store: members.lazy.compactMap { groups[$0].store }.first)
-    var name = String(value.dropFirst())
+    var name = ""
+    if case .existing(let store) = value { name = store }
     if var placement = placement(value, for: members[0]).map({ group.locating($0, workload) }) {
       placement.demand = (kinds(for: group), group.needs(workload))
       let isCopy =
@@ -370,35 +377,36 @@ struct StoreChoice {
   }
 
   private func offerMoves(
-    from value: String, _ members: [Int], store: String, others: [String], to sketch: inout Sketch
+    from value: StoreAssignment, _ members: [Int], store: String, others: [StoreAssignment],
+    to sketch: inout Sketch
   ) {
-    func offer(_ indices: [Int], _ target: String, remedies: [String]?) {
+    func offer(_ indices: [Int], _ target: StoreAssignment, remedies: [String]?) {
       let moving = indices.filter { fits($0, target) }
       guard target != value, !moving.isEmpty else { return }
       sketch.moves.append(move(moving, to: target, remedies: remedies))
     }
     let current = placement(value, for: members[0])
-    let declared = members.lazy.map(suffix).first { !$0.isEmpty } ?? ""
+    let declared = members.lazy.map(scope).first { $0 != .shared } ?? .shared
     let all = subjects(of: members, in: store)
     // Offer to move all of the store's groups to another store, product or layout.
     for other in others { offer(members, other, remedies: nil) }
-    var ids: Set<String> = []
-    var kinds: Set<String> = []
+    var ids: Set<Placement.ID> = []
+    var kinds: Set<[String]> = []
     for index in members {
       for placement in eligible[index] where ids.insert(placement.id).inserted {
         // If the design has no problems, one alternative per archetype and layout is enough.
-        let isFirst = kinds.insert("\(placement.archetype.id) \(placement.layout.id)").inserted
+        let isFirst = kinds.insert([placement.archetype.id, placement.layout.id]).inserted
         // Try each consensus-based product even in a sound design, because their prices vary
         // widely.
         let isPlain =
           !input.isVendorFree && (isFirst || placement.scheme?.option.id == "consensus")
           && !placement.isSharded && displaced(by: placement, index).isEmpty
           && placement.layout.fewestRegions <= current?.layout.fewestRegions ?? 1
-        offer(members, placement.id + declared, remedies: isPlain ? nil : all)
+        offer(members, .new(placement.id, declared), remedies: isPlain ? nil : all)
       }
     }
     // Offer to move a single group out of the shared store.
-    for index in members where members.count > 1 && suffix(of: index).isEmpty {
+    for index in members where members.count > 1 && scope(of: index) == .shared {
       let own = subjects(of: [index], in: store)
       for other in others { offer([index], other, remedies: own) }
       var kinds: Set<String> = []
@@ -406,7 +414,7 @@ struct StoreChoice {
       where kinds.insert("\(placement.archetype.id) \(placement.layout.id) \(placement.isSharded)")
         .inserted || input.isVendorFree
       {
-        offer([index], "\(placement.id)#\(groups[index].name)", remedies: own)
+        offer([index], .new(placement.id, .separate(group: groups[index].name)), remedies: own)
       }
     }
   }
@@ -419,15 +427,19 @@ struct StoreChoice {
       !members.contains(index) && groups[index].users.contains(where: users.contains(identical:))
     }
     for placement in eligible[members[0]] where placement.archetype.isGeneral {
-      let joining = related.filter { fits($0, placement.id) }
-      guard !joining.isEmpty, members.allSatisfy({ fits($0, placement.id) }) else { continue }
+      let shared = StoreAssignment.new(placement.id, .shared)
+      let joining = related.filter { fits($0, shared) }
+      guard !joining.isEmpty, members.allSatisfy({ fits($0, shared) }) else { continue }
       sketch.merges.append(
-        move(members + joining, to: placement.id, remedies: subjects(of: members, in: store)))
+        move(members + joining, to: shared, remedies: subjects(of: members, in: store)))
     }
   }
 
-  private func move(_ indices: [Int], to target: String, remedies: [String]?) -> Variation {
-    let changes = indices.map { ("store \(groups[$0].name)", target) }
+  private func move(_ indices: [Int], to target: StoreAssignment, remedies: [String]?) -> Variation
+  {
+    let changes = indices.map {
+      (DesignQuestion.store(group: groups[$0].name), DesignAnswer.store(target))
+    }
     return Variation(changes: Dictionary(uniqueKeysWithValues: changes), remedies: remedies)
   }
 
