@@ -23,10 +23,8 @@ extension RequirementCheck {
     }
     let commits = Commits(of: node, practices: practices)
     guard commits.parts.count > 1 else {
-      guard node.value.coordinatedBy?.value == .twoPhaseCommit else {
-        return single(commits, of: node)
-      }
-      return preparation(by: node, giving: single(commits, of: node))
+      let coordinators = path(of: node).filter { $0.value.coordinatedBy?.value == .twoPhaseCommit }
+      return coordinators.reduce(single(commits, of: node)) { preparation(by: $1, giving: $0) }
     }
     var conclusion = Conclusion.notMet(
       "\(commits.parts[0]) and \(commits.parts[1]) commit separately",

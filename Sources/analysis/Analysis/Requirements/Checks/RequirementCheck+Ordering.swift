@@ -12,6 +12,7 @@ extension RequirementCheck {
         orderUpstream(of: node, level),
         node.states(.ordering) ? orderDownstream(of: node, level) : nil,
       ],
+      node.awaitedOperations.map { $0.clockDisorder ?? $0.restoredOrder(level) },
       path(of: node).map { orderOfWrites(by: $0, level) },
       path(of: node).flatMap { flow.edges(outOf: .operation($0)) }.filter { edge in
         edge.to.operation.map { !$0.writes.isEmpty && $0.restoredOrder(level) == nil } == true
@@ -69,11 +70,7 @@ extension RequirementCheck {
   }
 
   func orderUpstream(of node: OperationNode, _ level: RequiredOrdering) -> Conclusion? {
-    if [.wallClock, .timeOrderedID].contains(node.value.orderingBy?.value) {
-      return .notMet(
-        "\(node.label) orders by clocks that can disagree", at: node,
-        fix: "Order by a sequence number or a logical clock (`ordering_by`).")
-    }
+    if let disorder = node.clockDisorder { return disorder }
     if let own = node.restoredOrder(level) { return own }
     if case .webhook(let sender) = node.plan.trigger {
       return .notShown(
@@ -280,5 +277,15 @@ extension RequirementCheck {
           .met("\(store.label) orders the writes to each item"), divergence(of: write, by: node),
         ])
       })
+  }
+}
+
+extension OperationNode {
+  /// `.notMet` if the operation orders by clocks that can disagree, and otherwise `nil`.
+  fileprivate var clockDisorder: Conclusion? {
+    guard [.wallClock, .timeOrderedID].contains(value.orderingBy?.value) else { return nil }
+    return .notMet(
+      "\(label) orders by clocks that can disagree", at: self,
+      fix: "Order by a sequence number or a logical clock (`ordering_by`).")
   }
 }
