@@ -27,9 +27,9 @@ extension ComponentNode {
       .min()
   }
 
-  /// The timeout that triggers a failover, from `failover.timeout` or else `failure_detection`.
+  /// The time until a failover starts. It waits for both `failover.timeout` and its detector.
   package var failoverTimeout: Duration? {
     let failover = (self as? StoreNode)?.value.failover ?? (self as? ServiceNode)?.value.failover
-    return failover?.value.timeout?.value ?? detectorTimeout
+    return [failover?.value.timeout?.value, detectorTimeout].compactMap(\.self).max()
   }
 }
