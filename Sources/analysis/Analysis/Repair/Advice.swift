@@ -28,6 +28,8 @@ package struct RequirementChoice: Sendable {
     package let stance: CAPChoice?
     /// The requirements that this option relaxes.
     package let gives: [RequirementKind]
+    /// The latency target that `summary` names, if it names one.
+    package var latencyTarget: Duration?
   }
 
   /// A title that replaces the rule's title, if any.

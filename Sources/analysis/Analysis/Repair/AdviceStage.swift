@@ -110,7 +110,8 @@ struct AdviceStage {
       return RequirementChoice.Option(
         summary: summary, advice: Advice(text: summary), favours: relaxation.favours,
         stance: relaxation.gives == ["on_partition"] ? .refuses : nil,
-        gives: relaxation.gives.compactMap(RequirementKind.init))
+        gives: relaxation.gives.compactMap(RequirementKind.init),
+        latencyTarget: relaxation.latencyTarget)
     }
     if let first = clash.settled { options.insert(options.remove(at: first), at: 0) }
     guard !options.isEmpty else { return nil }

@@ -41,6 +41,8 @@ struct DesignOption: Sendable {
   /// The upper bound on availability for this kind of design, based on the specified values.
   var ceiling: Double
 
+  var isLeaderlessQuorum: Bool { if case .leaderless = shape { true } else { false } }
+
   func meets(_ demands: FeasibilityRequirements) -> Bool { met(demands).allows(demands.mask) }
 
   /// Returns the requirements that this design meets, checking each requirement separately.

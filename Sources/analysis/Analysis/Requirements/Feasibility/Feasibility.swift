@@ -190,9 +190,14 @@ struct FeasibilityModel: Sendable {
   ) -> Relaxation? {
     let kept = demands.kinds.filter { !kinds.contains($0) }
     let rest = demands.only(kept)
-    let left = options.filter { $0.meets(rest) }
     func worst(_ option: DesignOption) -> Double {
       demands.clients.map { option.floors[$0] ?? 0 }.max() ?? 0
+    }
+    var left = options.filter { $0.meets(rest) }
+    let lowest = left.map(worst).min()
+    // Without an estimate, a new target must allow for a leader, which is what most stores have.
+    if demands.estimatedMilliseconds == 0, !left.allSatisfy(\.isLeaderlessQuorum) {
+      left.removeAll(where: \.isLeaderlessQuorum)
     }
     let best = left.min {
       kinds.contains(.latency)
@@ -212,11 +217,21 @@ struct FeasibilityModel: Sendable {
     let isAboutDesign = kinds != [.availability] && kinds != [.partition]
     return Relaxation(
       text: texts.joined(separator: ", and ") + (isAboutDesign ? design(best) : ""),
-      gives: kinds.map(\.rawValue), favours: gained, value: value)
+      gives: kinds.map(\.rawValue), favours: gained, value: kinds == [.latency] ? lowest : value,
+      latencyTarget: kinds.contains(.latency)
+        ? .milliseconds(Self.latencyTarget(above: worst(best), demands)) : nil)
   }
 
   private static let roundTargets = [10.0, 100, 1000].flatMap { scale in
     [1, 1.5, 2, 3, 5, 7.5].map { $0 * scale }
+  }
+
+  /// A realistic target in milliseconds. The floor is only the propagation delay, so it needs a margin.
+  private static func latencyTarget(above floor: Double, _ demands: FeasibilityRequirements)
+    -> Double
+  {
+    let needed = max(1.2 * floor * demands.routeFactor + 10, demands.estimatedMilliseconds)
+    return roundTargets.first { $0 >= 1.2 * needed } ?? min(1.2 * needed, 1e12).rounded(.up)
   }
 
   private func words(
@@ -225,15 +240,20 @@ struct FeasibilityModel: Sendable {
   ) -> (String, Double?) {
     switch kind {
     case .latency:
-      // The floor is only the propagation delay, so a realistic target needs a margin.
-      let needed = max(1.2 * floor * demands.routeFactor + 10, demands.estimatedMilliseconds)
-      let target = Self.roundTargets.first { $0 >= 1.2 * needed } ?? 1.2 * needed
-      return ("raise the latency target to \(time(target))", floor)
+      return (
+        "raise the latency target to \(time(Self.latencyTarget(above: floor, demands)))", floor
+      )
     case .consistency:
       let age = time(max(option.staleMilliseconds, 0))
       if case .follower = option.shape {
         return (
           "allow reads to lag behind the latest writes by at least \(age)",
+          option.staleMilliseconds
+        )
+      }
+      if !demands.isRead, !demands.divisibleItems.isEmpty {
+        return (
+          "give each region its own share of \(ValueText.joined(demands.divisibleItems)) (escrow), which keeps the bound but makes the total eventually consistent",
           option.staleMilliseconds
         )
       }

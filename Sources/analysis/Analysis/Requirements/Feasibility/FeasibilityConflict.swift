@@ -44,4 +44,6 @@ public struct Relaxation: Sendable {
   public let favours: String
   /// The tightest feasible bound, in milliseconds for times or as a fraction for availability.
   public let value: Double?
+  /// The latency target that `text` names, if it names one.
+  var latencyTarget: Duration?
 }

@@ -59,6 +59,9 @@ struct FeasibilityRequirements: Sendable {
   /// The availability that is assumed for each of `unratedCalls`.
   var assumedAvailability = 1.0
 
+  /// The bounded quantities that it writes, if those are its only invariants.
+  var divisibleItems: [String] = []
+
   var kinds: [Kind] {
     var kinds: [Kind] = []
     if latencyMilliseconds != nil { kinds.append(.latency) }

@@ -151,6 +151,12 @@ struct FeasibilityStage {
       demands.needsLatest = strong.contains { Self.isLatest($0) }
       demands.needsOrder = !strong.isEmpty
       demands.model = ValueText.joined(strong.map(\.id)) + " consistency" + origin(needs)
+      let guarded = node.writes.filter { !$0.value.invariants.isEmpty }
+      if guarded.flatMap(\.value.invariants.values).allSatisfy({
+        $0 == .nonNegative || $0 == .upperBound
+      }) {
+        demands.divisibleItems = guarded.map(\.name)
+      }
     }
     if touches { demands.staysAvailable = stated(\.onPartition).map { $0 == .continue } }
     // An item that only one region writes cannot diverge.
