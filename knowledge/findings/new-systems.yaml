@@ -175,7 +175,7 @@
       o.writes.exists(d, !(d in confined) && known(d.breaks_if_decided_apart) && d.breaks_if_decided_apart))
     users: >-
       system.operations.filter(o, o in urgent || o.writes.exists(d, !(d in confined) && !d.is_blob) && known(o.must_outlive_region) &&
-      o.must_outlive_region && (!known(o.requirements.recovery_time) || o.requirements.recovery_time < duration('30m')))
+      o.must_outlive_region && known(o.requirements.recovery_time) && o.requirements.recovery_time < duration('30m'))
   when: [is_open, "!has_parties", size(hosts) == 2, size(users) > 0]
   message: >-
     {names(users)} must fail over to another region, safely and without an operator. With two regions, neither can tell whether the
@@ -208,7 +208,7 @@
         record: "operations.{users}.requirements.data_loss: 1m"
   examples:
     caught:
-      - {topology: *two_regions, requirements: &lossless {survive: region, data_loss: none}, data: *deeds, operations: *record}
+      - {topology: *two_regions, requirements: &lossless {survive: region, data_loss: none, recovery_time: 20m}, data: *deeds, operations: *record}
       - {topology: {regions: [a, b, c]}, constraints: {residency: [a, b]}, requirements: *lossless, data: *deeds, operations: *record}
       - topology: *two_regions
         requirements: {survive: region, data_loss: 1m, recovery_time: 5m}
@@ -217,6 +217,7 @@
     allowed:
       - {topology: {regions: [a, b, c]}, requirements: *lossless, data: *deeds, operations: *record}
       - {topology: *two_regions, requirements: {survive: region, data_loss: 1m}, data: *deeds, operations: *record}
+      - {topology: *two_regions, requirements: {survive: region, data_loss: none}, data: *deeds, operations: *record}
 
 - id: offline-write-must-not-be-lost
   title: "RPO and availability conflict: an offline write has one copy"
