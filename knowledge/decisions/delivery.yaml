@@ -404,6 +404,9 @@ options:
       - if: operation.consumes.exists(c, !c.from.transactions && !('transactional.id' in c.from.settings))
         why: "{broker.name} does not support transactions."
         sources: [{cite: klep17, at: "ch. 11"}]
+      - if: known(operation.duration) && operation.duration.exists(p, operation.duration[p] >= duration('10s'))
+        why: "{operation.name} runs for too long to hold a transaction open."
+        sources: [{cite: klep17, at: "ch. 11"}]
       - if: size(operation.writes) == 0 && size(operation.publishes) == 0
         why: "{operation.name} does not write anything back to the broker."
         sources: [{cite: klep17, at: "ch. 11"}]

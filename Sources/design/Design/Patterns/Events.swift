@@ -144,8 +144,7 @@ struct Events {
       !$0.calls.isEmpty || $0.duration?.inSeconds ?? 0 > Self.quickHandler
         || $0.consumes.contains { sketch.placement(of: routes[$0.event])?.hasRowLocks == false }
     }
-    // A crashed worker's lease must expire before the deadline.
-    let deadlines = slow.compactMap { $0.plan.requirements.deadline?.value.inSeconds }
+
     let relayed = brokered.filter {
       table(for: $0, sketch).map { sketch.placement(of: $0.name)?.archetype.kind != .memory }
         == true
@@ -158,11 +157,10 @@ struct Events {
       "relays": relayRate > Self.relayLimit ? "\(whole(relayRate / Self.relayLimit))" : nil,
       "relayed": rateText(relayRate), "each": rateText(Self.relayLimit),
       "long": codes(long.map(\.name)),
-      "visibility": long.map(visibilityTimeout).max().map(timeText),
+      "visibility": long.map(lease).max().map(timeText),
       "quick": codes(polling.filter { !slow.contains(identical: $0) }.map(\.name)),
       "slow": codes(slow.map(\.name)),
-      "lease": timeText(
-        deadlines.map { $0 / 3 }.reduce(2 * workload.facts.outage(of: polling), min)),
+      "lease": slow.map(lease).min().map(timeText),
       "tabled": codes(plain), "tables": codes(unique(plain.compactMap { routes[$0] })),
       "outside": codes(plain.filter { receivers[$0] == nil }),
       "resent": relayed.isEmpty ? nil : "",
@@ -193,8 +191,14 @@ struct Events {
     receiver.duration?.inSeconds ?? receiver.calls.reduce(0) { $0 + $1.timeout }
   }
 
-  private func visibilityTimeout(of receiver: OperationNode) -> Double {
-    min(3 * handlerTime(of: receiver), 60)
+  /// The seconds for which a consumer claims an event. A long handler renews its claim, and that of
+  /// a crashed worker must expire before the deadline.
+  private func lease(of receiver: OperationNode) -> Double {
+    let seconds = handlerTime(of: receiver)
+    let deadline = receiver.plan.requirements.deadline?.value.inSeconds ?? .infinity
+    return min(
+      seconds > Self.longHandler ? min(3 * seconds, 60) : 2 * workload.facts.outage(of: [receiver]),
+      deadline / 3)
   }
 
   private func consume(
@@ -220,7 +224,7 @@ struct Events {
           ? "total" : isUnordered ? nil : "per-key",
         "ack": isAcknowledged ? nil : "after-processing",
         "visibility_timeout": seconds > Self.longHandler
-          ? .time(visibilityTimeout(of: receiver)) : nil,
+          ? .time(lease(of: receiver)) : nil,
         "extends_deadline": seconds > Self.longHandler ? "true" : nil,
       ])
   }
