@@ -73,6 +73,7 @@ package struct CopyAges {
     let upstream = source?.age ?? ageOfReads(by: handlers) { _ in true }
     guard max(copy.writers.count, source?.writers.count ?? 0, handlers.count) <= DataFlow.edgeLimit
     else { return DataAge(obstacle: .cutShort(DataFlow.edgeLimit, "writers", of: copy)) }
+    if let source, isOwner(copy, of: source) { return ageOfOriginal(copy) }
     // Skip writers that only evict entries, because an eviction does not bring in the new value.
     let writers = copy.writers.filter { writer in
       writer.plan.writes.contains { $0.item === copy && $0.update.value != .delete }
@@ -104,6 +105,18 @@ package struct CopyAges {
             obstacle: .notShown(
               "no event or job carries the changes of \(changer.label) to \(copy.label)", at: copy))
       })
+  }
+
+  /// Whether a location owns the rows of `source` in `copy`, so that every change starts there.
+  private func isOwner(_ copy: DataNode, of source: DataNode) -> Bool {
+    source.value.home != nil && !source.writers.isEmpty
+      && source.writers.allSatisfy { writer in
+        let origins =
+          graph.flow.routes(to: writer, over: \.passesWork)?.compactMap(\.last?.from.operation)
+          ?? []
+        return !writer.isRequest && !origins.isEmpty
+          && origins.allSatisfy { $0.writes.contains(identical: copy) }
+      }
   }
 
   private mutating func feeds(
