@@ -683,6 +683,21 @@
       edits: {isolation: serializable}
       build: ["Run at the serializable level, and retry aborted transactions."]
 
+- topic: joint-writes
+  for: operation
+  stage: safeguards
+  when:
+    - operation.is_short_form && size(operation.writes) > 1 && size(operation.effect_calls) == 0
+    - "!known(operation.coordinated_by) && size(operation.written_stores) == 1"
+    - operation.written_stores.all(s, s.has_optional_transactions || s.one_request_transactions)
+  asks: What commits the writes of {operation.name} together?
+  options:
+    explicit-transaction:
+      title: One transaction
+      summary: The store makes several writes atomic only if the operation asks for a transaction.
+      edits: {coordinated_by: local-transaction}
+      build: ["Make its writes in one transaction."]
+
 - topic: long-jobs
   for: operation
   stage: workers

@@ -47,6 +47,12 @@ enum Invariants {
     for write in writes {
       sketch.fill("writes", write.item.name, of: name, ["guard": "constraint"])
     }
-    return writes.isEmpty ? nil : [:]
+    // No constraint compares a value with the one that it replaces.
+    let rising = operation.plan.writes.filter {
+      $0.item.invariants == [.monotonic] && $0.update.value == .upsert && $0.guardKind.value == nil
+        && !operation.reads.contains(identical: $0.item)
+    }
+    for write in rising { sketch.fill("writes", write.item.name, of: name, ["guard": "version"]) }
+    return writes.isEmpty && rising.isEmpty ? nil : [:]
   }
 }
