@@ -60,6 +60,7 @@ layouts:
 #   copies          The nodes in the primary's region, if they are not three.
 #   most_readers    The read replicas that the product allows.
 #   stale           The per-request settings of a local read.
+#   available       The settings with which any one replica serves a request.
 #   backups         Keys that override the default backups.
 #   is              serverless: no nodes to place. ring: the nodes share the data without shards. witness: a quorum
 #                   has data in two regions and a witness in a third. self-hosted: this configuration is not available as a service.
@@ -594,6 +595,7 @@ archetypes:
         is: [ring]
         offers: [indexes]
         store: &local-quorum {settings: {replication_factor: 3, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM}}
+        available: &one-replica {write_consistency: ONE, read_consistency: ONE}
         layouts: {one-region: {}, every-region: {}}
         called: {one-region: one datacenter with a rack in each zone, every-region: a cluster with a datacenter in each region}
         sources: [{cite: cass-dyn}]
@@ -603,7 +605,7 @@ archetypes:
           all: [&racks "Make each zone a rack, and repair every table within `gc_grace_seconds`."]
           every-region: ["Use `NetworkTopologyStrategy` with three replicas in each region, and synchronize the clients' clocks."]
       - {product: scylladb, is: [ring], offers: [indexes, change-stream], store: *local-quorum, backups: *snapshots,
-         layouts: {one-region: {}, every-region: {}}, notes: *repair,
+         available: *one-replica, layouts: {one-region: {}, every-region: {}}, notes: *repair,
          called: {every-region: a cluster with a datacenter in each region}, sources: [{cite: scylla-fault-tolerance}]}
       - product: cassandra
         title: Apache Cassandra with lightweight transactions

@@ -128,6 +128,8 @@ package struct Archetype: Sendable {
     package let layouts: [String: [YAMLValue.Entry]]
     /// The per-request settings of a read from a replica.
     package let staleSettings: [YAMLValue.Entry]
+    /// The settings with which any one replica serves a request.
+    package let availableSettings: [YAMLValue.Entry]
     /// The additional components to deploy, keyed by layout ID. The key `all` applies to every
     /// layout, and `sharded` to a store with shards.
     package let needs: [String: [Part]]

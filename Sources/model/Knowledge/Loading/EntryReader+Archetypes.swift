@@ -67,7 +67,8 @@ extension EntryReader {
       node, of: "a product",
       known: [
         "product", "title", "skill", "offers", "copies", "least_shards", "shard", "store",
-        "layouts", "stale", "is", "needs", "notes", "backups", "most_readers", "terms", "platform",
+        "layouts", "stale", "available", "is", "needs", "notes", "backups", "most_readers", "terms",
+        "platform",
         "called", "sources",
       ], required: ["product", "layouts"])
     let layouts = entries(parts["layouts"], "layouts").map {
@@ -90,7 +91,7 @@ extension EntryReader {
       offers: strings(parts["offers"]),
       copies: wholeFigure(parts["copies"]), leastShards: wholeFigure(parts["least_shards"]) ?? 1,
       shard: figures(parts["shard"]), layouts: Dictionary(layouts) { first, _ in first },
-      staleSettings: specKeys(parts["stale"]),
+      staleSettings: specKeys(parts["stale"]), availableSettings: specKeys(parts["available"]),
       needs: byLayout("needs") { list($0, "needs").map(part) }, notes: byLayout("notes", strings),
       terms: byLayout("terms") { Dictionary(pairs($0, "terms")) { $1 } },
       backups: specKeys(parts["backups"]), mostReaders: wholeFigure(parts["most_readers"]),
